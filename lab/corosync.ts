@@ -54,7 +54,8 @@ ${rings.join("")}  }
 `;
   });
   // token_coefficient 0: large clusters detect a failure as fast as small ones. link_mode active: with two rings, the
-  // loss of one does not change the membership. sched_rr no: no real-time priority on a shared host.
+  // loss of one does not change the membership. sched_rr no: no real-time priority on a shared host. priority: but
+  // other work on that host must not cost a token.
   return `totem {
   version: 2
   cluster_name: ${clusterName}
@@ -64,6 +65,7 @@ ${rings.join("")}  }
 }
 system {
   sched_rr: no
+  priority: -15
   allow_knet_handle_fallback: yes
 }
 logging {
