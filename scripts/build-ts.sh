@@ -11,8 +11,9 @@ fi
 
 PATH=$PWD/node_modules/.bin:$PATH
 tsc -p src --noCheck --types null
-cp src/http/*.js src/http/*.css dist/http/
+cp src/http/*.js dist/http/
+cp src/web/*.js src/web/*.css dist/web/
 # Both files, because the compiler leaves out what it finds by itself in a folder called node_modules.
-tsc scripts/docs.ts src/http/html.ts --noCheck --ignoreConfig --target es2023 --module nodenext \
+tsc scripts/docs.ts src/web/html.ts --noCheck --ignoreConfig --target es2023 --module nodenext \
   --rewriteRelativeImportExtensions --rootDir . --outDir build/docs
 node build/docs/scripts/docs.js

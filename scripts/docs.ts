@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import { Marked } from "marked";
-import { Html, html } from "../src/http/html.ts";
+import { Html, html } from "../src/web/html.ts";
 
 const files = ["docs", "docs/runbooks"].flatMap((folder) =>
   readdirSync(folder)

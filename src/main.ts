@@ -5,7 +5,7 @@ import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { now } from "./clock.ts";
-import { controlSocketPath } from "./commands/client.ts";
+import { controlSocketPath } from "./cluster/client.ts";
 import type { Command } from "./commands/command.ts";
 import { readCommandLine } from "./config/command-line.ts";
 import { type Config, readExporterFlags, settingsOf } from "./config/config.ts";

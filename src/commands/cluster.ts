@@ -3,11 +3,11 @@ import type {
   StatusConfig,
   StatusDocument,
   StatusQuorum,
-} from "../http/status-document.ts";
+} from "../api/status-document.ts";
 import { RELOAD_REFUSED } from "../quorum/explain.ts";
 import { distinctName } from "../quorum/names.ts";
 import { errorText } from "../text.ts";
-import { askStatus, DEFAULT_TARGET, type Exporter } from "./client.ts";
+import { askStatus, DEFAULT_TARGET, type Exporter } from "../cluster/client.ts";
 import { paragraph, type Report, type Row, table, texts } from "./layout.ts";
 
 export type NodeAnswer = Awaited<ReturnType<typeof askNodes>>[number];

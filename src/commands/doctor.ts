@@ -1,8 +1,8 @@
 // `doctor`: problems that the running exporter reports, or why it does not run.
 import { textOf } from "../config/command-line.ts";
-import type { StatusDocument } from "../http/status-document.ts";
+import type { StatusDocument } from "../api/status-document.ts";
 import { RELOAD_REFUSED } from "../quorum/explain.ts";
-import { findExporter, targetName } from "./client.ts";
+import { findExporter, targetName } from "../cluster/client.ts";
 import type { Command } from "./command.ts";
 import {
   examineCorosync,

@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import type { Environment } from "../config/command-line.ts";
 import { loadAddon } from "../corosync/addon.ts";
 import { explainFailure, loadFailure } from "../corosync/errors.ts";
-import type { StatusDocument } from "../http/status-document.ts";
+import type { StatusDocument } from "../api/status-document.ts";
 import { errorText } from "../text.ts";
 import { bad, type Finding, good, texts } from "./layout.ts";
 

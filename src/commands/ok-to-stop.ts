@@ -5,9 +5,9 @@ import type {
   StatusConfig,
   StatusNode,
   StatusQuorum,
-} from "../http/status-document.ts";
+} from "../api/status-document.ts";
 import { printable } from "../text.ts";
-import { findExporter } from "./client.ts";
+import { findExporter } from "../cluster/client.ts";
 import { askNodes, memberIds, type NodeAnswer } from "./cluster.ts";
 import type { Command } from "./command.ts";
 import { paragraph } from "./layout.ts";

@@ -1,8 +1,8 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
 import { textOf } from "../config/command-line.ts";
-import type { StatusDocument, StatusQuorum } from "../http/status-document.ts";
+import type { StatusDocument, StatusQuorum } from "../api/status-document.ts";
 import { printable } from "../text.ts";
-import { findExporter } from "./client.ts";
+import { findExporter } from "../cluster/client.ts";
 import { askNodes, clusterReport } from "./cluster.ts";
 import type { Command } from "./command.ts";
 import { paragraph, type Report, type Row, table } from "./layout.ts";

@@ -1,7 +1,7 @@
 // `test-alert`: asks the running exporter to send a test alert, with its own configuration, user and network.
-import type { TestResult } from "../pager/pager.ts";
+import type { TestResult } from "../notify/pager.ts";
 import { errorText } from "../text.ts";
-import { ask, controlSocketPath } from "./client.ts";
+import { ask, controlSocketPath } from "../cluster/client.ts";
 import type { Command } from "./command.ts";
 import { bad, type Finding, good, printFindings } from "./layout.ts";
 

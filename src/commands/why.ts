@@ -6,7 +6,7 @@ import type { RecordedChange } from "../quorum/change.ts";
 import { dateText, printable } from "../text.ts";
 import { findIncidents, type Incident } from "../why/incidents.ts";
 import { consequence, explain } from "../why/text.ts";
-import { ask, findExporter, FOREIGN, type Target } from "./client.ts";
+import { ask, findExporter, FOREIGN, type Target } from "../cluster/client.ts";
 import { eachNode } from "./cluster.ts";
 import type { Command } from "./command.ts";
 import { paragraph } from "./layout.ts";

@@ -1,11 +1,11 @@
 // The routes of the exporter.
 import type { Express } from "express";
-import type { TestResult } from "../pager/pager.ts";
+import type { TestResult } from "../notify/pager.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
 import { type ChangeSource, listChanges, streamChanges } from "./changes.ts";
 import { addRunbooks } from "./runbooks.ts";
-import type { StatusDocument } from "./status-document.ts";
-import { renderPage } from "./status-page.ts";
+import type { StatusDocument } from "../api/status-document.ts";
+import { renderPage } from "../web/status-page.ts";
 
 export interface RouteDeps extends ChangeSource {
   /** `--web.telemetry-path` */

@@ -12,7 +12,10 @@ const load = createRequire(import.meta.url);
 export function addRunbooks(app: Express): void {
   // In memory, because a request must not wait for a stuck disk.
   for (const name of ["page.css", "page.js", "docs.css"]) {
-    const text = readFileSync(new URL(name, import.meta.url), "utf8");
+    const text = readFileSync(
+      new URL(`../web/${name}`, import.meta.url),
+      "utf8",
+    );
     app.get(`/${name}`, (_request, response) => {
       response.type(name).send(text);
     });

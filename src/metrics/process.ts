@@ -1,6 +1,6 @@
 // Metrics of the exporter itself.
 import { readdirSync } from "node:fs";
-import type { AlertmanagerStatus } from "../pager/sender.ts";
+import type { AlertmanagerStatus } from "../notify/sender.ts";
 import type { Sample, Scrape, Section } from "./section.ts";
 
 export const exporter: Section = {

@@ -1,5 +1,5 @@
 // What the metrics of each subject have in common.
-import type { AlertmanagerStatus } from "../pager/sender.ts";
+import type { AlertmanagerStatus } from "../notify/sender.ts";
 import type { ClusterConfig } from "../quorum/cluster-config.ts";
 import type { CmapStats } from "../quorum/cmap-stats.ts";
 import type { Instant } from "../quorum/corosync-event.ts";

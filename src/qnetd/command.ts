@@ -1,7 +1,7 @@
 // `qnetd`: the exporter beside corosync-qnetd, the server of quorum devices. `qnetd forget` tells it to forget a cluster.
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { ask, controlSocketPath } from "../commands/client.ts";
+import { ask, controlSocketPath } from "../cluster/client.ts";
 import type { Command, CommandDeps } from "../commands/command.ts";
 import { type CommandLine, textOf } from "../config/command-line.ts";
 import { readServerFlags, serverFlags } from "../config/flags.ts";

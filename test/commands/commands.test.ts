@@ -3,7 +3,7 @@ import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { hashSync } from "bcryptjs";
-import { DEFAULT_TARGET } from "../../src/commands/client.ts";
+import { DEFAULT_TARGET } from "../../src/cluster/client.ts";
 import { askNodes, clusterReport } from "../../src/commands/cluster.ts";
 import type { Command } from "../../src/commands/command.ts";
 import { command as doctor } from "../../src/commands/doctor.ts";
@@ -20,10 +20,10 @@ import {
   readCommandLine,
 } from "../../src/config/command-line.ts";
 import type { RouteDeps } from "../../src/http/routes.ts";
-import type { StatusDocument } from "../../src/http/status-document.ts";
+import type { StatusDocument } from "../../src/api/status-document.ts";
 import { RELOAD_REFUSED } from "../../src/quorum/explain.ts";
 import { folderOf, serve } from "../http/serve.ts";
-import { noCorosync, partition, quorate } from "../http/statuses.ts";
+import { noCorosync, partition, quorate } from "../api/statuses.ts";
 
 /** Creates the control socket where the commands expect it. */
 async function running(t: TestContext, deps: Partial<RouteDeps>) {

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { readCommandLine } from "../../src/config/command-line.ts";
 import { command, okToStop } from "../../src/commands/ok-to-stop.ts";
-import type { StatusDocument } from "../../src/http/status-document.ts";
+import type { StatusDocument } from "../../src/api/status-document.ts";
 import { folderOf, serve } from "../http/serve.ts";
-import { noCorosync, quorate as document } from "../http/statuses.ts";
+import { noCorosync, quorate as document } from "../api/statuses.ts";
 
 const { quorum, config } = document;
 assert.ok(quorum && config);

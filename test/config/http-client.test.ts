@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { readAlertmanagerFile } from "../../src/config/alertmanager-config.ts";
-import { connectTo, type Request } from "../../src/pager/connection.ts";
+import { connectTo, type Request } from "../../src/net/connection.ts";
 import { folderOf, makeCertificate } from "../http/serve.ts";
 
 async function listen(t: TestContext, server: Server): Promise<number> {

@@ -4,7 +4,7 @@ import { type IncomingMessage, request } from "node:http";
 import { test } from "node:test";
 import type { RecordedChange } from "../../src/quorum/change.ts";
 import { serve, until } from "./serve.ts";
-import { events } from "./statuses.ts";
+import { events } from "../api/statuses.ts";
 
 test("events are listed newest first, by time, kind and number", async (t) => {
   const { get } = await serve(t);

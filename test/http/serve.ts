@@ -21,7 +21,7 @@ import {
   type ServerOptions,
   startServer,
 } from "../../src/http/server.ts";
-import { events, quorate } from "./statuses.ts";
+import { events, quorate } from "../api/statuses.ts";
 
 export interface Serving {
   readonly server: Server;

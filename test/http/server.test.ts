@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { explainFailure } from "../../src/corosync/errors.ts";
 import { ListenError } from "../../src/http/listen.ts";
 import { ask, folderOf, sendRaw, serve, until } from "./serve.ts";
-import { noCorosync } from "./statuses.ts";
+import { noCorosync } from "../api/statuses.ts";
 
 test("a scrape has the content type that Prometheus 3 requires, also for HEAD", async (t) => {
   const { get } = await serve(t);

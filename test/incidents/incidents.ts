@@ -1,7 +1,7 @@
 // Incidents with the expected notifications. Steps are commands of the lab, and:
 //   wait SECONDS
 //   lost N    wait until node N has no quorum; the time to a page starts here
-import { END_AFTER_MS } from "../../src/pager/alert.ts";
+import { END_AFTER_MS } from "../../src/alerting/alert.ts";
 
 export interface Incident {
   readonly name: string;

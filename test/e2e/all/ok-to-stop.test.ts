@@ -14,7 +14,7 @@ import {
   startExporters,
 } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
-import type { StatusDocument } from "../../../src/http/status-document.ts";
+import type { StatusDocument } from "../../../src/api/status-document.ts";
 
 interface Lab {
   readonly cluster: Cluster;

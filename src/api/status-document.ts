@@ -1,7 +1,7 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
 import { explainFailure } from "../corosync/errors.ts";
-import type { AlertmanagerStatus } from "../pager/sender.ts";
+import type { AlertmanagerStatus } from "../notify/sender.ts";
 import type { RecordedChange } from "../quorum/change.ts";
 import {
   type Current,

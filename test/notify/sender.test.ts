@@ -16,9 +16,9 @@ import {
   alertmanagerFromUrl,
   readAlertmanagerFile,
 } from "../../src/config/alertmanager-config.ts";
-import { connectTo } from "../../src/pager/connection.ts";
-import { createPager, type Pager } from "../../src/pager/pager.ts";
-import { startSender } from "../../src/pager/sender.ts";
+import { connectTo } from "../../src/net/connection.ts";
+import { createPager, type Pager } from "../../src/notify/pager.ts";
+import { startSender } from "../../src/notify/sender.ts";
 import { makeCertificate } from "../http/serve.ts";
 import { at, cmap, healthy, membership, run } from "../quorum/events.ts";
 

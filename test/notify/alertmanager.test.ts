@@ -7,9 +7,9 @@ import { startNetwork } from "../../lab/network.ts";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/clock.ts";
 import { alertmanagerFromUrl } from "../../src/config/alertmanager-config.ts";
-import type { Alert } from "../../src/pager/alert.ts";
-import { connectTo } from "../../src/pager/connection.ts";
-import { startSender } from "../../src/pager/sender.ts";
+import type { Alert } from "../../src/alerting/alert.ts";
+import { connectTo } from "../../src/net/connection.ts";
+import { startSender } from "../../src/notify/sender.ts";
 
 const alert: Alert = {
   labels: {

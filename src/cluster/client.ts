@@ -13,7 +13,7 @@ import { text } from "node:stream/consumers";
 import { urlToHttpOptions } from "node:url";
 import type { Environment } from "../config/command-line.ts";
 import { UsageError } from "../config/usage-error.ts";
-import type { StatusDocument } from "../http/status-document.ts";
+import type { StatusDocument } from "../api/status-document.ts";
 import { codeOf, errorText } from "../text.ts";
 
 /**

@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { alertmanagerFromUrl } from "../../src/config/alertmanager-config.ts";
-import type { SavedPaging } from "../../src/pager/alert.ts";
-import type { Request } from "../../src/pager/connection.ts";
+import type { SavedPaging } from "../../src/alerting/alert.ts";
+import type { Request } from "../../src/net/connection.ts";
 import {
   createPager,
   type Pager,
   type PagerOptions,
-} from "../../src/pager/pager.ts";
+} from "../../src/notify/pager.ts";
 import { record } from "../../src/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {

@@ -8,9 +8,9 @@ import {
   chromium,
   type Page,
 } from "playwright-core";
-import type { StatusDocument } from "../../src/http/status-document.ts";
-import { serve } from "./serve.ts";
-import { noCorosync, partition, quorate } from "./statuses.ts";
+import type { StatusDocument } from "../../src/api/status-document.ts";
+import { serve } from "../http/serve.ts";
+import { noCorosync, partition, quorate } from "../api/statuses.ts";
 
 let browser: Browser;
 before(async () => {

@@ -1,6 +1,6 @@
 // GET /: the status page. page.js fetches it every 2 seconds and replaces the sections that changed. Without JavaScript
 // the browser reloads it.
-import type { AlertmanagerStatus } from "../pager/sender.ts";
+import type { AlertmanagerStatus } from "../notify/sender.ts";
 import { changeLines, type RecordedChange } from "../quorum/change.ts";
 import { type Html, html } from "./html.ts";
 import type {
@@ -8,7 +8,7 @@ import type {
   StatusLink,
   StatusNode,
   StatusQuorum,
-} from "./status-document.ts";
+} from "../api/status-document.ts";
 
 const SHOWN_CHANGES = 12;
 

@@ -13,10 +13,10 @@ import {
   resume,
   type SavedPaging,
   updatePaging,
-} from "./alert.ts";
-import { connectTo, type Request } from "./connection.ts";
+} from "../alerting/alert.ts";
+import { connectTo, type Request } from "../net/connection.ts";
 import { type AlertmanagerStatus, startSender } from "./sender.ts";
-import { alertLabels, type Labels } from "./text.ts";
+import { alertLabels, type Labels } from "../alerting/text.ts";
 
 export interface PagerOptions {
   readonly alertmanagers: readonly AlertmanagerConfig[];

@@ -2,9 +2,9 @@
 import type { Log } from "../log.ts";
 import type { Instant } from "../quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
-import type { Alert } from "./alert.ts";
-import type { Request } from "./connection.ts";
-import type { Labels } from "./text.ts";
+import type { Alert } from "../alerting/alert.ts";
+import type { Request } from "../net/connection.ts";
+import type { Labels } from "../alerting/text.ts";
 
 /** State of the connection to one Alertmanager. */
 export type AlertmanagerStatus = ReturnType<

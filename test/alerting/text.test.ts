@@ -1,7 +1,7 @@
 // The alert names what a person has to look at.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { annotate } from "../../src/pager/text.ts";
+import { annotate } from "../../src/alerting/text.ts";
 import { at, cmap, healthy, membership, run } from "../quorum/events.ts";
 
 test("a missing node that has no name is told with its addresses", () => {

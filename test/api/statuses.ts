@@ -3,7 +3,7 @@ import { explainFailure } from "../../src/corosync/errors.ts";
 import type {
   StatusDocument,
   StatusQuorum,
-} from "../../src/http/status-document.ts";
+} from "../../src/api/status-document.ts";
 import type { RecordedChange } from "../../src/quorum/change.ts";
 
 const names = ["pve1", "pve2", "pve3", "pve4", "pve5"];
