@@ -9,7 +9,7 @@ fail() {
 }
 
 packages='g++ make python3 libvotequorum-dev libcmap-dev'
-lab='corosync corosync-qnetd corosync-qdevice iproute2'
+lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
 monitoring='prometheus prometheus-alertmanager'
 packaging='git rpm binutils apt-utils createrepo-c gnupg'
 all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget"

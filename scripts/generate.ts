@@ -64,10 +64,13 @@ ${Object.entries(metrics).map(metricRow).join("\n")}
   .join("\n")}`;
 }
 
-function metricRow([name, [help, , labels = []]]: [string, Metric]): string {
+function metricRow([name, { help, labelNames = [] }]: [
+  string,
+  Metric,
+]): string {
   const type = name.endsWith("_total") ? "counter" : "gauge";
-  const labelNames = labels.map((label) => `\`${label}\``).join(", ");
-  return `| \`${name}\` | ${type} | ${labelNames} | ${help} |`;
+  const labels = labelNames.map((label) => `\`${label}\``).join(", ");
+  return `| \`${name}\` | ${type} | ${labels} | ${help} |`;
 }
 
 function runbooksPage(): string {

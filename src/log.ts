@@ -80,7 +80,7 @@ function logfmtValue(value: unknown): string {
 
 /** Logs one line with the fields of the change. */
 export function logChange(log: Log, change: Change): void {
-  const [level, message] = changeLines[change.kind];
+  const { level, message } = changeLines[change.kind];
   // Not observed directly: it happened between `since` and the time of this line.
   const since = change.since && new Date(change.since.realtimeMs);
   log[level]({ ...change, kind: undefined, at: undefined, since }, message);

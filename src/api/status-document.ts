@@ -1,8 +1,7 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
 import { explainFailure } from "../corosync/errors.ts";
-import type { AlertmanagerStatus } from "../notify/sender.ts";
-import type { RecordedChange } from "../quorum/change.ts";
+import { changeKinds, type RecordedChange } from "../quorum/change.ts";
 import {
   type Current,
   current,
@@ -17,13 +16,23 @@ import { type Flag, flagBits, hasFlag } from "../quorum/flags.ts";
 import { identity, nodeName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import { explainMissing } from "../why/alone.ts";
+import type {
+  AlertmanagerStatus,
+  ReceiverStatus,
+  StatusConfig,
+  StatusDocument,
+  StatusListener,
+  StatusNode,
+  StatusQuorum,
+} from "./status.ts";
 
-/** docs/openapi.yaml explains each field. `null`: not known now. */
-export type StatusDocument = ReturnType<typeof statusDocument>;
-export type StatusQuorum = ReturnType<typeof statusQuorum>;
-export type StatusConfig = ReturnType<typeof statusConfig>;
-export type StatusNode = StatusQuorum["nodes"][number];
-export type StatusLink = StatusDocument["links"][number];
+export type {
+  StatusConfig,
+  StatusDocument,
+  StatusLink,
+  StatusNode,
+  StatusQuorum,
+} from "./status.ts";
 
 export interface StatusSources {
   readonly version: string;
@@ -33,9 +42,15 @@ export interface StatusSources {
   readonly history: readonly RecordedChange[];
   readonly alertmanagers: readonly AlertmanagerStatus[];
   readonly problems: readonly string[];
+  readonly hostname?: string;
+  readonly listeners?: readonly StatusListener[];
+  readonly receivers?: readonly ReceiverStatus[];
 }
 
-export function statusDocument(sources: StatusSources, now: Instant) {
+export function statusDocument(
+  sources: StatusSources,
+  now: Instant,
+): StatusDocument {
   const { version, state, isRestored, alertmanagers, problems } = sources;
   const quorum = current(state, now);
   const { clusterName, nodeName: ownName } = identity(state);
@@ -63,6 +78,11 @@ export function statusDocument(sources: StatusSources, now: Instant) {
       : null,
     alertmanagers,
     problems,
+    nodeId: state.infos[0]?.nodeId ?? state.config?.ownNodeId ?? null,
+    hostname: sources.hostname ?? "",
+    listeners: sources.listeners ?? [],
+    eventKinds: changeKinds,
+    receivers: sources.receivers ?? [],
   };
 }
 
@@ -84,7 +104,7 @@ function statusQuorum(
   { state, history }: StatusSources,
   quorum: Current,
   now: Instant,
-) {
+): StatusQuorum {
   const absent = missing(quorum);
   const { qdevice, ringNodeId, flags } = quorum;
   return {
@@ -119,13 +139,17 @@ function statusQuorum(
   };
 }
 
-function nodeState(node: SeenNode) {
+function nodeState(node: SeenNode): StatusNode["state"] {
   if (isMember(node)) return "member";
   if (node.state === DEAD) return "dead";
   return node.state === LEAVING ? "leaving" : "unknown";
 }
 
-function statusConfig({ configVersion, nodes, quorum }: ClusterConfig) {
+function statusConfig({
+  configVersion,
+  nodes,
+  quorum,
+}: ClusterConfig): StatusConfig {
   return {
     version: configVersion ?? null,
     nodes: nodes.map(({ nodeId, name, addresses }) => {

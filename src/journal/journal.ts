@@ -5,7 +5,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import { inBackground } from "../background.ts";
 import { UsageError } from "../config/usage-error.ts";
 import type { Log } from "../log.ts";
-import { type Change, record, type RecordedChange } from "../quorum/change.ts";
+import {
+  type Change,
+  record,
+  type RecordedChange,
+  type RecordedEvent,
+} from "../quorum/change.ts";
 import type { Instant } from "../quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 import {
@@ -161,6 +166,8 @@ export function openJournal<Saved>(
     },
     /** The last 10,000 changes, oldest first. */
     history: () => history,
+    /** The same, with the events of a newer version. */
+    events: (): readonly RecordedEvent[] => history,
     /** Returns a function that unsubscribes. */
     subscribe(listener: Listener): () => void {
       listeners.add(listener);

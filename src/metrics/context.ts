@@ -43,56 +43,56 @@ const links: Metrics = {
 };
 
 const totem: Metrics = {
-  corosync_totem_token_losses_total: [
-    "How often the token was lost in operation (stats.srp.operational_token_lost).",
-    ({ stats }) => stats?.totem.tokenLost,
-  ],
-  corosync_totem_consensus_timeouts_total: [
-    "How often the nodes did not agree on a membership in time (stats.srp.consensus_timeouts).",
-    ({ stats }) => stats?.totem.consensusTimeouts,
-  ],
-  corosync_totem_retransmits_total: [
-    "Retransmitted messages (stats.srp.mcast_retx).",
-    ({ stats }) => stats?.totem.retransmits,
-  ],
-  corosync_totem_firewall_enabled_or_nic_failure: [
-    "Whether corosync could not agree with other nodes on the members for a long time, usually because of a firewall or a failed connection (stats.srp.firewall_enabled_or_nic_failure).",
-    ({ stats }) => stats?.totem.firewallEnabledOrNicFailure,
-  ],
-  corosync_totem_token_timeout_seconds: [
-    "Token timeout (runtime.config.totem.token).",
-    ({ config }) => config?.tokenTimeoutSeconds,
-  ],
+  corosync_totem_token_losses_total: {
+    help: "How often the token was lost in operation (stats.srp.operational_token_lost).",
+    read: ({ stats }) => stats?.totem.tokenLost,
+  },
+  corosync_totem_consensus_timeouts_total: {
+    help: "How often the nodes did not agree on a membership in time (stats.srp.consensus_timeouts).",
+    read: ({ stats }) => stats?.totem.consensusTimeouts,
+  },
+  corosync_totem_retransmits_total: {
+    help: "Retransmitted messages (stats.srp.mcast_retx).",
+    read: ({ stats }) => stats?.totem.retransmits,
+  },
+  corosync_totem_firewall_enabled_or_nic_failure: {
+    help: "Whether corosync could not agree with other nodes on the members for a long time, usually because of a firewall or a failed connection (stats.srp.firewall_enabled_or_nic_failure).",
+    read: ({ stats }) => stats?.totem.firewallEnabledOrNicFailure,
+  },
+  corosync_totem_token_timeout_seconds: {
+    help: "Token timeout (runtime.config.totem.token).",
+    read: ({ config }) => config?.tokenTimeoutSeconds,
+  },
 };
 
 const scheduling: Metrics = {
-  corosync_scheduling_pauses_total: [
-    "How often corosync got no CPU time for most of a token timeout, since the exporter started (stats.schedmiss).",
-    ({ stats, state }) => stats && state.pauseCount,
-  ],
+  corosync_scheduling_pauses_total: {
+    help: "How often corosync got no CPU time for most of a token timeout, since the exporter started (stats.schedmiss).",
+    read: ({ stats, state }) => stats && state.pauseCount,
+  },
 };
 
 const configuration: Metrics = {
-  corosync_config_version: [
-    "Version of the running configuration (totem.config_version).",
-    ({ config }) => config?.configVersion,
-  ],
-  corosync_config_hash: [
-    "Hash of config_version, node list and expected votes; equal on all nodes with the same configuration (totem.config_version, nodelist, votequorum_info.node_expected_votes).",
-    configHash,
-  ],
-  corosync_reload_failed: [
-    "Whether the last reload of the configuration failed (config.reload_status, config.totemconfig_reload_in_progress).",
-    ({ config }) => config?.isReloadFailed,
-  ],
-  corosync_wait_for_all_status: [
-    "Whether corosync waits for all nodes before it grants quorum (runtime.votequorum.wait_for_all_status).",
-    ({ config }) => config?.isWaitingForAll,
-  ],
-  corosync_qdevice_configured: [
-    "Whether a quorum device is configured (quorum.device.model).",
-    ({ config }) => config?.hasQdevice,
-  ],
+  corosync_config_version: {
+    help: "Version of the running configuration (totem.config_version).",
+    read: ({ config }) => config?.configVersion,
+  },
+  corosync_config_hash: {
+    help: "Hash of config_version, node list and expected votes; equal on all nodes with the same configuration (totem.config_version, nodelist, votequorum_info.node_expected_votes).",
+    read: configHash,
+  },
+  corosync_reload_failed: {
+    help: "Whether the last reload of the configuration failed (config.reload_status, config.totemconfig_reload_in_progress).",
+    read: ({ config }) => config?.isReloadFailed,
+  },
+  corosync_wait_for_all_status: {
+    help: "Whether corosync waits for all nodes before it grants quorum (runtime.votequorum.wait_for_all_status).",
+    read: ({ config }) => config?.isWaitingForAll,
+  },
+  corosync_qdevice_configured: {
+    help: "Whether a quorum device is configured (quorum.device.model).",
+    read: ({ config }) => config?.hasQdevice,
+  },
 };
 
 export const context: Section = {
@@ -107,16 +107,19 @@ function link(
   help: string,
   value: (link: KnetLink, state: State) => number | boolean | undefined,
 ): Metric {
-  return [
+  return {
     help,
-    ({ stats, state }) =>
+    read: ({ stats, state }) =>
       stats?.links.map((each) => {
         const { nodeId, link } = each;
         const peer = peerLabels(nodeName(state.config, nodeId), nodeId);
-        return [{ ...peer, link: String(link) }, value(each, state)];
+        return {
+          labels: { ...peer, link: String(link) },
+          value: value(each, state),
+        };
       }),
-    [...peerLabelNames, "link"],
-  ];
+    labelNames: [...peerLabelNames, "link"],
+  };
 }
 
 /** Must not change between versions, because nodes can run different ones. */

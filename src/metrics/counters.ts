@@ -7,52 +7,53 @@ export const counters: Section = {
   absent:
     "Absent until the journal was read, 5 s at most. They survive restarts and reboots.",
   metrics: {
-    votequorum_quorum_changes_total: [
-      "How often quorum was gained or lost; a node that boots has lost nothing (quorum callback, votequorum_getinfo).",
-      ({ counters }) =>
+    votequorum_quorum_changes_total: {
+      help: "How often quorum was gained or lost; a node that boots has lost nothing (quorum callback, votequorum_getinfo).",
+      read: ({ counters }) =>
         counters && [
-          [{ to: "quorate" }, counters.quorumGained],
-          [{ to: "inquorate" }, counters.quorumLost],
+          { labels: { to: "quorate" }, value: counters.quorumGained },
+          { labels: { to: "inquorate" }, value: counters.quorumLost },
         ],
-      ["to"],
-    ],
-    votequorum_inquorate_seconds_total: [
-      "Time without quorum (votequorum_getinfo).",
-      ({ counters }) => counters && counters.inquorateMs / 1000,
-    ],
-    votequorum_unobserved_seconds_total: [
-      "Time in which corosync did not answer or the exporter did not run (votequorum_getinfo).",
-      ({ counters, state, at }) => counters && unobservedMs(state, at) / 1000,
-    ],
-    votequorum_expected_votes_changes_total: [
-      "How often expected votes changed (expected votes callback, votequorum_getinfo).",
-      ({ counters }) =>
+      labelNames: ["to"],
+    },
+    votequorum_inquorate_seconds_total: {
+      help: "Time without quorum (votequorum_getinfo).",
+      read: ({ counters }) => counters && counters.inquorateMs / 1000,
+    },
+    votequorum_unobserved_seconds_total: {
+      help: "Time in which corosync did not answer or the exporter did not run (votequorum_getinfo).",
+      read: ({ counters, state, at }) =>
+        counters && unobservedMs(state, at) / 1000,
+    },
+    votequorum_expected_votes_changes_total: {
+      help: "How often expected votes changed (expected votes callback, votequorum_getinfo).",
+      read: ({ counters }) =>
         counters && [
-          [{ direction: "up" }, counters.expectedVotesUp],
-          [{ direction: "down" }, counters.expectedVotesDown],
+          { labels: { direction: "up" }, value: counters.expectedVotesUp },
+          { labels: { direction: "down" }, value: counters.expectedVotesDown },
         ],
-      ["direction"],
-    ],
-    votequorum_total_votes_changes_total: [
-      "How often total votes changed (votequorum_getinfo).",
-      ({ counters }) =>
+      labelNames: ["direction"],
+    },
+    votequorum_total_votes_changes_total: {
+      help: "How often total votes changed (votequorum_getinfo).",
+      read: ({ counters }) =>
         counters && [
-          [{ direction: "up" }, counters.totalVotesUp],
-          [{ direction: "down" }, counters.totalVotesDown],
+          { labels: { direction: "up" }, value: counters.totalVotesUp },
+          { labels: { direction: "down" }, value: counters.totalVotesDown },
         ],
-      ["direction"],
-    ],
-    votequorum_last_quorum_loss_timestamp_seconds: [
-      "When quorum was lost last, as Unix time; 0: never (quorum callback).",
-      ({ counters }) => counters && counters.lastQuorumLossMs / 1000,
-    ],
-    votequorum_last_quorum_gain_timestamp_seconds: [
-      "When quorum was gained last, as Unix time; 0: never (quorum callback).",
-      ({ counters }) => counters && counters.lastQuorumGainMs / 1000,
-    ],
-    votequorum_last_reset_timestamp_seconds: [
-      "When this host was reset last, as Unix time, at most 10 s too early; 0: never (boot ID, journal).",
-      ({ counters }) => counters && counters.lastResetMs / 1000,
-    ],
+      labelNames: ["direction"],
+    },
+    votequorum_last_quorum_loss_timestamp_seconds: {
+      help: "When quorum was lost last, as Unix time; 0: never (quorum callback).",
+      read: ({ counters }) => counters && counters.lastQuorumLossMs / 1000,
+    },
+    votequorum_last_quorum_gain_timestamp_seconds: {
+      help: "When quorum was gained last, as Unix time; 0: never (quorum callback).",
+      read: ({ counters }) => counters && counters.lastQuorumGainMs / 1000,
+    },
+    votequorum_last_reset_timestamp_seconds: {
+      help: "When this host was reset last, as Unix time, at most 10 s too early; 0: never (boot ID, journal).",
+      read: ({ counters }) => counters && counters.lastResetMs / 1000,
+    },
   },
 };

@@ -1,5 +1,5 @@
 // Registers all metrics on one prom-client registry. Each subject has a file with its metrics.
-import { Counter, Gauge, Registry } from "./prom-client.ts";
+import { Counter, Gauge, Registry } from "prom-client";
 import { current, currentConfig, currentStats } from "../quorum/current.ts";
 import { identity } from "../quorum/names.ts";
 import { context } from "./context.ts";
@@ -60,25 +60,25 @@ function takeScrape(sources: MetricsSources): Scrape {
 }
 
 function register(
-  registry: InstanceType<typeof Registry>,
+  registry: Registry,
   name: string,
-  [help, read, labels = []]: Metric,
+  { help, read, labelNames = [] }: Metric,
   scrape: () => Scrape,
 ): void {
   const Type = name.endsWith("_total") ? Counter : Gauge;
   new Type({
     name,
     help,
-    labelNames: [...labels],
+    labelNames,
     registers: [registry],
     collect() {
       this.reset();
       // reset() sets a metric without labels to 0, which is wrong if the value is unknown.
       this.remove({});
-      for (const [sampleLabels, value] of samples(read(scrape()))) {
+      for (const { labels, value } of samples(read(scrape()))) {
         // prom-client fails the whole scrape for one NaN.
         if (value !== undefined && Number.isFinite(Number(value))) {
-          this.inc(sampleLabels, Number(value));
+          this.inc(labels, Number(value));
         }
       }
     },
@@ -86,5 +86,5 @@ function register(
 }
 
 function samples(read: Value | readonly Sample[]): readonly Sample[] {
-  return typeof read === "object" ? read : [[{}, read]];
+  return typeof read === "object" ? read : [{ labels: {}, value: read }];
 }

@@ -20,36 +20,39 @@ export const nodes: Section = {
   absent:
     "While `votequorum_up` is 0, state and votes are absent. Joins and leaves are absent until the journal was read.",
   metrics: {
-    votequorum_node_state: [
-      "1 for the state that a node is in; configured nodes that were never seen are dead (votequorum_info.node_state).",
-      ({ quorum }) =>
+    votequorum_node_state: {
+      help: "1 for the state that a node is in; configured nodes that were never seen are dead (votequorum_info.node_state).",
+      read: ({ quorum }) =>
         quorum?.nodes.flatMap((peer) =>
           Object.entries(states).map(([state, number]): Sample => {
             const labels = peerLabels(peer.name, peer.nodeId);
-            return [{ ...labels, state }, peer.state === number];
+            return {
+              labels: { ...labels, state },
+              value: peer.state === number,
+            };
           }),
         ),
-      [...peerLabelNames, "state"],
-    ],
-    votequorum_node_votes: [
-      "Votes of a node; none while it was never seen (votequorum_info.node_votes).",
-      ({ quorum }) =>
-        quorum?.nodes.map(({ name, nodeId, votes }) => [
-          peerLabels(name, nodeId),
-          votes,
-        ]),
-      peerLabelNames,
-    ],
-    votequorum_node_joins_total: [
-      "How often a node joined the partition of this node (node list callback).",
-      (scrape) => counted(scrape, "joins"),
-      peerLabelNames,
-    ],
-    votequorum_node_leaves_total: [
-      "How often a node left the partition of this node (node list callback).",
-      (scrape) => counted(scrape, "leaves"),
-      peerLabelNames,
-    ],
+      labelNames: [...peerLabelNames, "state"],
+    },
+    votequorum_node_votes: {
+      help: "Votes of a node; none while it was never seen (votequorum_info.node_votes).",
+      read: ({ quorum }) =>
+        quorum?.nodes.map(({ name, nodeId, votes }) => ({
+          labels: peerLabels(name, nodeId),
+          value: votes,
+        })),
+      labelNames: peerLabelNames,
+    },
+    votequorum_node_joins_total: {
+      help: "How often a node joined the partition of this node (node list callback).",
+      read: (scrape) => counted(scrape, "joins"),
+      labelNames: peerLabelNames,
+    },
+    votequorum_node_leaves_total: {
+      help: "How often a node left the partition of this node (node list callback).",
+      read: (scrape) => counted(scrape, "leaves"),
+      labelNames: peerLabelNames,
+    },
   },
 };
 
@@ -64,8 +67,8 @@ function counted(
     configured.length > 0
       ? configured
       : Object.keys(counters.nodes).map(Number);
-  return nodeIds.map((nodeId) => [
-    peerLabels(nodeName(state.config, nodeId), nodeId),
-    counters.nodes[nodeId]?.[what] ?? 0,
-  ]);
+  return nodeIds.map((nodeId) => ({
+    labels: peerLabels(nodeName(state.config, nodeId), nodeId),
+    value: counters.nodes[nodeId]?.[what] ?? 0,
+  }));
 }

@@ -16,75 +16,78 @@ export const quorum: Section = {
   title: "Quorum and votes",
   absent: "While `votequorum_up` is 0, all others are absent.",
   metrics: {
-    votequorum_up: [
-      "Whether corosync answered within the last poll interval plus timeout (votequorum_getinfo).",
-      ({ quorum }) => quorum !== undefined,
-    ],
-    votequorum_quorate: [
-      "Whether the partition of this node has quorum (VOTEQUORUM_INFO_QUORATE).",
-      ({ quorum }) => quorum?.quorate,
-    ],
-    votequorum_expected_votes: [
-      "Votes that this node expects in the whole cluster (votequorum_info.node_expected_votes).",
-      ({ quorum }) => quorum?.expectedVotes,
-    ],
-    votequorum_highest_expected_votes: [
-      "Highest expected votes of any node in this partition (votequorum_info.highest_expected).",
-      ({ quorum }) => quorum?.highestExpectedVotes,
-    ],
-    votequorum_total_votes: [
-      "Votes present in this partition, with those of the quorum device (votequorum_info.total_votes).",
-      ({ quorum }) => quorum?.totalVotes,
-    ],
-    votequorum_quorum_votes: [
-      "Votes needed for quorum (votequorum_info.quorum).",
-      ({ quorum }) => quorum?.quorumVotes,
-    ],
-    votequorum_node_failures_tolerated: [
-      "How many of the nodes with the most votes may fail at once with quorum kept; 0 without quorum (computed from votequorum_info).",
-      ({ quorum }) => quorum?.nodeFailuresTolerated,
-    ],
-    votequorum_missing_voters: [
-      "Nodes that are no members of this partition, plus 1 if a quorum device is configured and does not vote (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
-      missingVoters,
-    ],
-    votequorum_flag: [
-      "Whether an option of votequorum(5) is in force (votequorum_info.flags).",
-      ({ quorum }) =>
+    votequorum_up: {
+      help: "Whether corosync answered within the last poll interval plus timeout (votequorum_getinfo).",
+      read: ({ quorum }) => quorum !== undefined,
+    },
+    votequorum_quorate: {
+      help: "Whether the partition of this node has quorum (VOTEQUORUM_INFO_QUORATE).",
+      read: ({ quorum }) => quorum?.quorate,
+    },
+    votequorum_expected_votes: {
+      help: "Votes that this node expects in the whole cluster (votequorum_info.node_expected_votes).",
+      read: ({ quorum }) => quorum?.expectedVotes,
+    },
+    votequorum_highest_expected_votes: {
+      help: "Highest expected votes of any node in this partition (votequorum_info.highest_expected).",
+      read: ({ quorum }) => quorum?.highestExpectedVotes,
+    },
+    votequorum_total_votes: {
+      help: "Votes present in this partition, with those of the quorum device (votequorum_info.total_votes).",
+      read: ({ quorum }) => quorum?.totalVotes,
+    },
+    votequorum_quorum_votes: {
+      help: "Votes needed for quorum (votequorum_info.quorum).",
+      read: ({ quorum }) => quorum?.quorumVotes,
+    },
+    votequorum_node_failures_tolerated: {
+      help: "How many of the nodes with the most votes may fail at once with quorum kept; 0 without quorum (computed from votequorum_info).",
+      read: ({ quorum }) => quorum?.nodeFailuresTolerated,
+    },
+    votequorum_missing_voters: {
+      help: "Nodes that are no members of this partition, plus 1 if a quorum device is configured and does not vote (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
+      read: missingVoters,
+    },
+    votequorum_flag: {
+      help: "Whether an option of votequorum(5) is in force (votequorum_info.flags).",
+      read: ({ quorum }) =>
         quorum &&
-        options.map((flag) => [{ flag }, hasFlag(quorum.flags, flag)]),
-      ["flag"],
-    ],
-    votequorum_qdevice_registered: [
-      "Whether a quorum device is registered at this node (VOTEQUORUM_INFO_QDEVICE_REGISTERED).",
-      ({ quorum }) => quorum?.qdevice.isRegistered,
-    ],
-    votequorum_qdevice_alive: [
-      "Whether the quorum device polls votequorum in time (VOTEQUORUM_INFO_QDEVICE_ALIVE).",
-      ({ quorum }) => quorum?.qdevice.isAlive,
-    ],
-    votequorum_qdevice_cast_vote: [
-      "Whether the quorum device votes for this node (VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
-      ({ quorum }) => quorum?.qdevice.castsVote,
-    ],
-    votequorum_qdevice_votes: [
-      "Votes of the quorum device, cast or not (votequorum_info.qdevice_votes).",
-      ({ quorum }) => quorum?.qdevice.votes,
-    ],
-    votequorum_ring_representative_node_id: [
-      "Node ID that leads this partition: nodes with the same one are together (ring ID of the node list callback).",
-      ({ quorum }) => quorum?.ringNodeId,
-    ],
-    votequorum_sync_in_progress: [
-      "Whether a change of members has begun and not ended (node list and quorum callbacks, stats.srp.gather_entered).",
-      ({ quorum }) => quorum?.isSyncing,
-    ],
-    votequorum_sync_blocked_seconds: [
-      "How long no change of members has ended, so that services are blocked; 0 while that takes no longer than normal (node list and quorum callbacks, stats.srp.gather_entered).",
-      ({ quorum, at: { monotonicMs } }) =>
+        options.map((flag) => ({
+          labels: { flag },
+          value: hasFlag(quorum.flags, flag),
+        })),
+      labelNames: ["flag"],
+    },
+    votequorum_qdevice_registered: {
+      help: "Whether a quorum device is registered at this node (VOTEQUORUM_INFO_QDEVICE_REGISTERED).",
+      read: ({ quorum }) => quorum?.qdevice.isRegistered,
+    },
+    votequorum_qdevice_alive: {
+      help: "Whether the quorum device polls votequorum in time (VOTEQUORUM_INFO_QDEVICE_ALIVE).",
+      read: ({ quorum }) => quorum?.qdevice.isAlive,
+    },
+    votequorum_qdevice_cast_vote: {
+      help: "Whether the quorum device votes for this node (VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
+      read: ({ quorum }) => quorum?.qdevice.castsVote,
+    },
+    votequorum_qdevice_votes: {
+      help: "Votes of the quorum device, cast or not (votequorum_info.qdevice_votes).",
+      read: ({ quorum }) => quorum?.qdevice.votes,
+    },
+    votequorum_ring_representative_node_id: {
+      help: "Node ID that leads this partition: nodes with the same one are together (ring ID of the node list callback).",
+      read: ({ quorum }) => quorum?.ringNodeId,
+    },
+    votequorum_sync_in_progress: {
+      help: "Whether a change of members has begun and not ended (node list and quorum callbacks, stats.srp.gather_entered).",
+      read: ({ quorum }) => quorum?.isSyncing,
+    },
+    votequorum_sync_blocked_seconds: {
+      help: "How long no change of members has ended, so that services are blocked; 0 while that takes no longer than normal (node list and quorum callbacks, stats.srp.gather_entered).",
+      read: ({ quorum, at: { monotonicMs } }) =>
         quorum &&
         (monotonicMs - (quorum.blockedSince?.monotonicMs ?? monotonicMs)) / 1e3,
-    ],
+    },
   },
 };
 

@@ -1,5 +1,5 @@
 // What the metrics of each subject have in common.
-import type { AlertmanagerStatus } from "../notify/sender.ts";
+import type { AlertmanagerStatus, ReceiverStatus } from "../api/status.ts";
 import type { ClusterConfig } from "../quorum/cluster-config.ts";
 import type { CmapStats } from "../quorum/cmap-stats.ts";
 import type { Instant } from "../quorum/corosync-event.ts";
@@ -12,6 +12,7 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly now: () => Instant;
   readonly journalErrors: () => number;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
+  readonly receivers?: () => readonly ReceiverStatus[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
   readonly build: { readonly version: string; readonly revision: string };
@@ -27,19 +28,21 @@ export interface Section {
 /** By name. A counter if the name ends with `_total`, otherwise a gauge. */
 export type Metrics = Readonly<Record<string, Metric>>;
 
-/**
- * @param help ends with the source: a call or field of votequorum, or a key of cmap
- * @param labels in addition to `cluster_name` and `node_name`, which all metrics have
- */
-export type Metric = readonly [
-  help: string,
-  read: (scrape: Scrape) => Value | readonly Sample[],
-  labels?: readonly string[],
-];
+export interface Metric {
+  /** Ends with the source: a call or field of votequorum, or a key of cmap. */
+  readonly help: string;
+  readonly read: (scrape: Scrape) => Value | readonly Sample[];
+  /** In addition to `cluster_name` and `node_name`, which all metrics have. */
+  readonly labelNames?: readonly string[];
+}
 
 /** If undefined, there is no series. */
 export type Value = number | boolean | undefined;
-export type Sample = readonly [Readonly<Record<string, string>>, Value];
+
+export interface Sample {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly value: Value;
+}
 
 /** The state at the time of the scrape, read once, so that all series are consistent. */
 export interface Scrape {

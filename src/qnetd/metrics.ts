@@ -1,5 +1,5 @@
 // The metrics of the quorum device's side, in Prometheus' text format.
-import { Gauge, Registry } from "../metrics/prom-client.ts";
+import { Gauge, Registry } from "prom-client";
 import type { Cluster } from "./ask.ts";
 
 /** @param clusters undefined if corosync-qnetd does not answer */

@@ -2,12 +2,16 @@
 import type { Failure, Instant } from "./corosync-event.ts";
 
 /** A value that changed. The first known value is not a change. */
-export type Change = {
+export type Change = ChangeFacts & {
   /** When the change was observed. */
   readonly at: Instant;
   /** Set if the change was not observed directly: it happened between `since` and `at`. */
   readonly since?: Instant;
-} & (
+};
+
+export type ChangeKind = ChangeFacts["kind"];
+
+export type ChangeFacts =
   | { readonly kind: "quorum-lost" | "quorum-gained" }
   | {
       readonly kind: "expected-votes-changed" | "total-votes-changed";
@@ -18,60 +22,130 @@ export type Change = {
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
   /** A knet link to another node. */
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
-  /** corosync ended, hangs or refuses access. */
+  /** corosync exited, hangs or refuses access. */
   | ({ readonly kind: "corosync-lost" } & Failure)
   | { readonly kind: "corosync-back" }
-  /** corosync got no CPU time for so long, until `at`. */
+  /** corosync got no CPU time for this long, until `at`. */
   | { readonly kind: "corosync-paused"; readonly seconds: number }
-  /** The first start of the exporter in this boot. `since` is the last sign of life in the boot before. */
+  /** The first start of the exporter in this boot. `since` is the last sign of life in the previous boot. */
   | {
       readonly kind: "host-booted";
-      /** Whether the exporter was told to stop in the boot before, which an orderly shutdown does. */
+      /** Whether the exporter was told to stop in the previous boot, as in a clean shutdown. */
       readonly wasStopped: boolean;
     }
-  /** From then on this journal has boots and pauses, and also before `since`, the last sign of life of the exporter. */
+  /** Nothing was observed between `since`, the last sign of life of the previous exporter, and `at`. */
   | { readonly kind: "exporter-started" }
-);
+  /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
+  | ({ readonly kind: "totem-configured" } & TotemSettings)
+  /** Near misses between `since` and `at`: the token came back, but after more than half its timeout. */
+  | {
+      readonly kind: "token-late";
+      readonly count: number;
+      /** The longest of them. */
+      readonly gapSeconds: number;
+      readonly tokenTimeoutSeconds: number;
+    }
+  /** The token has been away for a whole timeout. It was last seen at `since`. */
+  | { readonly kind: "token-lost" }
+  /** The token circulates again, `gapSeconds` after it was last seen. */
+  | { readonly kind: "token-back"; readonly gapSeconds: number }
+  /** Signs of a bad network in the minute before an incident, which began at `since`. */
+  | {
+      readonly kind: "ring-degraded";
+      readonly retransmits: number;
+      /** Only the worst ones. */
+      readonly links: readonly DegradedLink[];
+    };
 
 interface Peer {
   readonly nodeId: number;
   readonly nodeName: string;
 }
 
-type LogLevel = "debug" | "info" | "warn" | "error";
+export interface TotemSettings {
+  readonly tokenTimeoutSeconds: number;
+  readonly consensusTimeoutSeconds: number;
+  /** knet, udp or udpu. */
+  readonly transport: string;
+  /** The configured link numbers. */
+  readonly links: readonly number[];
+}
 
-/** For log and status page: level and message. The API lists the kinds in this order. */
-export const changeLines = {
-  "quorum-lost": ["error", "Quorum lost"],
-  "quorum-gained": ["info", "Quorum gained"],
-  "expected-votes-changed": ["warn", "Expected votes changed"],
-  "total-votes-changed": ["info", "Total votes changed"],
-  "node-joined": ["info", "Node joined"],
-  "node-left": ["warn", "Node left"],
-  "qdevice-vote-gained": ["info", "The quorum device votes"],
-  "qdevice-vote-lost": ["warn", "The quorum device does not vote"],
-  "link-up": ["info", "Link up"],
-  "link-down": ["warn", "Link down"],
+/** A value is null if it was not measured. */
+export interface DegradedLink extends Peer {
+  readonly link: number;
+  /** The share of pings without an answer, from 0 to 1. */
+  readonly lossRatio: number | null;
+  readonly recentLatencySeconds: number | null;
+  readonly mtuBytes: number | null;
+}
+
+/** How the log and the status page show a change. */
+export interface ChangeLine {
+  readonly level: "debug" | "info" | "warn" | "error";
+  readonly message: string;
+}
+
+export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
+  "quorum-lost": { level: "error", message: "Quorum lost" },
+  "quorum-gained": { level: "info", message: "Quorum gained" },
+  "expected-votes-changed": {
+    level: "warn",
+    message: "Expected votes changed",
+  },
+  "total-votes-changed": { level: "info", message: "Total votes changed" },
+  "node-joined": { level: "info", message: "Node joined" },
+  "node-left": { level: "warn", message: "Node left" },
+  "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
+  "qdevice-vote-lost": {
+    level: "warn",
+    message: "The quorum device does not vote",
+  },
+  "link-up": { level: "info", message: "Link up" },
+  "link-down": { level: "warn", message: "Link down" },
   // The warning with the reason comes from corosync/.
-  "corosync-lost": ["info", "corosync stopped answering"],
-  "corosync-back": ["info", "corosync answers again"],
-  "corosync-paused": ["warn", "corosync got no CPU time"],
-  "host-booted": ["info", "The host has booted"],
-  "exporter-started": ["debug", "The journal continues"],
-} as const satisfies Record<Change["kind"], readonly [LogLevel, string]>;
+  "corosync-lost": { level: "info", message: "corosync stopped answering" },
+  "corosync-back": { level: "info", message: "corosync answers again" },
+  "corosync-paused": { level: "warn", message: "corosync got no CPU time" },
+  "host-booted": { level: "info", message: "The host has booted" },
+  "exporter-started": { level: "debug", message: "Exporter started" },
+  "totem-configured": { level: "debug", message: "Totem settings" },
+  "token-late": { level: "warn", message: "Token late" },
+  "token-lost": { level: "warn", message: "Token lost" },
+  "token-back": { level: "info", message: "Token back" },
+  "ring-degraded": { level: "warn", message: "Network degraded" },
+};
+
+export const changeKinds: readonly ChangeKind[] =
+  Object.keys(changeLines).filter(isChangeKind);
+
+export function isChangeKind(kind: string): kind is ChangeKind {
+  return Object.hasOwn(changeLines, kind);
+}
+
+/** What all recorded changes have, including those of a newer version. */
+export interface RecordedEvent {
+  /** Increases, also across restarts. */
+  readonly id: number;
+  /** RFC 3339 in UTC. */
+  readonly time: string;
+  /** Only if it was not observed directly: it happened between `since` and `time`. */
+  readonly since?: string;
+  readonly kind: string;
+}
 
 /** A change with an ID and readable times. */
-export type RecordedChange = Readonly<ReturnType<typeof record>>;
+export type RecordedChange = RecordedEvent & ChangeFacts;
 
-export function record({ at, since, ...fields }: Change, id: number) {
+/** False for an event of a newer version. The fields were checked where the event was read. */
+export function isKnownChange(event: RecordedEvent): event is RecordedChange {
+  return isChangeKind(event.kind);
+}
+
+export function record(
+  { at, since, ...facts }: Change,
+  id: number,
+): RecordedChange {
   const time = (each: Instant) => new Date(each.realtimeMs).toISOString();
-  return {
-    /** Increases, also over restarts. */
-    id,
-    /** RFC 3339 in UTC. */
-    time: time(at),
-    /** Only if it was not observed directly: it happened between `since` and `time`. */
-    ...(since && { since: time(since) }),
-    ...fields,
-  };
+  return { id, time: time(at), ...(since && { since: time(since) }), ...facts };
 }

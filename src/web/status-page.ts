@@ -189,7 +189,7 @@ function table(
 
 /** In the words of the log. */
 function changeText(change: RecordedChange): Html {
-  const [level, message] = changeLines[change.kind];
+  const { level, message } = changeLines[change.kind];
   const details = [
     "nodeName" in change && change.nodeName,
     "link" in change && `link ${change.link}`,

@@ -1,0 +1,153 @@
+// Events, as GET /api/v1/events returns them and the journal stores them.
+import * as v from "valibot";
+import {
+  type ChangeKind,
+  isChangeKind,
+  type RecordedChange,
+  type RecordedEvent,
+} from "../quorum/change.ts";
+import {
+  amount,
+  count,
+  described,
+  type ParseResult,
+  parseWith,
+  timestamp,
+} from "./schema.ts";
+
+/** What the API returns without the parameter `kind`. This list never grows: `why` of 0.1.0 misreads other kinds. */
+export const defaultKinds: readonly ChangeKind[] = [
+  "quorum-lost",
+  "quorum-gained",
+  "expected-votes-changed",
+  "total-votes-changed",
+  "node-joined",
+  "node-left",
+  "qdevice-vote-gained",
+  "qdevice-vote-lost",
+  "link-up",
+  "link-down",
+  "corosync-lost",
+  "corosync-back",
+  "corosync-paused",
+  "host-booted",
+  "exporter-started",
+];
+
+const common = {
+  id: described("Increases, also across restarts", count),
+  time: timestamp,
+  since: v.exactOptional(
+    described(
+      "Set if the change was not observed directly: it happened between `since` and `time`",
+      timestamp,
+    ),
+  ),
+};
+
+const peer = { nodeId: count, nodeName: v.string() };
+const votes = { from: count, to: count };
+
+export const totemFields = {
+  tokenTimeoutSeconds: amount,
+  consensusTimeoutSeconds: amount,
+  transport: described("knet, udp or udpu", v.string()),
+  links: described("The configured link numbers", v.array(count)),
+};
+
+export const linkQualityFields = {
+  lossRatio: described(
+    "The share of recent pings without an answer, from 0 to 1",
+    v.nullable(amount),
+  ),
+  recentLatencySeconds: described(
+    "The round-trip time of recent pings",
+    v.nullable(amount),
+  ),
+  mtuBytes: described(
+    "The largest payload, without headers and encryption",
+    v.nullable(count),
+  ),
+};
+
+type EventSchemas = {
+  readonly [Kind in ChangeKind]: v.GenericSchema<
+    unknown,
+    RecordedChange & { readonly kind: Kind }
+  >;
+};
+
+export const eventSchemas: EventSchemas = {
+  "quorum-lost": event("quorum-lost", {}),
+  "quorum-gained": event("quorum-gained", {}),
+  "expected-votes-changed": event("expected-votes-changed", votes),
+  "total-votes-changed": event("total-votes-changed", votes),
+  "node-joined": event("node-joined", peer),
+  "node-left": event("node-left", peer),
+  "qdevice-vote-gained": event("qdevice-vote-gained", {}),
+  "qdevice-vote-lost": event("qdevice-vote-lost", {}),
+  "link-up": event("link-up", { ...peer, link: count }),
+  "link-down": event("link-down", { ...peer, link: count }),
+  "corosync-lost": event("corosync-lost", {
+    call: described("The C function that failed", v.string()),
+    code: described("Such as CS_ERR_LIBRARY or TIMEOUT", v.string()),
+  }),
+  "corosync-back": event("corosync-back", {}),
+  "corosync-paused": event("corosync-paused", {
+    seconds: described("How long it got no CPU time, until `time`", amount),
+  }),
+  "host-booted": event("host-booted", {
+    wasStopped: described(
+      "Whether the previous boot ended with a clean shutdown",
+      v.boolean(),
+    ),
+  }),
+  "exporter-started": described(
+    "The exporter did not run between `since` and `time`",
+    event("exporter-started", {}),
+  ),
+  "totem-configured": event("totem-configured", totemFields),
+  "token-late": event("token-late", {
+    count: described("Near misses between `since` and `time`", count),
+    gapSeconds: described("The longest of them", amount),
+    tokenTimeoutSeconds: amount,
+  }),
+  "token-lost": described(
+    "The token was last seen at `since`",
+    event("token-lost", {}),
+  ),
+  "token-back": event("token-back", { gapSeconds: amount }),
+  "ring-degraded": event("ring-degraded", {
+    retransmits: count,
+    links: v.array(
+      v.looseObject({ ...peer, link: count, ...linkQualityFields }),
+    ),
+  }),
+};
+
+function event<Kind extends ChangeKind, Fields extends v.ObjectEntries>(
+  kind: Kind,
+  fields: Fields,
+) {
+  return v.looseObject({ ...common, kind: v.literal(kind), ...fields });
+}
+
+/** Any event, including those of a newer version. */
+export const anyEventSchema = v.looseObject({
+  ...common,
+  kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
+});
+
+const withKind = v.object({ kind: v.string() });
+
+/** An event of an unknown kind is valid: `isKnownChange` tells them apart. */
+export function parseEvent(input: unknown): ParseResult<RecordedEvent> {
+  const kind = v.is(withKind, input) ? input.kind : "";
+  return parseWith<RecordedEvent>(
+    isChangeKind(kind) ? eventSchemas[kind] : anyEventSchema,
+    input,
+  );
+}
+
+/** The events are parsed one by one, so that a damaged one does not hide the others. */
+export const eventListSchema = v.object({ events: v.array(v.unknown()) });

@@ -1,0 +1,211 @@
+// The response of GET /api/v1/status. `null` means not known now. Optional fields are those that version 0.1.0 lacks.
+import * as v from "valibot";
+import { severities } from "../quorum/finding.ts";
+import { linkQualityFields, totemFields } from "./events.ts";
+import {
+  amount,
+  count,
+  described,
+  type Parsed,
+  type ParseResult,
+  parseWith,
+  timestamp,
+} from "./schema.ts";
+
+export type StatusDocument = Parsed<typeof statusSchema>;
+export type StatusQuorum = Parsed<typeof quorumSchema>;
+export type StatusNode = Parsed<typeof nodeSchema>;
+export type StatusToken = Parsed<typeof tokenSchema>;
+export type StatusConfig = Parsed<typeof configSchema>;
+export type StatusLink = Parsed<typeof linkSchema>;
+export type StatusListener = Parsed<typeof listenerSchema>;
+export type AlertmanagerStatus = Parsed<typeof alertmanagerSchema>;
+export type ReceiverStatus = Parsed<typeof receiverSchema>;
+
+const texts = v.array(v.string());
+
+/** One of these words. Any other word comes from a newer version, and is read as `otherwise`. */
+function oneOf<const Word extends string>(
+  words: readonly Word[],
+  otherwise: Word,
+) {
+  return v.pipe(
+    v.string(),
+    v.transform(
+      (text): string => words.find((word) => word === text) ?? otherwise,
+    ),
+    v.picklist(words),
+  );
+}
+
+const nodeSchema = v.looseObject({
+  nodeId: count,
+  name: v.string(),
+  state: oneOf(["member", "dead", "leaving", "unknown"], "unknown"),
+  votes: v.nullable(count),
+  expectedVotes: v.nullable(count),
+});
+
+const tokenSchema = v.looseObject({
+  state: described(
+    "overdue: away for more than half its timeout; lost: for a whole one",
+    oneOf(["circulating", "overdue", "lost"], "overdue"),
+  ),
+  ageSeconds: described("Time since this node last saw it", amount),
+  timeoutSeconds: amount,
+});
+
+export const quorumSchema = v.looseObject({
+  quorate: v.boolean(),
+  expectedVotes: count,
+  totalVotes: count,
+  quorumVotes: described("Votes needed for quorum", count),
+  nodeFailuresTolerated: count,
+  missing: described("Names of nodes that are not members", texts),
+  causes: described("For people. Programs should read `findings`", texts),
+  flags: texts,
+  qdevice: described(
+    "Null if there is no quorum device",
+    v.nullable(v.looseObject({ votes: count, voting: v.boolean() })),
+  ),
+  ringRepresentative: described(
+    "The same on all nodes of a partition",
+    v.nullable(v.string()),
+  ),
+  syncInProgress: v.boolean(),
+  blockedSince: v.optional(
+    described(
+      "Since when cluster membership is stuck, which blocks services; normally null",
+      v.nullable(timestamp),
+    ),
+    null,
+  ),
+  nodes: v.array(nodeSchema),
+  token: v.exactOptional(v.nullable(tokenSchema)),
+});
+
+const configSchema = v.looseObject({
+  version: v.nullable(count),
+  nodes: v.array(
+    v.looseObject({ nodeId: count, name: v.string(), addresses: texts }),
+  ),
+  quorum: v.optional(
+    described(
+      "The keys `quorum.*` and `runtime.votequorum.*` of cmap that affect quorum",
+      v.record(v.string(), v.union([v.string(), v.number()])),
+    ),
+    {},
+  ),
+  totem: v.exactOptional(v.nullable(v.looseObject(totemFields))),
+});
+
+const linkSchema = v.looseObject({
+  nodeId: count,
+  nodeName: v.string(),
+  link: count,
+  connected: v.boolean(),
+  latencySeconds: described("knet's long-term average", v.nullable(amount)),
+  lossRatio: v.exactOptional(linkQualityFields.lossRatio),
+  recentLatencySeconds: v.exactOptional(linkQualityFields.recentLatencySeconds),
+  mtuBytes: v.exactOptional(linkQualityFields.mtuBytes),
+});
+
+const deliveryFields = {
+  pending: described(
+    "Above 0 while it has not accepted the latest notification or does not answer",
+    count,
+  ),
+  error: described(
+    "Null if the last request succeeded",
+    v.nullable(v.string()),
+  ),
+  sent: count,
+  failed: count,
+};
+
+const alertmanagerSchema = v.looseObject({
+  url: v.string(),
+  ...deliveryFields,
+  clockSkewSeconds: described(
+    "Positive if its clock is ahead; null below one minute",
+    v.nullable(v.number()),
+  ),
+});
+
+const receiverSchema = v.looseObject({
+  kind: described("alertmanager, webhook or heartbeat", v.string()),
+  name: described(
+    "Identifies it without any secret part of its URL",
+    v.string(),
+  ),
+  ...deliveryFields,
+});
+
+const listenerSchema = v.looseObject({
+  scheme: v.picklist(["http", "https"]),
+  host: described("Null for all addresses", v.nullable(v.string())),
+  port: v.pipe(count, v.maxValue(65_535)),
+});
+
+const findingSchema = v.looseObject({
+  code: described("Stable, for programs", v.string()),
+  severity: oneOf(severities, "warning"),
+  message: v.string(),
+  nextSteps: texts,
+});
+
+export const statusSchema = v.looseObject({
+  version: v.string(),
+  time: timestamp,
+  clusterName: described(
+    "Null until corosync has been read once",
+    v.nullable(v.string()),
+  ),
+  nodeName: v.nullable(v.string()),
+  up: described("Whether corosync answers", v.boolean()),
+  summary: described("One line for people", v.string()),
+  quorum: described(
+    "Null while corosync does not answer",
+    v.nullable(quorumSchema),
+  ),
+  config: described(
+    "Null until the configuration has been read once",
+    v.nullable(configSchema),
+  ),
+  links: described("From this node to the others", v.array(linkSchema)),
+  counters: described(
+    "Null until the journal has been read",
+    v.nullable(
+      v.looseObject({
+        quorumLost: count,
+        lastQuorumLoss: v.nullable(timestamp),
+      }),
+    ),
+  ),
+  alertmanagers: v.array(alertmanagerSchema),
+  problems: described("Of the exporter itself", texts),
+  nodeId: v.exactOptional(v.nullable(count)),
+  hostname: v.exactOptional(v.string()),
+  listeners: v.exactOptional(
+    described("The TCP ports of this exporter", v.array(listenerSchema)),
+  ),
+  eventKinds: v.exactOptional(
+    described(
+      "The kinds of events that it records. If present, /api/v1/events accepts `kind=all`",
+      texts,
+    ),
+  ),
+  findings: v.exactOptional(
+    described(
+      "What this node has noticed about the cluster",
+      v.array(findingSchema),
+    ),
+  ),
+  receivers: v.exactOptional(
+    described("Everything that this node notifies", v.array(receiverSchema)),
+  ),
+});
+
+export function parseStatus(input: unknown): ParseResult<StatusDocument> {
+  return parseWith<StatusDocument>(statusSchema, input);
+}

@@ -1,0 +1,17 @@
+/** Something that an operator should know. Programs decide by `code` and `severity`, and never match `message`. */
+export interface Finding<Code extends string = string> {
+  readonly code: Code;
+  readonly severity: Severity;
+  /** Whole sentences. */
+  readonly message: string;
+  /** What to check or do, one sentence each. */
+  readonly nextSteps: readonly string[];
+}
+
+/** critical: the cluster does not work now. warning: needs a person, but not at night. info: explains the state. */
+export const severities = ["critical", "warning", "info"] as const;
+export type Severity = (typeof severities)[number];
+
+export function findingText({ message, nextSteps }: Finding): string {
+  return [message, ...nextSteps].join(" ");
+}
