@@ -22,16 +22,27 @@ export interface HttpClient {
   /** Sent with each request. */
   readonly headers: Readonly<Record<string, string[]>>;
   readonly tls: ConnectionOptions;
-  readonly proxy:
-    | { readonly origin: string; readonly headers: OutgoingHttpHeaders }
-    | undefined;
+  readonly proxy: HttpProxy | undefined;
   readonly followRedirects: boolean;
   readonly timeoutMs: number;
 }
 
+export interface HttpProxy {
+  readonly origin: string;
+  readonly headers: OutgoingHttpHeaders;
+}
+
 export const httpClientKeys = [
-  "basic_auth authorization bearer_token bearer_token_file http_headers",
-  "proxy_url follow_redirects enable_http2 timeout tls_config",
+  "basic_auth",
+  "authorization",
+  "bearer_token",
+  "bearer_token_file",
+  "http_headers",
+  "proxy_url",
+  "follow_redirects",
+  "enable_http2",
+  "timeout",
+  "tls_config",
 ] as const;
 
 type ClientItems = Items<(typeof httpClientKeys)[number]>;
@@ -73,17 +84,20 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   if (second !== undefined) {
     throw refusal(second, "either basic_auth, authorization or bearer_token");
   }
-  const basic = keysOf(
-    basic_auth,
-    "username username_file password password_file",
-  );
+  const basic = keysOf(basic_auth, [
+    "username",
+    "username_file",
+    "password",
+    "password_file",
+  ]);
   const user = await readSecret(basic.username, basic.username_file);
   const password = await readSecret(basic.password, basic.password_file);
-  if (user && password) return login(user, password);
-  const { type, credentials, credentials_file } = keysOf(
-    authorization,
-    "type credentials credentials_file",
-  );
+  if (user && password) return basicLogin(user, password);
+  const { type, credentials, credentials_file } = keysOf(authorization, [
+    "type",
+    "credentials",
+    "credentials_file",
+  ]);
   const token = await readSecret(
     bearer_token ?? credentials,
     bearer_token_file ?? credentials_file,
@@ -93,7 +107,14 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   throw refusal(first, `${accepted}, each as text or as file`);
 }
 
-function login(user: string, password: string): string {
+/** The header `Authorization` for USER:PASSWORD@ in a URL. */
+export function loginOfUrl({ username, password }: URL): string | undefined {
+  if (username === "" && password === "") return undefined;
+  return basicLogin(binary(unescape(username)), binary(unescape(password)));
+}
+
+/** The header `Authorization`. Both arguments have one character for each byte. */
+export function basicLogin(user: string, password: string): string {
   const bytes = Buffer.from(`${user}:${password}`, "latin1");
   return `Basic ${bytes.toString("base64")}`;
 }
@@ -128,7 +149,11 @@ async function readHeaders(
     if (!headerName.test(name)) {
       throw refusal(header, "the name of a header that can be set");
     }
-    const { values, secrets, files } = keysOf(header, "values secrets files");
+    const { values, secrets, files } = keysOf(header, [
+      "values",
+      "secrets",
+      "files",
+    ]);
     const lines = [values, secrets].flatMap(listOf).map(headerOf);
     for (const file of listOf(files)) {
       lines.push((await readSecret(undefined, file)) ?? "");
@@ -144,12 +169,10 @@ function readProxy(item: Item | undefined): HttpClient["proxy"] {
   if (!/^http:\/\/[^/]/i.test(text) || !URL.canParse(text)) {
     throw refusal(item, "http://HOST:PORT");
   }
-  const { origin, username, password } = new URL(text);
-  const [user = "", secret = ""] = [username, password]
-    .map(unescape)
-    .map(binary);
-  const headers = user ? { "Proxy-Authorization": login(user, secret) } : {};
-  return { origin, headers };
+  const url = new URL(text);
+  const login = loginOfUrl(url);
+  const headers = login ? { "Proxy-Authorization": login } : {};
+  return { origin: url.origin, headers };
 }
 
 async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
@@ -157,11 +180,18 @@ async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
   // Node.js' TLS takes memory.
   const { readAuthorities, readKeyPair, tlsVersions } =
     await import("./pem.ts");
-  const map = keysOf(
-    item,
-    "ca ca_file cert cert_file key key_file",
-    "server_name insecure_skip_verify min_version max_version",
-  );
+  const map = keysOf(item, [
+    "ca",
+    "ca_file",
+    "cert",
+    "cert_file",
+    "key",
+    "key_file",
+    "server_name",
+    "insecure_skip_verify",
+    "min_version",
+    "max_version",
+  ]);
   const rejectUnauthorized = !isOn(map.insecure_skip_verify, false);
   return {
     ca: await readAuthorities(map.ca, map.ca_file, rejectUnauthorized),

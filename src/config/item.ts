@@ -41,9 +41,9 @@ export type Items<List> = Readonly<Partial<Record<Words<List> & string, Item>>>;
  */
 export function keysOf<const List extends string>(
   item: Item | undefined,
-  ...lists: readonly List[]
+  ...lists: readonly (List | readonly List[])[]
 ): Items<List> {
-  const names = lists.join(" ").split(" ");
+  const names = lists.flat().join(" ").split(" ");
   const accepted = names.join(", ");
   const found: [string, Item][] = [];
   for (const [key, value] of entriesOf(item, `a map with ${accepted}`)) {

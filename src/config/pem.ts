@@ -58,7 +58,7 @@ export async function readAuthorities(
 /** A certificate with its private key. */
 export async function readKeyPair(
   item: Item,
-  map: Items<"cert cert_file key key_file">,
+  map: Items<"cert" | "cert_file" | "key" | "key_file">,
 ): Promise<{ readonly cert: string; readonly key: string } | undefined> {
   const cert = await readPem(map.cert, map.cert_file);
   const key = await readPem(map.key, map.key_file);

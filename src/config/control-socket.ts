@@ -1,0 +1,8 @@
+// The Unix socket on which commands reach the service of this host. Only root and the service can open it.
+import { join } from "node:path";
+import type { Environment } from "./command-line.ts";
+
+/** In the folder that systemd creates for `RuntimeDirectory=`. */
+export function controlSocketPath({ RUNTIME_DIRECTORY }: Environment): string {
+  return join(RUNTIME_DIRECTORY ?? "/run/votequorum-exporter", "control.sock");
+}

@@ -1,0 +1,225 @@
+// The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
+import type { IncomingMessage } from "node:http";
+import type { SecureContext, SecureContextOptions } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
+import { type HttpClient, loginOfUrl } from "../config/http-client.ts";
+import { systemAuthorities } from "../config/system-authorities.ts";
+import { type Exchange, exchange, type Route } from "./exchange.ts";
+import { RequestError, toRequestError } from "./request-error.ts";
+
+export interface ClientSource {
+  readonly client: HttpClient;
+  /** Reads certificates and passwords again. Called after a failure, so that renewed ones need no restart. */
+  readonly reload?: () => Promise<HttpClient>;
+}
+
+export interface HttpRequest {
+  readonly method: "GET" | "POST";
+  /** A login in it takes precedence over the client's. */
+  readonly url: string;
+  readonly route?: Route | undefined;
+  /** The header `Authorization`. Takes precedence over any other login. */
+  readonly authorization?: string | undefined;
+  /** JSON */
+  readonly body?: string | undefined;
+  /** For everything from resolving the name to the last byte. Default: the client's. */
+  readonly timeoutMs?: number | undefined;
+  /** Read the whole body, and fail if it is larger. Default: read only its first chunk. */
+  readonly maxBytes?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface HttpResponse {
+  readonly status: number;
+  /** Error pages can quote the path of the request. */
+  readonly text: string;
+  /** "" if the header is missing. */
+  readonly contentType: string;
+  /** The header `Date`. */
+  readonly date: string | undefined;
+  /** From the header `Retry-After`, without an upper limit. */
+  readonly retryAfterMs: number | undefined;
+}
+
+/** Resolves with a response of any status. Rejects with a `RequestError`. */
+export type Send = (request: HttpRequest) => Promise<HttpResponse>;
+
+const MAX_REDIRECTS = 5;
+
+export function isSuccess({ status }: HttpResponse): boolean {
+  return status >= 200 && status <= 299;
+}
+
+export function createClient(source: ClientSource): Send {
+  let { client } = source;
+  let tls: SecureContextOptions | undefined;
+  let context: SecureContext | undefined;
+  let isReloading = false;
+
+  async function updateContext(): Promise<SecureContext> {
+    // Loaded only for TLS, because it takes memory.
+    const { createSecureContext } = await import("node:tls");
+    const ca = client.tls.ca ?? (await systemAuthorities());
+    // As in Go, an intermediate CA or the certificate itself is enough.
+    const next = { ...client.tls, ca, allowPartialTrustChain: true };
+    // Parsing the system's CAs takes 25 ms.
+    if (context === undefined || !isDeepStrictEqual(next, tls)) {
+      context = createSecureContext(next);
+      tls = next;
+    }
+    return context;
+  }
+
+  /** Runs in the background, because a disk can be stuck. */
+  async function reload(): Promise<void> {
+    if (isReloading || source.reload === undefined) return;
+    isReloading = true;
+    try {
+      client = await source.reload();
+      if (context !== undefined) await updateContext();
+    } catch {
+      // The last valid settings stay in use.
+    }
+    isReloading = false;
+  }
+
+  return async (request) => {
+    const secureContext = async () => context ?? (await updateContext());
+    try {
+      const response = await send(request, client, secureContext);
+      if (!isSuccess(response)) void reload();
+      return response;
+    } catch (error) {
+      void reload();
+      throw toRequestError(error);
+    }
+  };
+}
+
+async function send(
+  request: HttpRequest,
+  client: HttpClient,
+  secureContext: Exchange["secureContext"],
+): Promise<HttpResponse> {
+  const { method, route, body, timeoutMs = client.timeoutMs } = request;
+  const url = new URL(request.url);
+  const login = request.authorization ?? loginOfUrl(url);
+  const headers = {
+    ...client.headers,
+    ...(login !== undefined && { Authorization: [login] }),
+  };
+  return withDeadline(timeoutMs, request.signal, async (signal) => {
+    const response = await followRedirects({
+      client: { ...client, headers },
+      secureContext,
+      method,
+      url: withoutLogin(url),
+      route,
+      body,
+      signal,
+    });
+    return readResponse(response, request.maxBytes);
+  });
+}
+
+/** Aborts `work` when the time is up or the caller gives up. */
+async function withDeadline<Result>(
+  timeoutMs: number,
+  caller: AbortSignal | undefined,
+  work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const stop = new AbortController();
+  const cancel = () => stop.abort(new RequestError("aborted", "cancelled"));
+  const timer = setTimeout(() => {
+    const message = `no answer within ${timeoutMs / 1_000} s`;
+    stop.abort(new RequestError("timeout", message));
+  }, timeoutMs);
+  if (caller?.aborted) cancel();
+  caller?.addEventListener("abort", cancel);
+  try {
+    return await work(stop.signal);
+  } catch (error) {
+    stop.signal.throwIfAborted();
+    throw error;
+  } finally {
+    clearTimeout(timer);
+    caller?.removeEventListener("abort", cancel);
+  }
+}
+
+async function followRedirects(first: Exchange): Promise<IncomingMessage> {
+  // The others would turn a POST into a GET, which delivers nothing.
+  const statuses =
+    first.method === "GET" ? [301, 302, 303, 307, 308] : [307, 308];
+  const limit = first.client.followRedirects ? MAX_REDIRECTS : 0;
+  let next = first;
+  for (let count = 0; ; count += 1) {
+    const response = await exchange(next);
+    const { statusCode = 0, headers } = response;
+    const isFollowed = statuses.includes(statusCode) && count < limit;
+    if (!isFollowed || headers.location === undefined) return response;
+    response.destroy();
+    next = redirected(next, headers.location);
+  }
+}
+
+function redirected(from: Exchange, location: string): Exchange {
+  if (!URL.canParse(location, from.url.href)) {
+    throw new RequestError("redirect", "redirects to an invalid URL");
+  }
+  const url = withoutLogin(new URL(location, from.url));
+  if (![from.url.protocol, "https:"].includes(url.protocol)) {
+    throw new RequestError("redirect", "redirects to a URL without TLS");
+  }
+  if (url.hostname === from.url.hostname) return { ...from, url };
+  // As in Prometheus, another host does not get the login.
+  const headers = Object.entries(from.client.headers).filter(
+    ([name]) => !/^(?:authorization|cookie)$/i.test(name),
+  );
+  const client = { ...from.client, headers: Object.fromEntries(headers) };
+  return { ...from, client, url, route: undefined };
+}
+
+function withoutLogin(url: URL): URL {
+  return Object.assign(new URL(url), { username: "", password: "" });
+}
+
+async function readResponse(
+  response: IncomingMessage,
+  maxBytes: number | undefined,
+): Promise<HttpResponse> {
+  const { statusCode = 0, headers } = response;
+  return {
+    status: statusCode,
+    text: await readBody(response, maxBytes),
+    contentType: headers["content-type"] ?? "",
+    date: headers.date,
+    retryAfterMs: retryAfterMs(headers["retry-after"], headers.date),
+  };
+}
+
+/** Leaving the loop closes the connection, so an endless body does no harm. */
+async function readBody(
+  body: AsyncIterable<Buffer>,
+  maxBytes: number | undefined,
+): Promise<string> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of body) {
+    if (maxBytes === undefined) return chunk.toString();
+    bytes += chunk.length;
+    if (bytes > maxBytes) {
+      const message = `the response is larger than ${maxBytes / 2 ** 20} MiB`;
+      throw new RequestError("too-large", message);
+    }
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+/** The header has seconds, or a date by the server's clock. */
+function retryAfterMs(header = "", date = ""): number | undefined {
+  if (/^\d+$/.test(header)) return Number(header) * 1_000;
+  const delayMs = Date.parse(header) - (Date.parse(date) || Date.now());
+  return delayMs >= 0 ? delayMs : undefined;
+}

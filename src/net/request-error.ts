@@ -1,0 +1,83 @@
+// Why a request got no response. Path, query and login of a URL can be secrets, and are never part of a message.
+import { codeOf, errorText } from "../text.ts";
+
+export type RequestErrorCode =
+  | "timeout"
+  /** The caller gave up. */
+  | "aborted"
+  | "refused"
+  | "unreachable"
+  | "unknown-host"
+  | "no-socket"
+  | "no-permission"
+  | "closed"
+  | "not-http"
+  | "not-tls"
+  | "unknown-ca"
+  | "wrong-name"
+  | "expired"
+  /** Any other failure of the handshake. */
+  | "tls"
+  | "proxy"
+  | "redirect"
+  | "too-large"
+  | "other";
+
+export class RequestError extends Error {
+  readonly code: RequestErrorCode;
+
+  constructor(code: RequestErrorCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** By the code of Node.js or OpenSSL. */
+const codes: Readonly<Record<string, RequestErrorCode>> = {
+  ETIMEDOUT: "timeout",
+  ABORT_ERR: "aborted",
+  ECONNREFUSED: "refused",
+  EHOSTUNREACH: "unreachable",
+  ENETUNREACH: "unreachable",
+  EADDRNOTAVAIL: "unreachable",
+  EINVAL: "unreachable",
+  ENOTFOUND: "unknown-host",
+  EAI_AGAIN: "unknown-host",
+  ENOENT: "no-socket",
+  EACCES: "no-permission",
+  ECONNRESET: "closed",
+  EPIPE: "closed",
+  DEPTH_ZERO_SELF_SIGNED_CERT: "unknown-ca",
+  SELF_SIGNED_CERT_IN_CHAIN: "unknown-ca",
+  UNABLE_TO_GET_ISSUER_CERT: "unknown-ca",
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: "unknown-ca",
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: "unknown-ca",
+  CERT_SIGNATURE_FAILURE: "unknown-ca",
+  ERR_TLS_CERT_ALTNAME_INVALID: "wrong-name",
+  CERT_HAS_EXPIRED: "expired",
+  CERT_NOT_YET_VALID: "expired",
+};
+
+/** What OpenSSL makes of a response in plain HTTP. */
+const NOT_TLS = ["wrong version number", "packet length too long"];
+
+/** The original is not kept as `cause`, because its properties can hold the URL. */
+export function toRequestError(error: unknown): RequestError {
+  if (error instanceof RequestError) return error;
+  // One error for each address of a name.
+  if (error instanceof AggregateError) return toRequestError(error.errors[0]);
+  const text = errorText(error);
+  // "…:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:../deps/…"
+  const tlsReason = /SSL routines:[^:]*:([^:]+)/.exec(text)?.[1];
+  if (tlsReason !== undefined) {
+    const code = NOT_TLS.includes(tlsReason) ? "not-tls" : "tls";
+    return new RequestError(code, `TLS failed: ${tlsReason}`);
+  }
+  if (codeOf(error).startsWith("HPE_")) {
+    return new RequestError("not-http", "the response is not valid HTTP");
+  }
+  const code = codes[codeOf(error)] ?? "other";
+  return code === "closed"
+    ? new RequestError(code, "connection closed without a response")
+    : new RequestError(code, text);
+}
