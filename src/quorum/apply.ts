@@ -16,9 +16,9 @@ import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { followChange } from "./member-change.ts";
 import { nodeName } from "./names.ts";
-import { nothingKnown, type State } from "./state.ts";
+import { nothingKnown, type State, type Transition } from "./state.ts";
 
-export function apply(before: State, event: CorosyncEvent) {
+export function apply(before: State, event: CorosyncEvent): Transition {
   const after = applyEvent(before, event);
   const changes = findChanges(before, after, event.at);
   const counters = changes.reduce(count, after.counters);
@@ -209,7 +209,11 @@ function changed<Value>(
 }
 
 /** Counts the time since the last event. An event proves that the state before it lasted until then. */
-function countTime(before: State, { at, kind }: CorosyncEvent, next: State) {
+function countTime(
+  before: State,
+  { at, kind }: CorosyncEvent,
+  next: State,
+): State {
   const isWatched = isAnswering(before, at);
   const isProof =
     kind === "poll" ||

@@ -2,7 +2,32 @@
 
 /** Without keys that do not exist. */
 export type CmapValues = Readonly<Record<string, string | number>>;
-export type ClusterConfig = Readonly<ReturnType<typeof clusterConfig>>;
+
+/** A field is undefined if its key does not exist, or if an older exporter saved the configuration. */
+export interface ClusterConfig {
+  readonly clusterName: string;
+  readonly configVersion?: number | undefined;
+  readonly tokenTimeoutSeconds?: number | undefined;
+  readonly consensusTimeoutSeconds?: number | undefined;
+  readonly ownNodeId?: number | undefined;
+  /** Sorted by node ID. */
+  readonly nodes: readonly ConfiguredNode[];
+  readonly hasQdevice: boolean;
+  /** No quorum until all nodes have been members at the same time. */
+  readonly isWaitingForAll?: boolean | undefined;
+  readonly isReloadFailed: boolean;
+  /** The options and the runtime state of votequorum, by cmap key. */
+  readonly quorum: CmapValues;
+}
+
+export interface ConfiguredNode {
+  readonly nodeId: number;
+  /** The node ID if corosync.conf gives no name. */
+  readonly name: string;
+  readonly votes: number;
+  /** In the order of the link numbers. */
+  readonly addresses: readonly string[];
+}
 
 /** Not all: the commands of `quorum.device.heuristics` can contain secrets. */
 const quorumNames: readonly string[] = [
@@ -41,8 +66,7 @@ export const configNames: readonly string[] = [
 
 const CS_OK = 1;
 
-/** Fields are undefined if the key does not exist. */
-export function clusterConfig(values: CmapValues) {
+export function clusterConfig(values: CmapValues): ClusterConfig {
   return {
     clusterName: text(values, "totem.cluster_name") ?? "",
     configVersion: number(values, "totem.config_version"),
@@ -51,10 +75,8 @@ export function clusterConfig(values: CmapValues) {
     ownNodeId: ownNodeId(values),
     nodes: configuredNodes(values),
     hasQdevice: text(values, "quorum.device.model") !== undefined,
-    /** No quorum until all nodes were members at the same time. */
     isWaitingForAll: flag(values, "runtime.votequorum.wait_for_all_status"),
     isReloadFailed: isReloadFailed(values),
-    /** With the names that cmap gives them. */
     quorum: Object.fromEntries(
       Object.entries(values).filter(([key]) =>
         /^(quorum|runtime\.votequorum)\./.test(key),
@@ -68,8 +90,7 @@ export function ownNodeId(values: CmapValues): number | undefined {
   return number(values, "runtime.votequorum.this_node_id");
 }
 
-/** Sorted by node ID. */
-function configuredNodes(values: CmapValues) {
+function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
   return Object.entries(values)
     .flatMap(([key, nodeId]) => {
       const [, node] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];

@@ -1,24 +1,42 @@
 // Counters that survive a restart.
 import type { Change } from "./change.ts";
 
-export type Counters = Readonly<typeof noCounts>;
+export interface Counters {
+  readonly quorumLost: number;
+  readonly quorumGained: number;
+  readonly expectedVotesUp: number;
+  readonly expectedVotesDown: number;
+  readonly totalVotesUp: number;
+  readonly totalVotesDown: number;
+  /** By node ID. */
+  readonly nodes: Readonly<Record<number, NodeCounters>>;
+  /** CLOCK_REALTIME in milliseconds; 0 if never. */
+  readonly lastQuorumLossMs: number;
+  readonly lastQuorumGainMs: number;
+  /** The last sign of life before the host was reset. */
+  readonly lastResetMs: number;
+  readonly inquorateMs: number;
+  /** Time in which the quorum state was unknown. */
+  readonly unobservedMs: number;
+}
 
-export const noCounts = {
+interface NodeCounters {
+  readonly joins: number;
+  readonly leaves: number;
+}
+
+export const noCounts: Counters = {
   quorumLost: 0,
   quorumGained: 0,
   expectedVotesUp: 0,
   expectedVotesDown: 0,
   totalVotesUp: 0,
   totalVotesDown: 0,
-  /** By node ID. */
-  nodes: {} as Readonly<Record<number, { joins: number; leaves: number }>>,
-  /** CLOCK_REALTIME in milliseconds; 0 if never. */
+  nodes: {},
   lastQuorumLossMs: 0,
   lastQuorumGainMs: 0,
-  /** The last sign of life before the host was reset. */
   lastResetMs: 0,
   inquorateMs: 0,
-  /** Time in which the quorum state was unknown. */
   unobservedMs: 0,
 };
 

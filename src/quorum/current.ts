@@ -1,4 +1,6 @@
 // The current state. Metrics, status page and API all read it here, so they agree.
+import type { ClusterConfig } from "./cluster-config.ts";
+import type { CmapStats } from "./cmap-stats.ts";
 import {
   CMAP_INTERVAL_MS,
   DEAD,
@@ -11,12 +13,45 @@ import { blockedSince, isChanging } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import type { State } from "./state.ts";
 
-export type Current = NonNullable<ReturnType<typeof current>>;
+export interface Current {
+  readonly quorate: boolean;
+  readonly expectedVotes: number;
+  readonly highestExpectedVotes: number;
+  readonly totalVotes: number;
+  /** Votes needed for quorum, as corosync reports them. */
+  readonly quorumVotes: number;
+  /** With wait_for_all, a node without quorum needs all votes. Each loss of quorum arms it again. */
+  readonly neededVotes: number;
+  readonly nodeFailuresTolerated: number;
+  /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
+  readonly flags: number;
+  readonly qdevice: {
+    readonly isRegistered: boolean;
+    readonly isAlive: boolean;
+    readonly castsVote: boolean;
+    readonly votes: number;
+  };
+  readonly ringNodeId: number | undefined;
+  readonly isSyncing: boolean;
+  /** Since when membership has been stuck. undefined while a membership change takes no longer than normal. */
+  readonly blockedSince: Instant | undefined;
+  /** Configured nodes and other members, including this node; sorted by node ID. */
+  readonly nodes: readonly SeenNode[];
+}
+
 /** A node as this node sees it. */
-export type SeenNode = Current["nodes"][number];
+export interface SeenNode {
+  readonly nodeId: number;
+  readonly name: string;
+  /** MEMBER, DEAD, LEAVING or an unknown number. */
+  readonly state: number;
+  /** undefined if corosync has not seen the node since its start. */
+  readonly votes: number | undefined;
+  readonly expectedVotes: number | undefined;
+}
 
 /** Returns undefined unless corosync answered a poll within `freshForMs`. */
-export function current(state: State, now: Instant) {
+export function current(state: State, now: Instant): Current | undefined {
   const { known, infos } = state;
   const [own, ...others] = infos;
   const { quorate } = known;
@@ -28,9 +63,7 @@ export function current(state: State, now: Instant) {
     expectedVotes: own.expectedVotes,
     highestExpectedVotes: own.highestExpected,
     totalVotes: own.totalVotes,
-    /** Votes needed for quorum. */
     quorumVotes: own.quorum,
-    /** With wait_for_all, a node without quorum needs all votes. Each loss of quorum arms it again. */
     neededVotes:
       !quorate && hasFlag(own.flags, "wait_for_all")
         ? own.expectedVotes
@@ -45,9 +78,7 @@ export function current(state: State, now: Instant) {
     },
     ringNodeId: state.ringNodeId,
     isSyncing: isChanging(state),
-    /** Since when no change of members has ended. undefined unless that takes longer than a normal one may. */
     blockedSince: blockedSince(state),
-    /** Configured nodes and other members, including this node; sorted by node ID. */
     nodes: nodes(state),
   };
 }
@@ -59,11 +90,17 @@ export function isAnswering(state: State, now: Instant): boolean {
   );
 }
 
-export function currentConfig(state: State, now: Instant) {
+export function currentConfig(
+  state: State,
+  now: Instant,
+): ClusterConfig | undefined {
   return isCmapCurrent(state, state.configAt, now) ? state.config : undefined;
 }
 
-export function currentStats(state: State, now: Instant) {
+export function currentStats(
+  state: State,
+  now: Instant,
+): CmapStats | undefined {
   return isCmapCurrent(state, state.statsAt, now) ? state.stats : undefined;
 }
 
@@ -74,7 +111,7 @@ export function unobservedMs(state: State, now: Instant): number {
   return isAnswering(state, now) ? unobservedMs : unobservedMs + gapMs;
 }
 
-function nodes(state: State) {
+function nodes(state: State): readonly SeenNode[] {
   const { infos, config, configAt, isUnlisted } = state;
   // The others do not miss a node that was removed, and it does not miss them.
   const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
@@ -92,9 +129,7 @@ function nodes(state: State) {
       return {
         nodeId,
         name: nodeName(config, nodeId),
-        /** MEMBER, DEAD, LEAVING or an unknown number. */
         state: info?.state ?? DEAD,
-        /** undefined if corosync has not seen the node since its start. */
         votes: info?.votes,
         expectedVotes: info?.expectedVotes,
       };

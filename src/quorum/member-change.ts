@@ -62,7 +62,11 @@ export function blockedSince(state: State): Instant | undefined {
 }
 
 /** Whether the members are changing now. */
-export function isChanging({ sync, isGathering, isCmapSilent }: State) {
+export function isChanging({
+  sync,
+  isGathering,
+  isCmapSilent,
+}: State): boolean {
   return sync === "running" || isGathering || isCmapSilent;
 }
 

@@ -20,8 +20,13 @@ export function distinctName(
   return isShared ? `${name} (ID ${nodeId})` : name;
 }
 
+export interface Identity {
+  readonly clusterName: string;
+  readonly nodeName: string;
+}
+
 /** Names of this cluster and node. "" until corosync was read once. Kept while corosync is unavailable. */
-export function identity({ config, infos }: State) {
+export function identity({ config, infos }: State): Identity {
   const ownNodeId = infos[0]?.nodeId ?? config?.ownNodeId;
   return {
     clusterName: config?.clusterName ?? "",

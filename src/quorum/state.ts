@@ -1,6 +1,6 @@
 // The state of corosync, and the part of it that survives a restart of the exporter.
 import type { Change } from "./change.ts";
-import { count, noCounts } from "./counters.ts";
+import { count, type Counters, noCounts } from "./counters.ts";
 import type { ClusterConfig } from "./cluster-config.ts";
 import type { CmapStats } from "./cmap-stats.ts";
 import {
@@ -32,95 +32,146 @@ export interface MemberChange {
   readonly settledMs: number;
 }
 
-export type State = Readonly<ReturnType<typeof initialState>>;
+/** What is known about one corosync process. It is forgotten when corosync restarts. */
+interface LifeState {
+  readonly known: LastKnown;
+  /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the local node. */
+  readonly infos: readonly NodeInfo[];
+  readonly ringNodeId: number | undefined;
+  /** Whether cmap has not answered the latest read in time. */
+  readonly isCmapSilent: boolean;
+  /** Whether totem has gathered members again and votequorum has not called back since. */
+  readonly isGathering: boolean;
+  /** The membership change that is running or has just ended. */
+  readonly memberChange: MemberChange | undefined;
+  readonly stats: CmapStats | undefined;
+  readonly statsAt: Instant | undefined;
+  /** Whether `corosync-cmapctl -C` has cleared the link counters, including the initial "down". */
+  readonly areLinksCleared: boolean;
+}
+
+export interface StateOptions {
+  /** Changes when the host boots. */
+  readonly bootId: string;
+  /** How long the answer to a poll is current: poll interval plus timeout. */
+  readonly freshForMs: number;
+}
+
+export interface State extends LifeState, StateOptions {
+  readonly connection: Connection;
+  /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
+  readonly isLost: boolean;
+  /** Identifies the corosync process. */
+  readonly life: string | undefined;
+  /** Time of the last answer to a poll. */
+  readonly polledAt: Instant | undefined;
+  /** A sync runs from the node list callback to the quorum callback. The next poll has the new votes. */
+  readonly sync: "none" | "running" | "ended";
+  /** Time of the last node list or quorum callback. */
+  readonly calledBackAt: Instant;
+
+  /** The last known configuration. */
+  readonly config: ClusterConfig | undefined;
+  /** undefined if `config` was restored from the journal. */
+  readonly configAt: Instant | undefined;
+  /** By node ID. Kept, because a node leaves only after it was removed from corosync.conf. */
+  readonly names: Readonly<Record<number, string>>;
+  /** Whether corosync.conf no longer lists this node. Then `config` is the last one that did. */
+  readonly isUnlisted: boolean;
+  /** Scheduling pauses of corosync since this process started. */
+  readonly pauseCount: number;
+  /** CLOCK_REALTIME of the newest pause that is counted. */
+  readonly newestPauseMs: number;
+
+  readonly counters: Counters;
+  /** Up to when `inquorateMs` and `unobservedMs` are added up. */
+  readonly countedUntil: Instant;
+  /** By name of a `cs_error_t`, since this process started. */
+  readonly connectionErrors: Readonly<Record<string, number>>;
+}
+
+/** A new state, and the changes that led to it. */
+export interface Transition {
+  readonly state: State;
+  readonly changes: readonly Change[];
+}
 
 /** What is known when corosync has just started. */
-export const nothingKnown = {
-  known: {} as LastKnown,
-  /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the own node. */
-  infos: [] as readonly NodeInfo[],
-  ringNodeId: undefined as number | undefined,
-  /** Whether cmap has not answered the latest read in time. */
+export const nothingKnown: LifeState = {
+  known: {},
+  infos: [],
+  ringNodeId: undefined,
   isCmapSilent: false,
-  /** Whether totem has gathered members again and votequorum has not called back since. */
   isGathering: false,
-  /** The change of members that is running or has just ended. */
-  memberChange: undefined as MemberChange | undefined,
-  stats: undefined as CmapStats | undefined,
-  statsAt: undefined as Instant | undefined,
-  /** Whether `corosync-cmapctl -C` has set the counters of the links to 0, without their start. */
+  memberChange: undefined,
+  stats: undefined,
+  statsAt: undefined,
   areLinksCleared: false,
 };
 
-/**
- * @param options.bootId changes when the host boots
- * @param options.freshForMs how long the answer to a poll is current: poll interval plus timeout
- */
-export function initialState(
-  now: Instant,
-  options: { readonly bootId: string; readonly freshForMs: number },
-) {
+export function initialState(now: Instant, options: StateOptions): State {
   return {
     ...options,
     ...nothingKnown,
-    connection: { kind: "connecting" } as Connection,
-    /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
+    connection: { kind: "connecting" },
     isLost: false,
-    life: undefined as string | undefined,
-    /** Time of the last answer to a poll. */
-    polledAt: undefined as Instant | undefined,
-    /** A sync runs from the node list callback to the quorum callback. The next poll has the new votes. */
-    sync: "none" as "none" | "running" | "ended",
-    /** Time of the last node list or quorum callback. */
+    life: undefined,
+    polledAt: undefined,
+    sync: "none",
     calledBackAt: now,
-
-    /** The last known configuration. `configAt` is undefined if it was restored from the journal. */
-    config: undefined as ClusterConfig | undefined,
-    configAt: undefined as Instant | undefined,
-    /** By node ID. A node that is removed from corosync.conf leaves only afterwards. */
-    names: {} as Readonly<Record<number, string>>,
-    /** Whether corosync.conf no longer lists this node. Then `config` is the last one that did. */
+    config: undefined,
+    configAt: undefined,
+    names: {},
     isUnlisted: false,
-    /** Scheduling pauses of corosync since this process started, and the newest one that is counted. */
     pauseCount: 0,
     newestPauseMs: now.realtimeMs,
-
     counters: noCounts,
-    /** Up to when `inquorateMs` and `unobservedMs` are added up. */
     countedUntil: now,
-    /** By name of a `cs_error_t`, since this process started. */
-    connectionErrors: {} as Readonly<Record<string, number>>,
+    connectionErrors: {},
   };
 }
 
-/** The part of the state in the journal, as plain JSON. */
+/** The part of the state in the journal, as plain JSON. Another version may have saved less. */
+export interface SavedState {
+  readonly life?: string | undefined;
+  readonly known?: LastKnown;
+  readonly isLost?: boolean;
+  readonly config?: ClusterConfig | undefined;
+  readonly counters?: Counters;
+  readonly bootId?: string;
+  /** CLOCK_REALTIME of `State.countedUntil`. */
+  readonly countedUntilMs?: number;
+  readonly savedAtMs?: number;
+  /** Whether the exporter was told to stop. */
+  readonly isStopping?: boolean;
+}
+
 export function save(
   state: State,
-  { realtimeMs }: Instant,
+  now: Instant,
   isStopping = false,
-) {
-  const { life, known, isLost, config, counters, bootId } = state;
-  const kept = { life, known, isLost, config, counters, bootId };
+): Required<SavedState> {
   return {
-    ...kept,
+    life: state.life,
+    known: state.known,
+    isLost: state.isLost,
+    config: state.config,
+    counters: state.counters,
+    bootId: state.bootId,
     countedUntilMs: state.countedUntil.realtimeMs,
-    savedAtMs: realtimeMs,
-    /** Whether the exporter was told to stop. */
+    savedAtMs: now.realtimeMs,
     isStopping,
   };
 }
 
-/** Another version may have saved less. */
-export type SavedState = Partial<ReturnType<typeof save>>;
-
-/** Version 0.1.0 did not save them. */
+/** Early journals lack the quorum options. */
 const withoutOptions = { quorum: {} };
 
 /** How often to save the state while nothing changes. */
 export const SAVE_INTERVAL_MS = 10_000;
 
 /** Continues from what an earlier process saved, if any. */
-export function resume(initial: State, saved: SavedState = {}) {
+export function resume(initial: State, saved: SavedState = {}): Transition {
   const at = initial.countedUntil;
   const { known = {}, isLost = false, config, isStopping = false } = saved;
   const { countedUntilMs = at.realtimeMs, savedAtMs = at.realtimeMs } = saved;
