@@ -1,13 +1,19 @@
 // A real corosync cluster in network namespaces of this host. Ends with this process at the latest.
-import { writeFile } from "node:fs/promises";
+import { appendFile, writeFile } from "node:fs/promises";
 import {
   corosyncConf,
   type CorosyncOptions,
   parseQuorumtool,
+  type QuorumStatus,
 } from "./corosync.ts";
-import { startMachine } from "./machine.ts";
-import { type Network, startNetwork } from "./network.ts";
-import { createService } from "./service.ts";
+import { type Machine, startMachine } from "./machine.ts";
+import {
+  type Cables,
+  type Network,
+  type NetworkName,
+  startNetwork,
+} from "./network.ts";
+import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
 
 export interface ClusterOptions extends CorosyncOptions {
@@ -17,15 +23,38 @@ export interface ClusterOptions extends CorosyncOptions {
   readonly twoRings?: boolean;
   /** If false, corosync is not started. */
   readonly start?: boolean;
+  /** If true, `nodeN` and `nodeN.lab.test` resolve to management addresses on every node. */
+  readonly resolveNames?: boolean;
+  /** How nodes reach the quorum device, default "management". */
+  readonly qnetdNetwork?: NetworkName;
 }
 
-export type Cluster = Awaited<ReturnType<typeof startCluster>>;
-export type ClusterNode = Awaited<ReturnType<typeof createNode>>;
+export interface Cluster extends Network, AsyncDisposable {
+  readonly nodes: readonly ClusterNode[];
+  /** Finds a node by its ID, from 1, or by its name. */
+  readonly node: (idOrName: number | string) => ClusterNode;
+  /** The server of the quorum device. */
+  readonly qnetd: Service;
+  /** Resolves when every node sees all nodes. */
+  readonly untilComplete: () => Promise<void>;
+  readonly end: () => Promise<void>;
+}
 
-export async function startCluster(options: ClusterOptions) {
+export interface ClusterNode extends Machine, Cables {
+  /** The path of its corosync.conf on this host. */
+  readonly configFile: string;
+  readonly corosync: Service;
+  readonly quorumtool: () => Promise<QuorumStatus>;
+  /** Kills everything on it and disconnects it. Its disk is kept. */
+  readonly powerOff: () => Promise<void>;
+  /** Connects it and starts corosync, as after `powerOff()`. */
+  readonly boot: () => Promise<void>;
+}
+
+export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   const { twoRings = false, qdevice = false, start = true } = options;
   const network = await startNetwork(twoRings ? ["ring0", "ring1"] : ["ring0"]);
-  const { hub, hubAddress } = network;
+  const { hub } = network;
   const nodes = await Promise.all(
     Array.from({ length: options.nodes }, (_, index) =>
       createNode(network, index + 1, qdevice !== false),
@@ -34,10 +63,16 @@ export async function startCluster(options: ClusterOptions) {
   const conf = corosyncConf(
     options,
     nodes.map(({ ringAddresses }) => ringAddresses),
-    hubAddress,
+    network.hubAddressIn(options.qnetdNetwork ?? "management"),
+  );
+  const hosts = nodes.map(
+    ({ address, name }) => `${address} ${name}.lab.test ${name}\n`,
   );
   for (const node of nodes) {
     await writeFile(node.configFile, conf);
+    if (options.resolveNames === true) {
+      await appendFile(node.path("/etc/hosts"), hosts.join(""));
+    }
   }
   const qnetd = createService(
     hub,
@@ -69,17 +104,16 @@ export async function startCluster(options: ClusterOptions) {
   return {
     ...network,
     nodes,
-    /** @param number node ID, from 1 */
-    node: (number: number | string): ClusterNode => {
-      const node = nodes[Number(number) - 1];
+    node(idOrName) {
+      const node =
+        nodes[Number(idOrName) - 1] ??
+        nodes.find(({ name }) => name === idOrName);
       if (node !== undefined) return node;
       throw new Error(
-        `There is no node ${number}: accepted are 1 to ${nodes.length}`,
+        `Unknown node "${idOrName}": expected node1 to node${nodes.length}, or 1 to ${nodes.length}`,
       );
     },
-    /** The server of the quorum device. */
     qnetd,
-    /** Resolves when every node sees all nodes. */
     untilComplete,
     end,
     [Symbol.asyncDispose]: end,
@@ -90,7 +124,7 @@ async function createNode(
   network: Network,
   number: number,
   hasQdevice: boolean,
-) {
+): Promise<ClusterNode> {
   const machine = await startMachine(`node${number}`);
   const cables = await network.connect(machine, number);
 
@@ -107,18 +141,16 @@ async function createNode(
   return {
     ...machine,
     ...cables,
-    /** corosync.conf on this host. */
     configFile: machine.path("/etc/corosync/corosync.conf"),
     corosync,
     quorumtool,
-    /** Kills everything on it and disconnects it. Its disk is kept. */
     async powerOff(): Promise<void> {
       await cables.unplug();
       await machine.powerOff();
     },
-    /** Starts corosync, as after `powerOff()`. */
     async boot(): Promise<void> {
-      if (corosync.pid !== undefined) throw new Error(`${machine.name} is on`);
+      if (corosync.pid !== undefined)
+        throw new Error(`${machine.name} is already on`);
       await machine.reset();
       await cables.heal();
       // Restarted like by systemd, because it ends with corosync.

@@ -1,6 +1,17 @@
 // Writes corosync.conf, and parses the output of corosync-quorumtool.
 
+/** Keys of a section. Those that are undefined are left out. */
+type Keys = Readonly<Record<string, number | string | undefined>>;
+
 export interface CorosyncOptions {
+  /** "short" (if left out): a failure is noticed within about 2 s. "default": corosync's own timers. */
+  readonly timers?: "short" | "default";
+  /** Additional keys of `totem`: token, consensus, transport, … */
+  readonly totem?: Keys;
+  /** Additional keys of `logging`. */
+  readonly logging?: Keys;
+  /** If false, the node list has no names. */
+  readonly names?: boolean;
   /** `totem.cluster_name`, default "lab". */
   readonly clusterName?: string;
   /** Additional keys of `quorum`: two_node, wait_for_all, last_man_standing, auto_tie_breaker, … */
@@ -11,103 +22,135 @@ export interface CorosyncOptions {
   readonly qdevice?: boolean | "ffsplit" | "lms";
 }
 
+const SHORT_TOTEM_TIMERS: Keys = {
+  token: 1000,
+  // Large clusters detect a failure as fast as small ones.
+  token_coefficient: 0,
+  // With two rings, the loss of one does not change the membership.
+  link_mode: "active",
+};
+const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
+
 /**
  * The text of corosync.conf.
  * @param nodes the ring addresses of each node
  */
 export function corosyncConf(
-  {
-    clusterName = "lab",
-    quorum = {},
-    votes = [],
-    qdevice = false,
-  }: CorosyncOptions,
+  options: CorosyncOptions,
   nodes: readonly (readonly string[])[],
   qnetdAddress: string,
 ): string {
-  const quorumKeys = Object.entries(quorum).map(
-    ([key, value]) => `  ${key}: ${value}\n`,
-  );
+  const {
+    clusterName = "lab",
+    timers = "short",
+    names = true,
+    qdevice = false,
+  } = options;
   const algorithm = qdevice === "lms" ? "lms" : "ffsplit";
-  // The timeouts are a third of the defaults. With lms, all nodes but one can fail.
-  const device = `  device {
-    model: net
-    votes: ${algorithm === "lms" ? nodes.length - 1 : 1}
-    timeout: 3000
-    sync_timeout: 6000
-    net {
-      tls: off
-      host: ${qnetdAddress}
-      algorithm: ${algorithm}
-    }
-  }
-`;
-  const nodeList = nodes.map((addresses, index) => {
-    const rings = addresses.map(
-      (address, ring) => `    ring${ring}_addr: ${address}\n`,
-    );
-    return `  node {
-    nodeid: ${index + 1}
-    name: node${index + 1}
-    quorum_votes: ${votes[index] ?? 1}
-${rings.join("")}  }
-`;
-  });
-  // token_coefficient 0: large clusters detect a failure as fast as small ones. link_mode active: with two rings, the
-  // loss of one does not change the membership. sched_rr no: no real-time priority on a shared host. priority: but
-  // other work on that host must not cost a token.
-  return `totem {
-  version: 2
-  cluster_name: ${clusterName}
-  token: 1000
-  token_coefficient: 0
-  link_mode: active
-}
-system {
-  sched_rr: no
-  priority: -15
-  allow_knet_handle_fallback: yes
-}
-logging {
-  to_syslog: no
-  to_logfile: yes
-  logfile: /var/log/corosync/corosync.log
-  timestamp: hires
-}
-quorum {
-  provider: corosync_votequorum
-${quorumKeys.join("")}${qdevice === false ? "" : device}}
-nodelist {
-${nodeList.join("")}}
-`;
+  const device = section(
+    "device",
+    {
+      model: "net",
+      // With lms, all nodes but one can fail.
+      votes: algorithm === "lms" ? nodes.length - 1 : 1,
+      ...(timers === "short" && SHORT_DEVICE_TIMERS),
+    },
+    section("net", { tls: "off", host: qnetdAddress, algorithm }),
+  );
+  const nodeList = nodes.flatMap((addresses, index) =>
+    section("node", {
+      nodeid: index + 1,
+      name: names ? `node${index + 1}` : undefined,
+      quorum_votes: options.votes?.[index] ?? 1,
+      ring0_addr: addresses[0],
+      ring1_addr: addresses[1],
+    }),
+  );
+  const lines = [
+    ...section("totem", {
+      version: 2,
+      cluster_name: clusterName,
+      ...(timers === "short" && SHORT_TOTEM_TIMERS),
+      ...options.totem,
+    }),
+    ...section("system", {
+      // No real-time priority on a shared host, but its other work must not cost a token.
+      sched_rr: "no",
+      priority: -15,
+      allow_knet_handle_fallback: "yes",
+    }),
+    ...section("logging", {
+      to_syslog: "no",
+      to_logfile: "yes",
+      logfile: "/var/log/corosync/corosync.log",
+      timestamp: "hires",
+      ...options.logging,
+    }),
+    ...section(
+      "quorum",
+      { provider: "corosync_votequorum", ...options.quorum },
+      qdevice === false ? [] : device,
+    ),
+    ...section("nodelist", {}, nodeList),
+  ];
+  return `${lines.join("\n")}\n`;
 }
 
-export type QuorumStatus = ReturnType<typeof parseQuorumtool>;
+function section(
+  name: string,
+  keys: Keys,
+  subsections: readonly string[] = [],
+): readonly string[] {
+  const settings = Object.entries(keys)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => `${key}: ${value}`);
+  const body = [...settings, ...subsections].map((line) => `  ${line}`);
+  return [`${name} {`, ...body, "}"];
+}
+
+export interface QuorumStatus {
+  readonly quorate: boolean;
+  readonly expectedVotes: number;
+  readonly highestExpected: number;
+  readonly totalVotes: number;
+  /** Votes needed. */
+  readonly quorum: number;
+  /** As printed: 2Node, Quorate, WaitForAll, Qdevice, … */
+  readonly flags: readonly string[];
+  readonly ringNodeId: number;
+  readonly members: readonly {
+    readonly nodeId: number;
+    readonly votes: number;
+    /** Empty if the node has no name. */
+    readonly name: string;
+    /** Like "A,V,NMW": alive, votes, not master wins. */
+    readonly qdevice: string | undefined;
+  }[];
+}
 
 /** @param text output of `corosync-quorumtool -s` */
-export function parseQuorumtool(text: string) {
+export function parseQuorumtool(text: string): QuorumStatus {
   const field = (name: string): string => {
     const value = new RegExp(`^${name}:\\s*(.*)$`, "m").exec(text)?.[1];
     if (value !== undefined) return value;
     throw new Error(`corosync-quorumtool printed no "${name}": ${text}`);
   };
   // Node ID, votes, state of the quorum device if there is one, name. The quorum device has node ID 0 and no name.
-  const members = text.matchAll(/^ +(\d+) +(\d+) +(?:(\S+) +)?(node\d+)/gm);
+  const members = text.matchAll(
+    /^ +([1-9]\d*) +(\d+) +(?:(NR|\S+MW) +)?([^\s(]*)/gm,
+  );
   return {
     quorate: field("Quorate") === "Yes",
     expectedVotes: Number(field("Expected votes")),
     highestExpected: Number(field("Highest expected")),
     totalVotes: Number(field("Total votes")),
-    /** Votes needed. */
     quorum: Number.parseInt(field("Quorum"), 10),
-    /** As printed: 2Node, Quorate, WaitForAll, Qdevice, … */
     flags: field("Flags").trim().split(/\s+/),
     ringNodeId: Number.parseInt(field("Ring ID"), 16),
     members: [...members].map(([, nodeId, votes, qdevice, name = ""]) => ({
       nodeId: Number(nodeId),
       votes: Number(votes),
       name,
-      /** Like "A,V,NMW": alive, votes, not master wins. */
       qdevice,
     })),
   };

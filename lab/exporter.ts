@@ -1,57 +1,65 @@
 // The exporter on a cluster node.
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
+import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import type { Cluster, ClusterNode } from "./cluster.ts";
+import { launchCommand, type LaunchOptions } from "./launcher.ts";
 import { parseSamples, type Scrape } from "./samples.ts";
-import { createService } from "./service.ts";
+import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
-
-const start = readFileSync(`${ROOT}packaging/start.sh`, "utf8");
-/** Arguments for Node.js that start the built program like the packages do. */
+/** Arguments for Node.js that start the built program without its launcher. Prefer `launchCommand()`. */
 export const program: readonly string[] = [
-  ...(start.match(/--\S+/g) ?? []),
-  `${ROOT}dist/main.js`,
+  fileURLToPath(new URL("../dist/main.js", import.meta.url)),
 ];
-const environment = start.match(/MALLOC_\S+/g) ?? [];
 
-const changed = execFileSync(
-  "find",
-  [`${ROOT}src`, "-type", "f", "-newer", `${ROOT}dist/main.js`],
-  { encoding: "utf8" },
-);
-if (changed !== "") {
-  throw new Error("dist/ is older than src/: run `npm run build:ts`");
+/** Port, address, TLS and login say how the lab reaches the exporter. Its flags have to match. */
+export interface ExporterOptions extends LaunchOptions {
+  readonly port?: number;
+  /** Default: the node's address in the management network. */
+  readonly address?: string;
+  readonly tls?: Pick<
+    https.RequestOptions,
+    "ca" | "cert" | "key" | "servername"
+  >;
+  readonly login?: { readonly username: string; readonly password: string };
 }
 
-export type Exporter = Awaited<ReturnType<typeof startExporter>>;
+export interface Exporter {
+  readonly service: Service;
+  /** Without a trailing slash. */
+  readonly url: string;
+  readonly get: (path: string) => Promise<Response>;
+  readonly scrape: () => Promise<Scrape>;
+  /** Resolves with the first scrape that matches. */
+  readonly shows: (
+    what: string,
+    isShown: (scrape: Scrape) => boolean,
+  ) => Promise<Scrape>;
+}
 
-/**
- * Resolves when it answers. Ends with its node.
- * @param wrapper a command that runs it, such as `asUser()`
- */
+/** Resolves when it answers. Ends with its node. */
 export async function startExporter(
   node: ClusterNode,
   flags: readonly string[] = [],
-  wrapper: readonly string[] = [],
-) {
-  // For the control socket, like systemd does. The journal is on the disk of the node, so that it survives
-  // `powerOff()`.
-  await node.run("install --directory --mode=777 /run/votequorum-exporter");
-  const journal = "--journal.path=/var/lib/corosync/journal.jsonl";
-  const url = `http://${node.address}:10064`;
+  optionsOrWrapper: ExporterOptions | readonly string[] = {},
+): Promise<Exporter> {
+  const options: ExporterOptions =
+    "length" in optionsOrWrapper
+      ? { wrapper: optionsOrWrapper }
+      : optionsOrWrapper;
+  const { address = node.address, port = 10064, tls } = options;
+  const url = `${tls === undefined ? "http" : "https"}://${address}:${port}`;
+  const get = (path: string) => request(`${url}${path}`, options);
 
-  const get = (path: string) =>
-    fetch(`${url}${path}`, { signal: AbortSignal.timeout(10_000) });
+  // On the disk of the node, so that it survives `powerOff()`.
+  const journal = "--journal.path=/var/lib/corosync/journal.jsonl";
   const service = createService(
     node,
-    [
-      ...[...wrapper, "env", ...environment, process.execPath, ...program],
-      ...[journal, ...flags],
-    ],
+    [...launchCommand(options), journal, ...flags],
     async () => (await get("/-/healthy")).ok,
+    "votequorum-exporter",
   );
   async function scrape(): Promise<Scrape> {
     const response = await get("/metrics");
@@ -62,12 +70,10 @@ export async function startExporter(
   await service.start();
   return {
     service,
-    /** Without a trailing slash. */
     url,
     get,
     scrape,
-    /** Resolves with the first scrape that matches. */
-    shows: (what: string, isShown: (scrape: Scrape) => boolean) =>
+    shows: (what, isShown) =>
       until(`${url} shows ${what}`, async () => {
         const found = await scrape();
         return isShown(found) && found;
@@ -79,6 +85,32 @@ export async function startExporter(
 export async function startExporters(
   { nodes }: Cluster,
   flags: readonly string[] = [],
+  options: ExporterOptions = {},
 ): Promise<readonly Exporter[]> {
-  return Promise.all(nodes.map((node) => startExporter(node, flags)));
+  return Promise.all(nodes.map((node) => startExporter(node, flags, options)));
+}
+
+/** Like `fetch()`, which accepts no certificates. */
+async function request(
+  url: string,
+  { tls, login }: ExporterOptions,
+): Promise<Response> {
+  const options = {
+    ...tls,
+    auth: login && `${login.username}:${login.password}`,
+    // A kept connection would outlive a node that is powered off.
+    agent: false,
+    signal: AbortSignal.timeout(10_000),
+  };
+  const client = tls === undefined ? http : https;
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) =>
+    client.get(url, options, resolve).on("error", reject),
+  );
+  return new Response(Readable.toWeb(response), {
+    status: Number(response.statusCode),
+    headers: Object.entries(response.headers).map(([name, value]) => [
+      name,
+      String(value),
+    ]),
+  });
 }

@@ -1,15 +1,26 @@
-// A separate machine, made of namespaces: it has its own network, host name and /run.
+// A separate machine, made of namespaces: it has its own network, host name, /etc and /run.
 import type { ChildProcess, SpawnOptions } from "node:child_process";
 import { once } from "node:events";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import { collect, kill, run, spawn } from "./process.ts";
 
 const BOOT_ID = "/proc/sys/kernel/random/boot_id";
 
-// The namespaces exist until this shell ends. /etc/corosync and /var survive `powerOff()`.
+// For the exporter's control socket. On a real host, systemd creates it.
+const CREATE_RUNTIME_FOLDER = "mkdir --mode=777 /run/votequorum-exporter";
+
+// The namespaces exist until this shell ends. /etc and corosync's folders in /var survive `powerOff()`.
 const SET_UP = `
+  mount -t tmpfs tmpfs /run
+  mkdir /run/etc /run/work
+  mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/work /etc
+  rm -rf /etc/votequorum-exporter
+  echo '127.0.0.1 localhost' >>/etc/hosts
   for folder in /etc/corosync /var/lib/corosync /var/log/corosync /run /dev/shm; do
     mount -t tmpfs tmpfs $folder
   done
+  ${CREATE_RUNTIME_FOLDER}
   touch /etc/corosync/boot_id
   mount --bind /etc/corosync/boot_id ${BOOT_ID}
   hostname "$0"
@@ -22,11 +33,34 @@ const RESET = `
     umount --lazy $folder
     mount -t tmpfs tmpfs $folder
   done
+  ${CREATE_RUNTIME_FOLDER}
   cat /proc/sys/kernel/random/uuid >${BOOT_ID}`;
 
-export type Machine = Awaited<ReturnType<typeof startMachine>>;
+export interface Machine {
+  readonly name: string;
+  /** The process ID of the shell that owns the namespaces. */
+  readonly pid: number;
+  /** The path on this host of a file in the machine. */
+  readonly path: (inside: string) => string;
+  /** Also creates the folder. Meant for /etc and /run: most other folders are shared with this host. */
+  readonly writeFile: (inside: string, content: string) => Promise<void>;
+  /** Runs a shell script, and resolves with its standard output. */
+  readonly run: (script: string) => Promise<string>;
+  readonly spawn: (
+    command: readonly string[],
+    options?: SpawnOptions,
+  ) => ChildProcess;
+  /** Freezes everything that `spawn()` started, like a paused virtual machine. */
+  readonly pause: () => void;
+  readonly resume: () => void;
+  /** Kills everything that `spawn()` started. */
+  readonly powerOff: () => Promise<void>;
+  /** Clears /run and /dev/shm, and sets a new boot ID. */
+  readonly reset: () => Promise<void>;
+  readonly end: () => Promise<void>;
+}
 
-export async function startMachine(name: string) {
+export async function startMachine(name: string): Promise<Machine> {
   const namespaces = ["--net", "--mount", "--uts", "--propagation=private"];
   const holder = spawn(["unshare", ...namespaces, "sh", "-ec", SET_UP, name], {
     stdio: ["ignore", "pipe", "pipe"],
@@ -51,22 +85,29 @@ export async function startMachine(name: string) {
   const powerOff = async (): Promise<void> => {
     await Promise.all([...processes].map(kill));
   };
+  const path = (inside: string) => `/proc/${pid}/root${inside}`;
+  function signalAll(signal: NodeJS.Signals): void {
+    // Each child leads a process group.
+    for (const child of processes) process.kill(-Number(child.pid), signal);
+  }
   return {
     name,
-    /** The process ID of the shell that owns the namespaces. */
     pid,
-    /** Path on this host of a file in the machine. */
-    path: (inside: string) => `/proc/${pid}/root${inside}`,
-    run: (script: string) => run(script, enter),
-    spawn(command: readonly string[], options?: SpawnOptions) {
+    path,
+    async writeFile(inside, content) {
+      await mkdir(dirname(path(inside)), { recursive: true });
+      await writeFile(path(inside), content);
+    },
+    run: (script) => run(script, enter),
+    spawn(command, options) {
       const child = spawn([...enter, ...command], options);
       processes.add(child);
       child.once("exit", () => processes.delete(child));
       return child;
     },
-    /** Kills everything that `spawn()` started. */
+    pause: () => signalAll("SIGSTOP"),
+    resume: () => signalAll("SIGCONT"),
     powerOff,
-    /** Clears /run and /dev/shm, and sets a new boot ID. */
     async reset(): Promise<void> {
       await run(RESET, enter);
     },

@@ -6,6 +6,9 @@ import {
 } from "node:child_process";
 import { once } from "node:events";
 
+/** corosync and ip are in sbin, which is not in the PATH of all users. */
+export const SEARCH_PATH = `${process.env["PATH"]}:/usr/sbin:/sbin`;
+
 // The kernel sends the signal when the parent ends. Check whether it has already ended before.
 const ORPHAN_CHECK = '[ "$PPID" = "$0" ] && exec "$@"';
 
@@ -17,8 +20,7 @@ export function spawn(
   const wrapper = ["--pdeathsig", "KILL", "sh", "-c", ORPHAN_CHECK];
   return spawnChild("setpriv", [...wrapper, String(process.pid), ...command], {
     ...options,
-    // corosync and ip are in sbin, which is not in the PATH of all users.
-    env: { ...process.env, PATH: `${process.env["PATH"]}:/usr/sbin:/sbin` },
+    env: { ...process.env, PATH: SEARCH_PATH },
     // So that Ctrl-C only reaches this process.
     detached: true,
   });
@@ -27,6 +29,21 @@ export function spawn(
 /** Resolves when the process has ended. */
 export async function kill(child: ChildProcess): Promise<void> {
   if (child.kill("SIGKILL")) await once(child, "exit");
+}
+
+export interface Outcome {
+  /** null if a signal ended the process. */
+  readonly exitCode: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Resolves when the process has ended and its output is read. */
+export async function outcomeOf(child: ChildProcess): Promise<Outcome> {
+  const stdout = collect(child.stdout);
+  const stderr = collect(child.stderr);
+  await once(child, "close");
+  return { exitCode: child.exitCode, stdout: stdout(), stderr: stderr() };
 }
 
 /**
@@ -40,12 +57,10 @@ export async function run(
   const child = spawn([...wrapper, "sh", "-ec", script], {
     stdio: ["ignore", "pipe", "pipe"],
   });
-  const stdout = collect(child.stdout);
-  const stderr = collect(child.stderr);
-  await once(child, "close");
-  if (child.exitCode === 0) return stdout();
-  const reason = child.signalCode ?? `exit code ${child.exitCode}`;
-  const output = (stderr() || stdout()).trim();
+  const { exitCode, stdout, stderr } = await outcomeOf(child);
+  if (exitCode === 0) return stdout;
+  const reason = child.signalCode ?? `exit code ${exitCode}`;
+  const output = (stderr || stdout).trim();
   throw new Error(`\`${script}\` failed with ${reason}: ${output}`);
 }
 

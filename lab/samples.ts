@@ -8,9 +8,16 @@ export interface Sample {
   readonly value: number;
 }
 
-export type Scrape = ReturnType<typeof parseSamples>;
+export interface Scrape {
+  readonly text: string;
+  readonly samples: readonly Sample[];
+  /** Returns all samples with this name and at least these labels. */
+  readonly all: (name: string, labels?: Labels) => readonly Sample[];
+  /** Returns the value of the only sample, or undefined if there is none. */
+  readonly value: (name: string, labels?: Labels) => number | undefined;
+}
 
-export function parseSamples(text: string) {
+export function parseSamples(text: string): Scrape {
   const lines = text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm);
   const samples = [...lines].map(
     ([, name = "", labels = "", value]): Sample => {
@@ -24,7 +31,6 @@ export function parseSamples(text: string) {
       };
     },
   );
-  /** Returns all samples with this name and at least these labels. */
   function all(name: string, labels: Labels = {}): readonly Sample[] {
     const wanted = Object.entries(labels);
     return samples.filter((sample) => {
@@ -38,7 +44,6 @@ export function parseSamples(text: string) {
     text,
     samples,
     all,
-    /** Returns the value of the only sample, or undefined if there is none. */
     value(name: string, labels?: Labels): number | undefined {
       const found = all(name, labels);
       if (found.length < 2) return found[0]?.value;

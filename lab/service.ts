@@ -5,15 +5,28 @@ import type { Machine } from "./machine.ts";
 import { collect, kill } from "./process.ts";
 import { until } from "./until.ts";
 
-export type Service = ReturnType<typeof createService>;
+export interface Service {
+  /** undefined if it is not running. */
+  readonly pid: number | undefined;
+  readonly stderr: string;
+  /** Resolves when it answers. */
+  readonly start: () => Promise<void>;
+  /** Its connections stay open. */
+  readonly freeze: () => boolean;
+  readonly thaw: () => boolean;
+  readonly kill: () => Promise<void>;
+  /** Sends SIGTERM. Resolves with the exit code, or null if a signal ended it. */
+  readonly stop: () => Promise<number | null>;
+}
 
 /** @param isReady throws or returns false until the daemon answers */
 export function createService(
   machine: Machine,
   command: readonly string[],
   isReady: () => Promise<boolean>,
-) {
-  const title = `${command[0]} on ${machine.name}`;
+  name = command[0],
+): Service {
+  const title = `${name} on ${machine.name}`;
   let child: ChildProcess | undefined;
   let stderr = () => "";
 
@@ -24,33 +37,29 @@ export function createService(
   function get(): ChildProcess {
     const found = running();
     if (found !== undefined) return found;
-    throw new Error(`${title} does not run`);
+    throw new Error(`${title} is not running`);
   }
   return {
-    /** undefined if it does not run. */
     get pid() {
       return running()?.pid;
     },
-    /** Its standard error. */
     get stderr() {
       return stderr();
     },
-    /** Resolves when it answers. */
     async start(): Promise<void> {
-      if (running() !== undefined) throw new Error(`${title} runs already`);
+      if (running() !== undefined)
+        throw new Error(`${title} is already running`);
       child = machine.spawn(command, { stdio: ["ignore", "ignore", "pipe"] });
       stderr = collect(child.stderr);
       await until(`${title} answers`, async () => {
         return running() === undefined || (await isReady());
       });
       if (running() !== undefined) return;
-      throw new Error(`${title} ended: ${stderr()}`);
+      throw new Error(`${title} exited: ${stderr()}`);
     },
-    /** Its connections stay open. */
     freeze: () => get().kill("SIGSTOP"),
     thaw: () => get().kill("SIGCONT"),
     kill: () => kill(get()),
-    /** Sends SIGTERM. Resolves with the exit code, or null if a signal ended it. */
     async stop(): Promise<number | null> {
       const stopped = get();
       stopped.kill("SIGTERM");
