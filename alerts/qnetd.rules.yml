@@ -30,14 +30,14 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The host of a quorum device is down or unreachable.
+          summary: A quorum device is down or unreachable.
           description: |-
             {{ if query (printf "corosync_qnetd_up{job=%q,instance=%q}" $labels.job $labels.instance) -}}
-            corosync-qnetd does not answer its exporter {{ $labels.instance }}.
+            corosync-qnetd is not responding to its exporter at {{ $labels.instance }}.
             {{- else -}}
-            The exporter {{ $labels.instance }} does not answer Prometheus: its host is down, or the network, or only the exporter.
+            Prometheus cannot reach the exporter at {{ $labels.instance }}. Its host, the network or only the exporter is down.
             {{- end }} Clusters that use this quorum device: {{ $value }}.
-          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/qnetd.md#corosyncqnetddown
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
 
       # Not if the cluster has moved to another quorum device, nor if all of its nodes are down, which pages.
       - alert: CorosyncQnetdClusterDisconnected
@@ -50,4 +50,4 @@ groups:
         annotations:
           summary: A cluster is no longer connected to its quorum device.
           description: "No node of cluster {{ $labels.cluster_name }} is connected to the quorum device at {{ $labels.instance }}."
-          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/qnetd.md#corosyncqnetdclusterdisconnected
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdClusterDisconnected.md

@@ -40,12 +40,12 @@ groups:
         for: 90s
         labels: { severity: critical }
         annotations:
-          summary: A whole cluster is down or unreachable for Prometheus.
+          summary: A whole cluster is down, or Prometheus cannot reach it.
           description: |-
             {{ if query (printf "votequorum_up{cluster_name=%q}" $labels.cluster_name) -}}
-            Nodes of cluster {{ $labels.cluster_name }} answer, but none has quorum: its services are stopped. Check corosync and the network between the nodes.
+            No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
             {{- else -}}
-            No node of cluster {{ $labels.cluster_name }} answers Prometheus: power failure, network failure, or only the connection from Prometheus is down.
+            Prometheus cannot reach any node of cluster {{ $labels.cluster_name }}. Either the cluster has lost power or its network, or only the connection from Prometheus is down.
             {{- end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
 
@@ -65,8 +65,8 @@ groups:
         expr: max by (cluster_name, node_name) (votequorum_sync_blocked_seconds{cluster_name!=""}) > 0
         labels: { severity: critical, source: rules }
         annotations:
-          summary: A change of members does not end.
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}: no change of members has ended for {{ humanizeDuration $value }}. What needs the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
+          summary: Cluster membership is stuck.
+          description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
       # All nodes that answer have quorum, but the next failure stops the cluster. One missing voter is only a ticket. Small
@@ -82,8 +82,8 @@ groups:
         for: 90s
         labels: { severity: critical }
         annotations:
-          summary: A cluster loses quorum with the next failure.
-          description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes and quorum device) are missing. The next failure stops the cluster."
+          summary: A cluster is one failure away from losing quorum.
+          description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
       - alert: CorosyncSplitBrain
@@ -92,7 +92,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Two partitions of one cluster have quorum.
-          description: "Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may run the same services and write the same data."
+          description: "Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
   # Evaluated every minute, which halves the load of Prometheus. Tickets can wait.
@@ -106,7 +106,7 @@ groups:
         labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
         annotations:
           summary: A cluster node is down.
-          description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is off or cut off, or corosync does not run there."
+          description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
       # The loss ended before any Alertmanager accepted the alert. Not if a rule has already reported the node.
@@ -118,7 +118,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A cluster node lost quorum and could not send an alert in time.
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum within the last hour, and could not reach an Alertmanager until it had quorum again."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
 
       # qnetd.rules.yml, if loaded, has the cause when no node of the cluster is connected to the quorum device.
@@ -129,8 +129,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The quorum device of a cluster does not vote.
-          description: "{{ $value }} nodes of cluster {{ $labels.cluster_name }} do not have the vote of the quorum device."
+          summary: A cluster's quorum device is not voting.
+          description: "The quorum device of cluster {{ $labels.cluster_name }} is not voting for {{ $value }} of its nodes."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
       # Disconnected for a node that sees the other one as a member, over another link, and connected for none. A link that
@@ -147,7 +147,7 @@ groups:
         labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
         annotations:
           summary: A link to a cluster node is down.
-          description: "No node reaches node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
+          description: "No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
       # The node whose link most other nodes see flapping. With two nodes, or one bad path, it is both. They do not count
@@ -160,8 +160,8 @@ groups:
         for: 2m
         labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
         annotations:
-          summary: A link to a cluster node goes down again and again.
-          description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times within 15 minutes, as seen by {{ $value }} other nodes."
+          summary: A link to a cluster node is flapping.
+          description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
 
       - alert: CorosyncConfigMismatch
@@ -169,8 +169,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The nodes of a cluster run with different configurations.
-          description: "Nodes of cluster {{ $labels.cluster_name }} have different values of config_version, node list or expected votes. They may disagree about quorum. Or two clusters have this name."
+          summary: The nodes of a cluster are running with different configurations.
+          description: "The nodes of cluster {{ $labels.cluster_name }} differ in config_version, node list or expected votes, so they may disagree about quorum. This also fires if two clusters share the name."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
       - alert: CorosyncReloadFailed
@@ -178,8 +178,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A cluster node refused its new configuration.
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} still runs with its old configuration, and may not start with the new one."
+          summary: A cluster node rejected its new configuration.
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is still running with its old configuration, and corosync may fail to start with the new one."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncReloadFailed.md
 
       # Each pause took most of a token timeout. After a full one, the other nodes exclude this node.
@@ -187,8 +187,8 @@ groups:
         expr: max by (cluster_name, node_name) (increase(corosync_scheduling_pauses_total[1h])) >= 3
         labels: { severity: warning }
         annotations:
-          summary: Corosync repeatedly gets no CPU time.
-          description: "Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times within an hour."
+          summary: Corosync is repeatedly starved of CPU time.
+          description: "Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times in the last hour."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
       # ---- The exporter itself ---------------------------------------------------------------------------------------
@@ -214,8 +214,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: An exporter does not know the name of its cluster.
-          description: "The exporter at {{ $labels.instance }} has never reached corosync, or totem.cluster_name is not set. There are no alerts for this node."
+          summary: An exporter does not know its cluster's name.
+          description: "The exporter at {{ $labels.instance }} has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
 
       - alert: VotequorumAlertsNotDelivered
@@ -224,7 +224,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A cluster node cannot reach an Alertmanager.
-          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may page nobody."
+          description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
 
       - alert: VotequorumJournalFailing
@@ -233,5 +233,5 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: An exporter cannot write its journal.
-          description: "The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot write its journal. Counters and an open alert would not survive a restart."
+          description: "The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot write its journal. Counters and firing alerts would not survive a restart."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md

@@ -1,12 +1,6 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import {
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -102,18 +96,12 @@ test("rules use existing metrics", () => {
   );
 });
 
-test("each alert links to its runbook, and each runbook belongs to an alert", () => {
+test("each alert links to its runbook", () => {
   const url = (name: string) =>
     `${REPOSITORY}/blob/main/docs/runbooks/${name}.md`;
   for (const { alert = "", annotations } of alerts) {
     assert.equal(annotations?.["runbook_url"], url(alert));
   }
-  const runbooks = readdirSync("docs/runbooks").map((file) =>
-    file.replace(".md", ""),
-  );
-  // Only nodes send CorosyncNodeReset.
-  const names = [...alerts.map(({ alert }) => alert), "CorosyncNodeReset"];
-  assert.deepEqual([...names, "README"].sort(), runbooks.sort());
 });
 
 test("each alert has an incident that fires it, and one that must not", () => {

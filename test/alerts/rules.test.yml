@@ -34,15 +34,15 @@ tests:
               severity: critical
               cluster_name: "off"
             exp_annotations:
-              summary: A whole cluster is down or unreachable for Prometheus.
-              description: "No node of cluster off answers Prometheus: power failure, network failure, or only the connection from Prometheus is down."
+              summary: A whole cluster is down, or Prometheus cannot reach it.
+              description: "Prometheus cannot reach any node of cluster off. Either the cluster has lost power or its network, or only the connection from Prometheus is down."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
           - exp_labels:
               severity: critical
               cluster_name: cut
             exp_annotations:
-              summary: A whole cluster is down or unreachable for Prometheus.
-              description: "Nodes of cluster cut answer, but none has quorum: its services are stopped. Check corosync and the network between the nodes."
+              summary: A whole cluster is down, or Prometheus cannot reach it.
+              description: "No reachable node of cluster cut has quorum, so its services are stopped. Check corosync and the network between the nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
       - { <<: *clusterDown, eval_time: 8h }
 
@@ -118,8 +118,8 @@ tests:
               severity: critical
               cluster_name: five
             exp_annotations:
-              summary: A cluster loses quorum with the next failure.
-              description: "Cluster five has quorum, but 2 of its voters (nodes and quorum device) are missing. The next failure stops the cluster."
+              summary: A cluster is one failure away from losing quorum.
+              description: "Cluster five has quorum, but 2 of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
   - name: two halves have quorum; in another cluster one of them has none; two clusters of one name have each a node that is off
@@ -177,10 +177,10 @@ tests:
               cluster_name: split
             exp_annotations:
               summary: Two partitions of one cluster have quorum.
-              description: "Two partitions of cluster split have quorum at the same time. Both may run the same services and write the same data."
+              description: "Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
-  - name: a change of members does not end; on another node it took longer than usual
+  - name: membership is stuck; on another node it took longer than usual
     interval: 15s
     input_series:
       - series: 'votequorum_sync_blocked_seconds{cluster_name="c",node_name="n1"}'
@@ -198,8 +198,8 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: A change of members does not end.
-              description: "Node n1 of cluster c: no change of members has ended for 45s. What needs the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
+              summary: Cluster membership is stuck.
+              description: "Membership has been stuck for 45s on node n1 of cluster c. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
   - name: node n2 is off, node n3 is cut off and lives
@@ -225,7 +225,7 @@ tests:
               peer_name: n2
             exp_annotations:
               summary: A cluster node is down.
-              description: "Node n2 of cluster c is off or cut off, or corosync does not run there."
+              description: "Node n2 of cluster c is down or cut off, or corosync is not running on it."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
   - name: n1 was fenced before it could send an alert, and is back; rules have already reported n2 and n3
@@ -257,7 +257,7 @@ tests:
               node_name: n1
             exp_annotations:
               summary: A cluster node lost quorum and could not send an alert in time.
-              description: "Node n1 of cluster c lost quorum within the last hour, and could not reach an Alertmanager until it had quorum again."
+              description: "Node n1 of cluster c lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
       - { <<: *unnoticed, eval_time: 20m }
       - {
@@ -296,8 +296,8 @@ tests:
               severity: warning
               cluster_name: c
             exp_annotations:
-              summary: The quorum device of a cluster does not vote.
-              description: "2 nodes of cluster c do not have the vote of the quorum device."
+              summary: A cluster's quorum device is not voting.
+              description: "The quorum device of cluster c is not voting for 2 of its nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
   - name: n2 lost one of its links; n3 is off; n5 is cut off entirely, and sees itself; n6 flaps, and is down at each scrape
@@ -351,7 +351,7 @@ tests:
               link: "1"
             exp_annotations:
               summary: A link to a cluster node is down.
-              description: "No node reaches node n2 of cluster c over link 1."
+              description: "No other node can reach node n2 of cluster c over link 1."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
   - name: link 0 of n2 flaps, and one node counts it later; n3 was rebooted three times
@@ -381,8 +381,8 @@ tests:
               peer_name: n2
               link: "0"
             exp_annotations:
-              summary: A link to a cluster node goes down again and again.
-              description: "Link 0 of node n2 of cluster c went down at least 5 times within 15 minutes, as seen by 2 other nodes."
+              summary: A link to a cluster node is flapping.
+              description: "Link 0 of node n2 of cluster c went down at least 5 times in 15 minutes, as seen by 2 of its peers."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
 
   - name: a configuration reached one node only; another cluster reloads within a minute
@@ -405,8 +405,8 @@ tests:
               severity: warning
               cluster_name: c
             exp_annotations:
-              summary: The nodes of a cluster run with different configurations.
-              description: "Nodes of cluster c have different values of config_version, node list or expected votes. They may disagree about quorum. Or two clusters have this name."
+              summary: The nodes of a cluster are running with different configurations.
+              description: "The nodes of cluster c differ in config_version, node list or expected votes, so they may disagree about quorum. This also fires if two clusters share the name."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
   - name: a node refuses its new configuration
@@ -426,8 +426,8 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: A cluster node refused its new configuration.
-              description: "Node n1 of cluster c still runs with its old configuration, and may not start with the new one."
+              summary: A cluster node rejected its new configuration.
+              description: "Node n1 of cluster c is still running with its old configuration, and corosync may fail to start with the new one."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncReloadFailed.md
 
   - name: corosync on n1 was not scheduled three times within an hour, on n2 once
@@ -447,8 +447,8 @@ tests:
               cluster_name: c
               node_name: n1
             exp_annotations:
-              summary: Corosync repeatedly gets no CPU time.
-              description: "Corosync on node n1 of cluster c got no CPU time for most of a token timeout, several times within an hour."
+              summary: Corosync is repeatedly starved of CPU time.
+              description: "Corosync on node n1 of cluster c got no CPU time for most of a token timeout, several times in the last hour."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
   - name: members without an exporter, with one that corosync refuses, and a node that is off
@@ -508,8 +508,8 @@ tests:
               severity: warning
               instance: "refused:10064"
             exp_annotations:
-              summary: An exporter does not know the name of its cluster.
-              description: "The exporter at refused:10064 has never reached corosync, or totem.cluster_name is not set. There are no alerts for this node."
+              summary: An exporter does not know its cluster's name.
+              description: "The exporter at refused:10064 has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
 
   - name: an Alertmanager does not take an alert; another one took it at the second attempt
@@ -535,7 +535,7 @@ tests:
               alertmanager: "http://am1:9093"
             exp_annotations:
               summary: A cluster node cannot reach an Alertmanager.
-              description: "Node n1 of cluster c cannot send alerts to http://am1:9093. A quorum loss may page nobody."
+              description: "Node n1 of cluster c cannot send alerts to http://am1:9093. A quorum loss may not page anyone."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
 
   - name: the disk of n1 is full; on n2 one write failed
@@ -556,5 +556,5 @@ tests:
               node_name: n1
             exp_annotations:
               summary: An exporter cannot write its journal.
-              description: "The exporter on node n1 of cluster c cannot write its journal. Counters and an open alert would not survive a restart."
+              description: "The exporter on node n1 of cluster c cannot write its journal. Counters and firing alerts would not survive a restart."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md

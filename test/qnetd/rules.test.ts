@@ -10,7 +10,7 @@ test("one ticket for a host with a quorum device, one for a lost cluster, and no
   execFileSync("promtool", ["test", "rules", "test/qnetd/rules.test.yml"]);
 });
 
-test("each alert about a quorum device links to its section, which begins with what to do", () => {
+test("each alert about a quorum device links to its runbook, and the links in the rules of 0.1.0 still lead to a section", () => {
   const page = readFileSync("docs/qnetd.md", "utf8");
   const { groups } = parse(readFileSync("alerts/qnetd.rules.yml", "utf8")) as {
     groups: {
@@ -22,8 +22,8 @@ test("each alert about a quorum device links to its section, which begins with w
     .filter(({ alert }) => alert !== undefined);
   assert.equal(alerts.length, 2);
   for (const { alert = "", annotations } of alerts) {
-    const anchor = `/docs/qnetd.md#${alert.toLowerCase()}`;
-    assert.ok(annotations?.runbook_url.endsWith(anchor), alert);
-    assert.ok(page.includes(`\n### ${alert}\n\n**Do now:** `), alert);
+    const runbook = `/docs/runbooks/${alert}.md`;
+    assert.ok(annotations?.runbook_url.endsWith(runbook), alert);
+    assert.ok(page.includes(`\n### ${alert}\n`), alert);
   }
 });

@@ -51,14 +51,14 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: q, instance: dead }
             exp_annotations:
-              summary: The host of a quorum device is down or unreachable.
-              description: "corosync-qnetd does not answer its exporter dead. Clusters that use this quorum device: 3."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/qnetd.md#corosyncqnetddown
+              summary: A quorum device is down or unreachable.
+              description: "corosync-qnetd is not responding to its exporter at dead. Clusters that use this quorum device: 3."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
           - exp_labels: { severity: warning, job: q, instance: "off" }
             exp_annotations:
-              summary: The host of a quorum device is down or unreachable.
-              description: "The exporter off does not answer Prometheus: its host is down, or the network, or only the exporter. Clusters that use this quorum device: 1."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/qnetd.md#corosyncqnetddown
+              summary: A quorum device is down or unreachable.
+              description: "Prometheus cannot reach the exporter at off. Its host, the network or only the exporter is down. Clusters that use this quorum device: 1."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
       - { <<: *down, eval_time: 8h }
       - eval_time: 15m
         alertname: CorosyncQnetdClusterDisconnected
@@ -123,7 +123,7 @@ tests:
             exp_annotations:
               summary: A cluster is no longer connected to its quorum device.
               description: "No node of cluster cut is connected to the quorum device at d1."
-              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/qnetd.md#corosyncqnetdclusterdisconnected
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdClusterDisconnected.md
       - { eval_time: 20m, alertname: CorosyncQnetdDown, exp_alerts: [] }
       # The quorum device cannot know why a single node has no vote: that one is for its cluster.
       - eval_time: 20m
@@ -131,13 +131,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster_name: half }
             exp_annotations:
-              summary: The quorum device of a cluster does not vote.
-              description: "1 nodes of cluster half do not have the vote of the quorum device."
+              summary: A cluster's quorum device is not voting.
+              description: "The quorum device of cluster half is not voting for 1 of its nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
           - exp_labels: { severity: warning, cluster_name: moved }
             exp_annotations:
-              summary: The quorum device of a cluster does not vote.
-              description: "1 nodes of cluster moved do not have the vote of the quorum device."
+              summary: A cluster's quorum device is not voting.
+              description: "The quorum device of cluster moved is not voting for 1 of its nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
   - name: the exporter has never reached corosync-qnetd, and that of another host is down

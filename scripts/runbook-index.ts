@@ -1,0 +1,94 @@
+// The index of the runbooks, from the rule files and the list of alerts that have no rule.
+import { readdirSync, readFileSync } from "node:fs";
+import * as v from "valibot";
+import { parse } from "yaml";
+
+export interface IndexedAlert {
+  readonly name: string;
+  readonly severity: "critical" | "warning";
+  readonly summary: string;
+}
+
+const sentOnlyByNodes: readonly IndexedAlert[] = [
+  {
+    name: "CorosyncNodeReset",
+    severity: "warning",
+    summary: "A cluster node is back after a reset.",
+  },
+  {
+    name: "CorosyncPeerVanished",
+    severity: "warning",
+    summary: "A node dropped out of its cluster without stopping cleanly.",
+  },
+];
+
+const ruleSchema = v.union([
+  v.object({ record: v.string() }),
+  v.object({
+    alert: v.string(),
+    labels: v.object({ severity: v.picklist(["critical", "warning"]) }),
+    annotations: v.object({ summary: v.string() }),
+  }),
+]);
+
+const ruleFileSchema = v.object({
+  groups: v.array(v.object({ rules: v.array(ruleSchema) })),
+});
+
+/** Lists instead of a table, which would be too wide for a phone. */
+export function runbookIndex(): string {
+  return `# Runbooks
+
+Each alert has a runbook, which starts with what to do now. For planned work, see [maintenance](../maintenance.md).
+
+## Critical
+
+These alerts page someone.
+
+${listOf("critical")}
+
+## Warning
+
+These alerts open a ticket.
+
+${listOf("warning")}
+
+## Check a cluster
+
+Run these on any node. The first shows every node's view of the cluster, the second shows corosync's own view on this node.
+
+\`\`\`sh
+votequorum-exporter status --cluster
+corosync-quorumtool -s
+\`\`\`
+`;
+}
+
+/** Every alert of the project, sorted by name. */
+export function indexedAlerts(): readonly IndexedAlert[] {
+  const fromRules = readdirSync("alerts")
+    .filter((file) => file.endsWith(".rules.yml"))
+    .flatMap((file) => alertsIn(`alerts/${file}`));
+  return [...fromRules, ...sentOnlyByNodes].sort((a, b) =>
+    a.name.localeCompare(b.name, "en"),
+  );
+}
+
+function listOf(severity: IndexedAlert["severity"]): string {
+  return indexedAlerts()
+    .filter((alert) => alert.severity === severity)
+    .map(({ name, summary }) => `- [${name}](${name}.md): ${summary}`)
+    .join("\n");
+}
+
+function alertsIn(path: string): readonly IndexedAlert[] {
+  const { groups } = v.parse(ruleFileSchema, parse(readFileSync(path, "utf8")));
+  return groups
+    .flatMap(({ rules }) => rules)
+    .filter((rule) => "alert" in rule)
+    .map(({ alert, labels, annotations }) => ({
+      name: alert,
+      severity: labels.severity,
+      summary: annotations.summary,
+    }));
+}
