@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import {
   type ChangeKind,
+  degradationSigns,
   isChangeKind,
   type RecordedChange,
   type RecordedEvent,
@@ -70,6 +71,15 @@ export const linkQualityFields = {
   ),
 };
 
+/** Skips the signs of a newer version. */
+const knownSigns = v.pipe(
+  v.array(v.string()),
+  v.transform((words) =>
+    degradationSigns.filter((sign) => words.includes(sign)),
+  ),
+  v.array(v.picklist(degradationSigns)),
+);
+
 type EventSchemas = {
   readonly [Kind in ChangeKind]: v.GenericSchema<
     unknown,
@@ -106,6 +116,13 @@ export const eventSchemas: EventSchemas = {
     "The exporter did not run between `since` and `time`",
     event("exporter-started", {}),
   ),
+  "observation-started": described(
+    "The first state after corosync was not observed between `since` and `time`",
+    event("observation-started", {
+      quorate: v.boolean(),
+      members: described("Node IDs", v.array(count)),
+    }),
+  ),
   "totem-configured": event("totem-configured", totemFields),
   "token-late": event("token-late", {
     count: described("Near misses between `since` and `time`", count),
@@ -118,6 +135,7 @@ export const eventSchemas: EventSchemas = {
   ),
   "token-back": event("token-back", { gapSeconds: amount }),
   "ring-degraded": event("ring-degraded", {
+    signs: knownSigns,
     retransmits: count,
     links: v.array(
       v.looseObject({ ...peer, link: count, ...linkQualityFields }),

@@ -11,7 +11,7 @@ import {
 } from "../quorum/current.ts";
 import type { ClusterConfig } from "../quorum/cluster-config.ts";
 import { DEAD, type Instant, LEAVING } from "../quorum/corosync-event.ts";
-import { causes, missing, summary } from "../quorum/explain.ts";
+import { causes, findings, missing, summary } from "../quorum/explain.ts";
 import { type Flag, flagBits, hasFlag } from "../quorum/flags.ts";
 import { identity, nodeName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
@@ -82,6 +82,7 @@ export function statusDocument(
     hostname: sources.hostname ?? "",
     listeners: sources.listeners ?? [],
     eventKinds: changeKinds,
+    findings: quorum === undefined ? [] : findings(state, quorum, now),
     receivers: sources.receivers ?? [],
   };
 }

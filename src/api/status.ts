@@ -51,7 +51,10 @@ const tokenSchema = v.looseObject({
     "overdue: away for more than half its timeout; lost: for a whole one",
     oneOf(["circulating", "overdue", "lost"], "overdue"),
   ),
-  ageSeconds: described("Time since this node last saw it", amount),
+  ageSeconds: described(
+    "Time since this node last saw it; 0 up to a quarter of the timeout",
+    amount,
+  ),
   timeoutSeconds: amount,
 });
 
@@ -96,7 +99,25 @@ const configSchema = v.looseObject({
     ),
     {},
   ),
-  totem: v.exactOptional(v.nullable(v.looseObject(totemFields))),
+  totem: v.exactOptional(
+    v.nullable(
+      v.looseObject({
+        ...totemFields,
+        authenticated: v.exactOptional(
+          described("Whether all nodes need the same authkey", v.boolean()),
+        ),
+      }),
+    ),
+  ),
+  boundAddresses: v.exactOptional(
+    described("The addresses that corosync uses on this node", texts),
+  ),
+  reloaded: v.exactOptional(
+    described(
+      "Whether corosync.conf was reloaded since corosync started. Some options in `quorum` only take effect at a start",
+      v.boolean(),
+    ),
+  ),
 });
 
 const linkSchema = v.looseObject({

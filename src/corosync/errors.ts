@@ -25,6 +25,8 @@ export function explainFailure(
       return 'corosync runs without votequorum: corosync.conf needs "provider: corosync_votequorum" in its section quorum, then restart corosync';
     case "CS_ERR_NOT_EXIST":
       return "votequorum is not the quorum provider in corosync.conf, or /dev/shm is not the host's (in a container)";
+    case "CS_ERR_NO_SPACE":
+      return '/dev/shm is full, so corosync cannot accept clients: check "df /dev/shm" and free some space';
     case "CS_ERR_TRY_AGAIN":
       return "corosync is not ready yet";
     default:

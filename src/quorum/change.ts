@@ -35,6 +35,12 @@ export type ChangeFacts =
     }
   /** Nothing was observed between `since`, the last sign of life of the previous exporter, and `at`. */
   | { readonly kind: "exporter-started" }
+  /** corosync answers, after nothing was known since `since`. Carries the first values, which are no changes. */
+  | {
+      readonly kind: "observation-started";
+      readonly quorate: boolean;
+      readonly members: readonly number[];
+    }
   /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
   | ({ readonly kind: "totem-configured" } & TotemSettings)
   /** Near misses between `since` and `at`: the token came back, but after more than half its timeout. */
@@ -52,6 +58,7 @@ export type ChangeFacts =
   /** Signs of a bad network in the minute before an incident, which began at `since`. */
   | {
       readonly kind: "ring-degraded";
+      readonly signs: readonly DegradationSign[];
       readonly retransmits: number;
       /** Only the worst ones. */
       readonly links: readonly DegradedLink[];
@@ -70,6 +77,15 @@ export interface TotemSettings {
   /** The configured link numbers. */
   readonly links: readonly number[];
 }
+
+/** A cable that is simply cut shows none of them. */
+export const degradationSigns = [
+  "loss",
+  "latency",
+  "retransmits",
+  "mtu",
+] as const;
+export type DegradationSign = (typeof degradationSigns)[number];
 
 /** A value is null if it was not measured. */
 export interface DegradedLink extends Peer {
@@ -109,6 +125,7 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
   "corosync-paused": { level: "warn", message: "corosync got no CPU time" },
   "host-booted": { level: "info", message: "The host has booted" },
   "exporter-started": { level: "debug", message: "Exporter started" },
+  "observation-started": { level: "debug", message: "Observing corosync" },
   "totem-configured": { level: "debug", message: "Totem settings" },
   "token-late": { level: "warn", message: "Token late" },
   "token-lost": { level: "warn", message: "Token lost" },

@@ -9,6 +9,16 @@ export interface ClusterConfig {
   readonly configVersion?: number | undefined;
   readonly tokenTimeoutSeconds?: number | undefined;
   readonly consensusTimeoutSeconds?: number | undefined;
+  /** knet, udp or udpu. */
+  readonly transport?: string | undefined;
+  /** The configured link numbers. */
+  readonly links?: readonly number[] | undefined;
+  /** Whether all nodes need the same authkey. */
+  readonly isAuthenticated?: boolean | undefined;
+  /** The addresses that corosync uses on this node. */
+  readonly boundAddresses?: readonly string[] | undefined;
+  /** Whether corosync.conf was reloaded. Then cmap can show options that only take effect at the next start. */
+  readonly isReloaded?: boolean | undefined;
   readonly ownNodeId?: number | undefined;
   /** Sorted by node ID. */
   readonly nodes: readonly ConfiguredNode[];
@@ -47,6 +57,7 @@ const quorumNames: readonly string[] = [
   "device.sync_timeout",
   "device.net.algorithm",
   "device.net.host",
+  "device.net.port",
   "device.net.tie_breaker",
 ].map((name) => `quorum.${name}`);
 

@@ -20,6 +20,20 @@ export function distinctName(
   return isShared ? `${name} (ID ${nodeId})` : name;
 }
 
+/** For sentences: a node without a name is called by its first address if that is a host name. */
+export function displayName(
+  config: ClusterConfig | undefined,
+  nodeId: number,
+): string {
+  const nodes = config?.nodes ?? [];
+  const node = nodes.find((each) => each.nodeId === nodeId);
+  if (node !== undefined && node.name !== String(nodeId))
+    return distinctName(node, nodes);
+  const [address = ""] = node?.addresses ?? [];
+  const isHostName = /[a-z]/i.test(address) && !address.includes(":");
+  return isHostName ? address : `node ${nodeId}`;
+}
+
 export interface Identity {
   readonly clusterName: string;
   readonly nodeName: string;

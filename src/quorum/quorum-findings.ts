@@ -1,0 +1,263 @@
+// What this node can tell about membership, votes and configuration. One function for each finding.
+import type { ClusterConfig } from "./cluster-config.ts";
+import type { CmapStats } from "./cmap-stats.ts";
+import type { Current } from "./current.ts";
+import type { Finding } from "./finding.ts";
+import { hasFlag, isQdeviceVoting } from "./flags.ts";
+import { listedVotes } from "./margin.ts";
+import { displayName } from "./names.ts";
+import type { State } from "./state.ts";
+
+export type QuorumFindingCode =
+  | "no-consensus"
+  | "membership-stuck"
+  | "node-unlisted"
+  | "reload-refused"
+  | "bound-to-loopback"
+  | "never-joined"
+  | "expected-votes-overridden"
+  | "two-node-misused"
+  | "quorum-raised"
+  | "corosync-paused"
+  | "waiting-for-all"
+  | "qdevice-not-running"
+  | "qdevice-not-voting"
+  | "qdevice-needed";
+
+interface Facts {
+  readonly state: State;
+  readonly quorum: Current;
+  /** These two are undefined unless they are current. */
+  readonly config: ClusterConfig | undefined;
+  readonly stats: CmapStats | undefined;
+}
+
+type Found = Finding<QuorumFindingCode> | undefined;
+
+/** Commands of version 0.1.0 recognize the finding by this exact text. */
+export const RELOAD_REFUSED =
+  'corosync refused the last reload of corosync.conf, and may not start with it: see "corosync -t" and its log.';
+
+/** A pause this close to a quorum loss explains it. */
+const PAUSE_WINDOW_MS = 60_000;
+const QNETD_PORT = 5403;
+
+export function quorumFindings(
+  facts: Facts,
+): readonly Finding<QuorumFindingCode>[] {
+  return [
+    noConsensus(facts) ?? membershipStuck(facts),
+    nodeUnlisted(facts),
+    reloadRefused(facts),
+    boundToLoopback(facts),
+    neverJoined(facts),
+    expectedVotesOverridden(facts),
+    twoNodeMisused(facts),
+    quorumRaised(facts),
+    corosyncPaused(facts),
+    waitingForAll(facts),
+    qdeviceNotRunning(facts) ?? qdeviceNotVoting(facts),
+    qdeviceNeeded(facts),
+  ].filter((finding) => finding !== undefined);
+}
+
+function noConsensus({ stats }: Facts): Found {
+  if (stats?.totem.firewallEnabledOrNicFailure !== true) return undefined;
+  return {
+    code: "no-consensus",
+    severity: "warning",
+    message:
+      "corosync could not agree with the other nodes on a membership for a long time.",
+    nextSteps: ["Check the firewall and the network interfaces."],
+  };
+}
+
+function membershipStuck({ quorum }: Facts): Found {
+  if (!quorum.quorate || quorum.blockedSince === undefined) return undefined;
+  return {
+    code: "membership-stuck",
+    severity: "critical",
+    message:
+      "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
+    nextSteps: ['Run "votequorum-exporter status --cluster" to find them.'],
+  };
+}
+
+function nodeUnlisted({ state }: Facts): Found {
+  if (!state.isUnlisted) return undefined;
+  return {
+    code: "node-unlisted",
+    severity: "warning",
+    message: `corosync.conf does not list the node ID ${state.infos[0]?.nodeId} of this node: it was removed, or its ID was changed.`,
+    nextSteps: ["If the ID was changed, restart corosync on this node."],
+  };
+}
+
+function reloadRefused({ config }: Facts): Found {
+  if (config?.isReloadFailed !== true) return undefined;
+  return {
+    code: "reload-refused",
+    severity: "warning",
+    message: RELOAD_REFUSED,
+    nextSteps: [],
+  };
+}
+
+function boundToLoopback({ config }: Facts): Found {
+  if (config === undefined || config.nodes.length < 2) return undefined;
+  const loopback = config.boundAddresses?.find(
+    (address) => address.startsWith("127.") || address === "::1",
+  );
+  if (loopback === undefined) return undefined;
+  return {
+    code: "bound-to-loopback",
+    severity: "warning",
+    message: `corosync is bound to the loopback address ${loopback}, which other nodes cannot reach.`,
+    nextSteps: [
+      "Check that this node's ring address is up on this host and that /etc/hosts does not map it to loopback, then restart corosync.",
+    ],
+  };
+}
+
+function neverJoined({ state: { config }, quorum }: Facts): Found {
+  const names = quorum.nodes
+    .filter(({ votes }) => votes === undefined)
+    .map(({ nodeId }) => displayName(config, nodeId));
+  if (names.length === 0) return undefined;
+  const files =
+    config?.isAuthenticated === true
+      ? "corosync.conf and /etc/corosync/authkey"
+      : "corosync.conf";
+  return {
+    code: "never-joined",
+    severity: "info",
+    message: `${names.join(", ")} never joined since corosync started on this node.`,
+    nextSteps: [
+      `Check the network, and that corosync is running there with the same ${files}.`,
+      "If a node ID was changed, restart corosync there.",
+    ],
+  };
+}
+
+/** The expected votes in corosync.conf override the node list. With too few, two partitions that start apart get quorum. */
+function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
+  if (config === undefined || config.hasQdevice) return undefined;
+  const listed = listedVotes(config);
+  const expected = Number(config.quorum["quorum.expected_votes"] ?? listed);
+  if (listed === 0 || expected === listed) return undefined;
+  const needed = hasFlag(flags, "wait_for_all")
+    ? expected
+    : majorityOf(expected);
+  const canSplit = 2 * needed <= listed && !hasFlag(flags, "two_node");
+  const fact = `corosync.conf lists ${listed} votes, but sets expected_votes: ${expected}.`;
+  return {
+    code: "expected-votes-overridden",
+    severity: canSplit ? "warning" : "info",
+    message: canSplit
+      ? `${fact} If two halves of the cluster start without a connection, both can run the services.`
+      : fact,
+    nextSteps: canSplit ? ["Remove expected_votes on all nodes."] : [],
+  };
+}
+
+function twoNodeMisused({ config, quorum }: Facts): Found {
+  const nodeCount = config?.nodes.length ?? 0;
+  if (!hasFlag(quorum.flags, "two_node") || nodeCount <= 2) return undefined;
+  return {
+    code: "two-node-misused",
+    severity: "warning",
+    message:
+      "two_node is only for two nodes. In this cluster, any one or two nodes keep quorum without the others, so two partitions can both run the services.",
+    nextSteps: [
+      'Remove it from corosync.conf on all nodes, then run "corosync-cfgtool -R".',
+    ],
+  };
+}
+
+/** A node that started with a longer node list raises quorum at the next membership change. */
+function quorumRaised({ quorum }: Facts): Found {
+  const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
+  const usualVotes = majorityOf(expectedVotes);
+  if (quorumVotes <= usualVotes) return undefined;
+  const higher =
+    highestExpectedVotes > expectedVotes ? highestExpectedVotes : "more";
+  return {
+    code: "quorum-raised",
+    severity: "warning",
+    message: `${quorumVotes} votes are needed instead of ${usualVotes}, because another node expected ${higher}.`,
+    nextSteps: ["Compare corosync.conf on all nodes."],
+  };
+}
+
+function corosyncPaused({ state, quorum, stats }: Facts): Found {
+  const { lastQuorumLossMs } = state.counters;
+  const pause = stats?.pauses.find(
+    ({ realtimeMs }) =>
+      Math.abs(realtimeMs - lastQuorumLossMs) < PAUSE_WINDOW_MS,
+  );
+  if (quorum.quorate || pause === undefined) return undefined;
+  return {
+    code: "corosync-paused",
+    severity: "info",
+    message: `corosync got no CPU time for ${pause.delaySeconds.toFixed(1)} s: the host was overloaded, or it is a virtual machine that was paused.`,
+    nextSteps: [],
+  };
+}
+
+function waitingForAll({ quorum }: Facts): Found {
+  if (quorum.quorate || !hasFlag(quorum.flags, "wait_for_all"))
+    return undefined;
+  return {
+    code: "waiting-for-all",
+    severity: "info",
+    message:
+      "wait_for_all: quorum returns when all nodes are members at the same time, or when this node joins a quorate partition.",
+    nextSteps: [],
+  };
+}
+
+/** corosync-qdevice registers when it starts, and stays registered if it is killed. */
+function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Found {
+  if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
+  return {
+    code: "qdevice-not-running",
+    severity: "warning",
+    message:
+      "The quorum device does not vote: corosync-qdevice is not running on this node.",
+    nextSteps: ['Check "systemctl status corosync-qdevice".'],
+  };
+}
+
+function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Found {
+  if (config?.hasQdevice !== true || qdevice.castsVote) return undefined;
+  const host = config.quorum["quorum.device.net.host"] ?? "its host";
+  const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
+  const otherReason = qdevice.isAlive
+    ? "qnetd withholds the vote from this partition"
+    : "it has crashed or hangs";
+  return {
+    code: "qdevice-not-voting",
+    severity: "warning",
+    message: `The quorum device does not vote: either corosync-qdevice is not connected to corosync-qnetd, or ${otherReason}.`,
+    nextSteps: [
+      'Run "corosync-qdevice-tool -s".',
+      `If it is not connected, check corosync-qnetd on ${host}, TCP port ${port} and the certificates.`,
+    ],
+  };
+}
+
+function qdeviceNeeded({ quorum }: Facts): Found {
+  const { quorate, flags, totalVotes, quorumVotes, qdevice } = quorum;
+  if (!quorate || !isQdeviceVoting(flags)) return undefined;
+  if (totalVotes - qdevice.votes >= quorumVotes) return undefined;
+  return {
+    code: "qdevice-needed",
+    severity: "info",
+    message: "Without the quorum device there would be no quorum.",
+    nextSteps: [],
+  };
+}
+
+function majorityOf(votes: number): number {
+  return Math.floor(votes / 2) + 1;
+}
