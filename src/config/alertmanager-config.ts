@@ -1,4 +1,4 @@
-// `--alertmanager.config.file`: Alertmanagers and external labels, as they stand in prometheus.yml.
+// `--alertmanager.config.file`: Alertmanagers and external labels as in prometheus.yml, webhooks and heartbeats.
 import { isIPv4 } from "node:net";
 import { type Environment, type Format, nearest } from "./command-line.ts";
 import {
@@ -17,7 +17,22 @@ import {
   textOf,
   wordOf,
 } from "./item.ts";
+import {
+  type EndpointConfig,
+  readHeartbeat,
+  readWebhook,
+  type WebhookConfig,
+} from "./webhook-config.ts";
 import { readYaml } from "./yaml.ts";
+
+/** Whom a node notifies. */
+export interface ReceiversConfig {
+  readonly alertmanagers: readonly AlertmanagerConfig[];
+  readonly webhooks: readonly WebhookConfig[];
+  readonly heartbeats: readonly EndpointConfig[];
+  /** Added to each alert, unless it has such a label. */
+  readonly externalLabels: Readonly<Record<string, string>>;
+}
 
 /** One Alertmanager. */
 export interface AlertmanagerConfig {
@@ -55,18 +70,36 @@ function normalUrl(text: string): string | undefined {
   return origin + pathname.replace(/\/+$/, "");
 }
 
+/** Sections of prometheus.yml that only Prometheus needs. */
+const ignoredKeys = [
+  "rule_files",
+  "scrape_configs",
+  "scrape_config_files",
+  "storage",
+  "remote_write",
+  "remote_read",
+  "tracing",
+  "otlp",
+  "runtime",
+] as const;
+
 /** The file can be a whole prometheus.yml. */
-export async function readAlertmanagerFile(path: string, env: Environment) {
-  const map = keysOf(
-    await readYaml(path),
-    "alertmanagers external_labels alerting global",
-    // Only Prometheus needs them.
-    "rule_files scrape_configs scrape_config_files storage",
-    "remote_write remote_read tracing otlp runtime",
-  );
-  const alerting = keysOf(map.alerting, "alertmanagers");
+export async function readAlertmanagerFile(
+  path: string,
+  env: Environment,
+): Promise<ReceiversConfig> {
+  const map = keysOf(await readYaml(path), [
+    "alertmanagers",
+    "webhooks",
+    "heartbeats",
+    "external_labels",
+    "alerting",
+    "global",
+    ...ignoredKeys,
+  ]);
+  const alerting = keysOf(map.alerting, ["alertmanagers"]);
   const items = [map.alertmanagers, alerting.alertmanagers].flatMap(listOf);
-  // New keys come with each Prometheus.
+  // Each Prometheus release adds keys here, so only a misspelt `external_labels` is refused.
   const global = entriesOf(map.global);
   for (const [key, value] of global) {
     const meant = nearest(key, ["external_labels"]);
@@ -74,7 +107,8 @@ export async function readAlertmanagerFile(path: string, env: Environment) {
   }
   return {
     alertmanagers: (await Promise.all(items.map(readAlertmanager))).flat(),
-    /** Added to each alert, unless it has such a label. */
+    webhooks: await Promise.all(listOf(map.webhooks).map(readWebhook)),
+    heartbeats: await Promise.all(listOf(map.heartbeats).map(readHeartbeat)),
     externalLabels: {
       ...readLabels(global.get("external_labels"), env),
       ...readLabels(map.external_labels, env),
@@ -86,11 +120,14 @@ export async function readAlertmanagerFile(path: string, env: Environment) {
 async function readAlertmanager(
   item: Item,
 ): Promise<readonly AlertmanagerConfig[]> {
-  const map = keysOf(
-    item,
-    "url static_configs scheme path_prefix api_version",
+  const map = keysOf(item, [
+    "url",
+    "static_configs",
+    "scheme",
+    "path_prefix",
+    "api_version",
     ...httpClientKeys,
-  );
+  ]);
   wordOf(map.api_version, { v2: true });
   const urls = urlsOf(item, map);
   const reload = () => readHttpClient(map);
@@ -100,7 +137,7 @@ async function readAlertmanager(
 
 function urlsOf(
   item: Item,
-  map: Items<"url static_configs scheme path_prefix">,
+  map: Items<"url" | "static_configs" | "scheme" | "path_prefix">,
 ): readonly string[] {
   if (map.url !== undefined) {
     const other = map.static_configs ?? map.scheme ?? map.path_prefix;
@@ -115,7 +152,7 @@ function urlsOf(
   if (groups.length === 0) throw refusal(item, "static_configs or url");
   const targets = groups.flatMap((group) => {
     // Without relabelling, labels have no effect.
-    const { targets } = keysOf(group, "targets labels");
+    const { targets } = keysOf(group, ["targets", "labels"]);
     return listOf(targets);
   });
   return targets.map((target) => {
@@ -140,7 +177,7 @@ function readLabels(
   );
 }
 
-/** Variables of the environment, as in Prometheus 3: `${SITE}` or `$SITE`, and `$$` for a dollar sign. */
+/** Environment variables, as in Prometheus 3: `${SITE}` or `$SITE`, and `$$` for a dollar sign. */
 function expand(text: string, env: Environment): string {
   const variables = /\$(?:\{([^}]*)\}|([*#$@!?\d-]|\w+)|\{)/g;
   return text.replace(variables, (_, braced?: string, plain?: string) => {

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import {
   alertmanagerUrl,
   readAlertmanagerFile,
+  type ReceiversConfig,
 } from "./alertmanager-config.ts";
 import {
   type Environment,
@@ -14,10 +15,18 @@ import {
   valuesOf,
 } from "./command-line.ts";
 import { parseDuration } from "./duration.ts";
-import { readServerFlags, serverFlags } from "./flags.ts";
+import { readServerFlags, type ServerConfig, serverFlags } from "./flags.ts";
 import { formatListenAddress } from "./listen-address.ts";
+import { distinct, heartbeatsOf, webhooksOf } from "./webhook-config.ts";
 
-export type Config = Awaited<ReturnType<typeof readExporterFlags>>;
+export interface Config extends ServerConfig, ReceiversConfig {
+  readonly pollIntervalMs: number;
+  /** How long a poll may take. */
+  readonly timeoutMs: number;
+  /** Links, token and configuration. Names are always read. */
+  readonly collectCmap: boolean;
+  readonly journalPath: string;
+}
 
 const exporterFlags: KnownFlags = {
   values: [
@@ -27,6 +36,8 @@ const exporterFlags: KnownFlags = {
     "journal.path",
     "alertmanager.url",
     "alertmanager.config.file",
+    "webhook.url",
+    "heartbeat.url",
   ],
   switches: [...serverFlags.switches, "collector.cmap", "no-collector.cmap"],
 };
@@ -43,26 +54,25 @@ const interval: Format<number> = {
 export async function readExporterFlags(
   argv: readonly string[],
   env: Environment,
-) {
+): Promise<Config> {
   const line = readCommandLine(argv, exporterFlags);
   const alertmanagerFile = textOf(line, "alertmanager.config.file");
   const fromFile =
     alertmanagerFile === undefined
-      ? { alertmanagers: [], externalLabels: {} }
+      ? { alertmanagers: [], webhooks: [], heartbeats: [], externalLabels: {} }
       : await readAlertmanagerFile(alertmanagerFile, env);
   return {
     ...readServerFlags(line, env, ":10064"),
     pollIntervalMs: valueOf(line, "corosync.poll-interval", interval, "1s"),
-    /** How long a poll may take. */
     timeoutMs: valueOf(line, "corosync.timeout", interval, "2s"),
-    /** Links, token and configuration. Names are always read. */
     collectCmap: !line.flags.has("no-collector.cmap"),
     journalPath: textOf(line, "journal.path") ?? defaultJournalPath(env),
-    /** If empty, no alerts are sent. */
     alertmanagers: [
       ...valuesOf(line, "alertmanager.url", alertmanagerUrl),
       ...fromFile.alertmanagers,
     ],
+    webhooks: distinct([...webhooksOf(line), ...fromFile.webhooks]),
+    heartbeats: distinct([...heartbeatsOf(line), ...fromFile.heartbeats]),
     externalLabels: fromFile.externalLabels,
   };
 }
@@ -73,7 +83,9 @@ export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
     ...config,
     listen: config.listen.map(formatListenAddress),
     alertmanagers: config.alertmanagers.map(({ url }) => url),
-    // Empty if a variable of the environment is not set.
+    webhooks: config.webhooks.map(({ name }) => name),
+    heartbeats: config.heartbeats.map(({ name }) => name),
+    // A value is empty if its environment variable is not set.
     externalLabels: JSON.stringify(config.externalLabels),
   };
 }

@@ -9,9 +9,21 @@ import {
   valueOf,
   valuesOf,
 } from "./command-line.ts";
-import { listenAddress, systemdSockets } from "./listen-address.ts";
+import {
+  type ListenAddress,
+  listenAddress,
+  systemdSockets,
+} from "./listen-address.ts";
 
-export type ServerConfig = ReturnType<typeof readServerFlags>;
+export interface ServerConfig {
+  /** `--config.check`: check flags and files, then exit. */
+  readonly isCheck: boolean;
+  readonly listen: readonly ListenAddress[];
+  readonly telemetryPath: string;
+  readonly webConfigFile: string | undefined;
+  readonly logLevel: "debug" | "info" | "warn" | "error";
+  readonly logFormat: "logfmt" | "json";
+}
 
 export const serverFlags = {
   values: [
@@ -39,12 +51,11 @@ export function readServerFlags(
   line: CommandLine,
   env: Environment,
   defaultAddress: string,
-) {
+): ServerConfig {
   const isCheck = line.flags.has("config.check");
   // systemd passes its sockets only to the service, not to --config.check.
   const isSocketUnit = line.flags.has("web.systemd-socket") && !isCheck;
   return {
-    /** `--config.check`: check flags and files, then exit. */
     isCheck,
     listen: isSocketUnit
       ? systemdSockets(env)

@@ -29,6 +29,8 @@ test("the defaults are port 10064, a journal in /var/lib and no Alertmanager", a
     collectCmap: true,
     journalPath: "/var/lib/votequorum-exporter/journal.jsonl",
     alertmanagers: [],
+    webhooks: [],
+    heartbeats: [],
     externalLabels: {},
     logLevel: "info",
     logFormat: "logfmt",
