@@ -103,6 +103,7 @@ export async function startExporter(config: Config, deps: ExporterDeps) {
       statusDocument(
         {
           version: build.version,
+          hostname: deps.hostname,
           state: store.state(),
           isRestored: store.isRestored(),
           history: journal.history(),
