@@ -5,7 +5,17 @@ folder=${file%/packaging/*}
   echo "votequorum-exporter is not compiled yet, because npm skipped it. Run: npm run -C '$folder' compile" >&2
   exit 1
 }
-# Without these limits Node.js takes three times the memory before it collects garbage, and keeps what it freed.
-export MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=16384
-exec node --optimize-for-size --max-semi-space-size=2 --max-old-space-size=48 --single-threaded-gc \
-  "$folder/dist/main.js" "$@"
+case ${1-} in
+  '' | -* | qnetd)
+    # The services. Without these limits, Node.js uses three times the memory before it collects garbage, and keeps what
+    # it has freed.
+    export MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=16384
+    set -- --optimize-for-size --max-semi-space-size=2 --max-old-space-size=48 --single-threaded-gc \
+      "$folder/dist/main.js" "$@"
+    ;;
+  *)
+    # Commands run for seconds, and may have to hold the journals of all nodes.
+    set -- "$folder/dist/main.js" "$@"
+    ;;
+esac
+exec node "$@"
