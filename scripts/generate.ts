@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import { clusterDashboard } from "../dashboards/cluster.ts";
 import { dashboardJson } from "../dashboards/dashboard.ts";
 import { fleetDashboard } from "../dashboards/fleet.ts";
+import { referencePage } from "../src/help/markdown.ts";
 import { sections } from "../src/metrics/metrics.ts";
 import type { Metric } from "../src/metrics/section.ts";
 
@@ -12,6 +13,7 @@ const NOTE =
   '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
 
 const pages: Readonly<Record<string, () => string>> = {
+  "docs/commands.md": () => `${NOTE}\n\n${referencePage()}`,
   "docs/metrics.md": metricsPage,
   "docs/runbooks/README.md": runbooksPage,
   "dashboards/votequorum-cluster.json": () =>

@@ -1,135 +1,123 @@
 #!/usr/bin/env node
-// Runs what the command line asks for, and turns the result into an exit code.
-import { existsSync, readFileSync } from "node:fs";
-import { hostname } from "node:os";
-import { dirname } from "node:path";
+// Runs what the command line asks for, and turns the result into an exit code. Everything else is loaded on demand, so that
+// the services do not carry the commands, and the commands do not wait for a web server to load.
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { now } from "./clock.ts";
-import { controlSocketPath } from "./cluster/client.ts";
-import type { Command } from "./commands/command.ts";
-import { readCommandLine } from "./config/command-line.ts";
-import { type Config, readExporterFlags, settingsOf } from "./config/config.ts";
-import { HELP } from "./config/help.ts";
+import type { Command, CommandDeps } from "./commands/command.ts";
+import { createOutput } from "./commands/output.ts";
+import { readCommandLine, withoutSecrets } from "./config/command-line.ts";
+import { type CommandName, commandNames } from "./config/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
-import { readWebConfig } from "./config/web-config.ts";
 import { loadAddon } from "./corosync/addon.ts";
-import { type Saved, startExporter } from "./exporter.ts";
-import { openJournal } from "./journal/journal.ts";
-import { runService } from "./service.ts";
+import { errorText, printable } from "./text.ts";
+
+const EXIT_USAGE = 2;
+const EXIT_UNKNOWN = 3;
+
+const commands: Readonly<
+  Record<CommandName, () => Promise<{ command: Command }>>
+> = {
+  status: () => import("./commands/status.ts"),
+  why: () => import("./commands/why.ts"),
+  "ok-to-stop": () => import("./commands/ok-to-stop.ts"),
+  doctor: () => import("./commands/doctor.ts"),
+  "test-alert": () => import("./commands/test-alert.ts"),
+  qnetd: () => import("./qnetd/command.ts"),
+};
 
 /** The parent of src/ in a checkout and of dist/ in a package. */
 const root = new URL("..", import.meta.url);
-const addonDirectory = fileURLToPath(new URL("native/build/Release", root));
 const { version, revision = "unknown" } = JSON.parse(
   readFileSync(new URL("package.json", root), "utf8"),
 ) as { readonly version: string; readonly revision?: string };
-const build = { version, revision };
-
-/** Loaded when they are called, so that the exporter does not carry them. */
-const commands = new Map<string, () => Promise<{ command: Command }>>([
-  ["status", () => import("./commands/status.ts")],
-  ["why", () => import("./commands/why.ts")],
-  ["ok-to-stop", () => import("./commands/ok-to-stop.ts")],
-  ["doctor", () => import("./commands/doctor.ts")],
-  ["test-alert", () => import("./commands/test-alert.ts")],
-  ["qnetd", () => import("./qnetd/command.ts")],
-]);
 
 const VERSION = `votequorum-exporter, version ${version} (revision: ${revision})
   node version:     ${process.version}
   platform:         ${process.platform}/${process.arch}`;
 
-try {
-  const exitCode = await run(process.argv.slice(2));
-  // process.exit() would wait for threads that are blocked by a stuck disk, a name server or a frozen corosync.
-  loadAddon(addonDirectory, "process").exit(exitCode);
-} catch (error) {
-  if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`votequorum-exporter: ${error.message}\n`);
-  process.exitCode = 2;
-}
+const stdout = createOutput(() => process.stdout);
+const stderr = createOutput(() => process.stderr);
+const deps: CommandDeps = {
+  env: process.env,
+  addonDirectory: fileURLToPath(new URL("native/build/Release", root)),
+  build: { version, revision },
+  print: stdout.print,
+};
+
+await exit(await run(process.argv.slice(2)).catch(reportUsageError));
 
 async function run(argv: readonly string[]): Promise<number> {
+  const [first, ...rest] = argv;
   if (argv.includes("--help") || argv.includes("-h")) {
-    print(HELP);
+    return printHelp(commandNames.find((name) => argv.includes(name)));
+  }
+  if (first === "help") {
+    const [topic] = rest;
+    return printHelp(topic === undefined ? undefined : commandCalled(topic));
+  }
+  if (argv.includes("--help-man")) {
+    const { manPage } = await import("./help/man.ts");
+    stdout.print(manPage(version));
     return 0;
   }
   if (argv.includes("--version")) {
-    print(VERSION);
+    stdout.print(VERSION);
     return 0;
   }
-  const [word = "--", ...rest] = argv;
-  if (!word.startsWith("-")) return runCommand(word, rest);
-  const config = await readExporterFlags(argv, process.env);
-  if (!config.isCheck) return runExporter(config);
-  await check(config);
+  if (first === undefined || first.startsWith("-")) {
+    const exporter = await import("./exporter-command.ts");
+    return exporter.run(argv, deps);
+  }
+  return runCommand(commandCalled(first), rest);
+}
+
+function commandCalled(word: string): CommandName {
+  const name = commandNames.find((each) => each === word);
+  if (name !== undefined) return name;
+  throw new UsageError(
+    `Unknown argument "${withoutSecrets(word)}": expected flags, or one of the commands ${commandNames.join(", ")}`,
+  );
+}
+
+async function printHelp(name: CommandName | undefined): Promise<number> {
+  const { commandHelp, overview } = await import("./help/terminal.ts");
+  stdout.print(name === undefined ? overview() : commandHelp(name));
   return 0;
 }
 
 async function runCommand(
-  name: string,
+  name: CommandName,
   argv: readonly string[],
 ): Promise<number> {
-  const load = commands.get(name);
-  if (load === undefined) {
-    const names = [...commands.keys()].join(", ");
-    throw new UsageError(
-      `Unknown argument "${name}": expected flags, or one of the commands ${names}`,
-    );
-  }
-  const { command } = await load();
+  const { command } = await commands[name]();
   try {
-    const line = readCommandLine(argv, command.flags);
-    const { env } = process;
-    return await command.run(line, { env, addonDirectory, build, print });
+    return await command.run(readCommandLine(argv, command.flags), deps);
   } catch (error) {
-    if (!(error instanceof UsageError && command.isPlugin)) throw error;
-    print(`VOTEQUORUM UNKNOWN: ${error.message}`);
-    return 3;
+    if (!command.isPlugin) throw error;
+    // Also for a bug: Node.js would exit with 1, which scripts read as WARNING or NO.
+    const prefix = error instanceof UsageError ? "" : "internal error: ";
+    stdout.print(`VOTEQUORUM UNKNOWN: ${prefix}${printable(errorText(error))}`);
+    return EXIT_UNKNOWN;
   }
 }
 
-function print(text: string): void {
-  process.stdout.write(`${text}\n`);
+function reportUsageError(error: unknown): number {
+  if (!(error instanceof UsageError)) throw error;
+  stderr.print(`votequorum-exporter: ${printable(error.message)}`);
+  return EXIT_USAGE;
 }
 
-/** The Alertmanager configuration was already checked with the flags. */
-async function check(config: Config): Promise<void> {
-  const { webConfigFile, alertmanagers, externalLabels } = config;
-  print("The flags are valid");
-  for (const { url } of alertmanagers) print(`Alertmanager: ${url}`);
-  for (const [name, value] of Object.entries(externalLabels)) {
-    print(`External label: ${name}=${JSON.stringify(value)}`);
-  }
-  if (webConfigFile === undefined) return;
-  await readWebConfig(webConfigFile);
-  print(`${webConfigFile} is valid`);
-}
-
-/** Resolves after SIGTERM or SIGINT. */
-function runExporter(config: Config): Promise<number> {
-  const addon = loadAddon(addonDirectory, "process");
-  return runService(config, { env: process.env, addon, build }, async (log) => {
-    log.info(settingsOf(config), "Settings");
-    const journal = openJournal<Saved>(
-      { path: config.journalPath },
-      { log, now, lock: addon.flock },
+async function exit(code: number): Promise<never> {
+  const failure = await stdout.flush();
+  if (failure !== undefined) {
+    stderr.print(
+      `votequorum-exporter: Cannot write to standard output: ${failure.message}`,
     );
-    const controlSocket = controlSocketPath(process.env);
-    const exporter = await startExporter(config, {
-      build,
-      addonDirectory,
-      bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
-      hostname: hostname(),
-      // systemd creates the folder. Without it there is no control socket, and commands use the port.
-      controlSocket: existsSync(dirname(controlSocket))
-        ? controlSocket
-        : undefined,
-      journal,
-      log,
-      now,
-    });
-    // Rejects if the file is not a journal.
-    return { ...exporter, ready: journal.restored };
-  });
+  }
+  await stderr.flush();
+  const isFalseSuccess = code === 0 && failure !== undefined;
+  // process.exit() would wait for threads that are blocked by a stuck disk, a name server or a frozen corosync.
+  return loadAddon(deps.addonDirectory, "process").exit(
+    isFalseSuccess ? EXIT_UNKNOWN : code,
+  );
 }

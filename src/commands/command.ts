@@ -3,13 +3,15 @@ import type {
   CommandLine,
   Environment,
   KnownFlags,
+  Syntax,
 } from "../config/command-line.ts";
 
 export interface Command {
-  readonly flags: KnownFlags;
+  /** Its entry in `flagTable`. */
+  readonly flags: Syntax | KnownFlags;
   /** Returns the exit code. */
   readonly run: (line: CommandLine, deps: CommandDeps) => Promise<number>;
-  /** Whether Nagios and Icinga run it: then a wrong call is UNKNOWN, because exit code 2 would mean CRITICAL. */
+  /** Whether Nagios and Icinga run it: then a usage error is UNKNOWN, because exit code 2 would mean CRITICAL. */
   readonly isPlugin?: boolean;
 }
 

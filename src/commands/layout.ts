@@ -1,5 +1,7 @@
 // Plain text for a terminal with 80 columns. Control characters are escaped.
-import { printable } from "../text.ts";
+import { paragraph } from "../help/layout.ts";
+
+export { paragraph, type Row, table } from "../help/layout.ts";
 
 export interface Report {
   readonly state: "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
@@ -31,36 +33,4 @@ export function printFindings(
 /** For lists of `condition && "text"`. */
 export function texts(...items: readonly (string | false)[]): string[] {
   return items.filter((item) => item !== false);
-}
-
-const WIDTH = 80;
-
-export type Row = readonly (string | number)[];
-
-/** Columns as wide as their longest cell, two spaces apart. */
-export function table(rows: readonly Row[]): readonly string[] {
-  const texts = rows.map((row) => row.map((cell) => printable(String(cell))));
-  // The last cell of a row does not count.
-  const widthOf = (column: number) =>
-    Math.max(...texts.map((row) => row.slice(0, -1)[column]?.length ?? 0));
-  return texts.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widthOf(column)))
-      .join("  ")
-      .trimEnd(),
-  );
-}
-
-/** Wraps `words`, indented by `label`. A quoted command stays on one line, so that it can be copied. */
-export function paragraph(label: string, words: string): readonly string[] {
-  const lines: string[] = [];
-  let line = label;
-  for (const word of printable(words).match(/"[^"]*"\S*|\S+/g) ?? []) {
-    if (line.length + word.length > WIDTH && line.length > label.length) {
-      lines.push(line.trimEnd());
-      line = " ".repeat(label.length);
-    }
-    line += `${word} `;
-  }
-  return [...lines, line.trimEnd()];
 }

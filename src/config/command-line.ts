@@ -4,6 +4,25 @@ import { UsageError } from "./usage-error.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
+export interface Flag {
+  /** Without the dashes. A switch called `no-name` is undone by `--name`. */
+  readonly name: string;
+  /** Placeholder for the value, such as "URL". A switch has none. */
+  readonly value?: string;
+  readonly default?: string;
+  /** Half a line, without a full stop. */
+  readonly summary: string;
+  /** Further sentences, with literals in backticks. */
+  readonly details?: string;
+}
+
+/** What a command accepts. */
+export interface Syntax {
+  readonly flags: readonly Flag[];
+  /** The arguments other than flags, such as "[NODE]". If absent, none are accepted. */
+  readonly words?: string;
+}
+
 export interface KnownFlags {
   readonly values: readonly string[];
   /** Flags without a value. */
@@ -16,47 +35,68 @@ export interface CommandLine {
   /** Values by name, in the order of the command line. The value of a switch is "". */
   readonly flags: ReadonlyMap<string, readonly string[]>;
   readonly words: readonly string[];
+  readonly syntax: Syntax;
 }
 
 /** Throws a `UsageError` with the flag and what is accepted. */
 export function readCommandLine(
   argv: readonly string[],
-  known: KnownFlags,
+  known: Syntax | KnownFlags,
 ): CommandLine {
+  const syntax = "flags" in known ? known : syntaxOf(known);
   const flags = new Map<string, string[]>();
   const words: string[] = [];
   const rest = [...argv];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (!word.startsWith("-") && known.words !== undefined) {
+    if (!word.startsWith("-") && syntax.words !== undefined) {
       words.push(word);
       continue;
     }
     const [, name = "", inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-    const isSwitch = known.switches.includes(name);
-    if (!isSwitch && !known.values.includes(name)) throw unknown(word, known);
+    const flag = syntax.flags.find((each) => spellings(each).includes(name));
+    if (flag === undefined) throw unknownArgument(word, syntax);
+    const isSwitch = flag.value === undefined;
     if (isSwitch && inline !== undefined) {
       throw new UsageError(`--${name} takes no value, but got "${inline}"`);
     }
     const value = isSwitch ? "" : (inline ?? rest.shift());
     if (value === undefined) {
-      throw new UsageError(`--${name} needs a value: --${name}=VALUE`);
+      throw new UsageError(`--${name} needs a value: --${name}=${flag.value}`);
     }
     flags.set(name, [...(flags.get(name) ?? []), value]);
     // The last one wins.
-    flags.delete(name.startsWith("no-") ? name.slice(3) : `no-${name}`);
+    flags.delete(opposite(name));
   }
-  return { flags, words };
+  return { flags, words, syntax };
 }
 
-function unknown(word: string, { values, switches }: KnownFlags): UsageError {
+function syntaxOf({ values, switches, ...rest }: KnownFlags): Syntax {
+  return {
+    ...rest,
+    flags: [
+      ...values.map((name) => ({ name, value: "VALUE", summary: "" })),
+      ...switches.map((name) => ({ name, summary: "" })),
+    ],
+  };
+}
+
+function spellings({ name }: Flag): readonly string[] {
+  return name.startsWith("no-") ? [name, opposite(name)] : [name];
+}
+
+function opposite(name: string): string {
+  return name.startsWith("no-") ? name.slice("no-".length) : `no-${name}`;
+}
+
+function unknownArgument(word: string, { flags }: Syntax): UsageError {
   if (!word.startsWith("-")) {
     return new UsageError(
-      `Unknown argument "${word}": expected flags, see --help`,
+      `Unknown argument "${withoutSecrets(word)}": expected flags, see --help`,
     );
   }
   // Without the value, which can be a secret.
   const [typed = ""] = word.split("=");
-  const names = [...values, ...switches].map((name) => `--${name}`);
+  const names = flags.flatMap(spellings).map((name) => `--${name}`);
   const meant = nearest(typed, names);
   const hint = meant === undefined ? "see --help" : `did you mean ${meant}?`;
   return new UsageError(`Unknown flag ${typed}: ${hint}`);
@@ -92,41 +132,69 @@ export interface Format<T> {
   /** For errors: what is accepted. */
   readonly accepted: string;
   readonly parse: (text: string) => T | undefined;
+  /** Whether errors must not show any part of the value. */
+  readonly isSecret?: boolean;
 }
 
-/** All values of a flag. Throws a `UsageError` with flag, value and what is accepted. */
+/** All values of a flag, or its default. Throws a `UsageError` with flag, value and what is accepted. */
 export function valuesOf<T>(
-  { flags }: CommandLine,
+  line: CommandLine,
   name: string,
-  { accepted, parse }: Format<T>,
-  defaults: readonly string[] = [],
+  { accepted, parse, isSecret = false }: Format<T>,
+  defaults?: readonly string[],
 ): readonly T[] {
-  return (flags.get(name) ?? defaults).map((text) => {
-    const value = parse(text);
-    if (value !== undefined) return value;
-    // A URL can contain a password.
-    const shown = text.replace(/\/\/.*@/, "//***@");
-    throw new UsageError(`--${name}=${shown}: expected ${accepted}`);
-  });
+  return (line.flags.get(name) ?? defaults ?? textsOf(line, name)).map(
+    (text) => {
+      const value = parse(text);
+      if (value !== undefined) return value;
+      const shown = isSecret ? "***" : withoutSecrets(text);
+      throw new UsageError(`--${name}=${shown}: expected ${accepted}`);
+    },
+  );
 }
 
-/** The last value wins, so that a flag can be appended to a command line to override it. */
+/** For a flag with a default. The last value wins, so that a flag can be appended to a command line to override it. */
 export function valueOf<T>(
-  commandLine: CommandLine,
+  line: CommandLine,
   name: string,
   format: Format<T>,
-  byDefault: string,
+  byDefault?: string,
 ): T {
-  return valuesOf(commandLine, name, format, [byDefault]).at(-1) as T;
+  const value = valuesOf(
+    line,
+    name,
+    format,
+    byDefault === undefined ? undefined : [byDefault],
+  ).at(-1);
+  if (value === undefined) throw new Error(`--${name} has no default`);
+  return value;
 }
 
-/** A flag whose text is used as it is. */
-export function textOf(
-  { flags }: CommandLine,
-  name: string,
-): string | undefined {
-  return flags.get(name)?.at(-1);
+/** The last value of a flag as it was typed, or its default. */
+export function textOf(line: CommandLine, name: string): string | undefined {
+  return textsOf(line, name).at(-1);
 }
+
+function textsOf(
+  { flags, syntax }: CommandLine,
+  name: string,
+): readonly string[] {
+  const byDefault = syntax.flags.find((flag) => flag.name === name)?.default;
+  return flags.get(name) ?? (byDefault === undefined ? [] : [byDefault]);
+}
+
+/** The login, the path and the query of a URL can all be secrets. */
+export function withoutSecrets(text: string): string {
+  return text
+    .replace(/\/\/.*@/s, "//***@")
+    .replace(/(:\/\/[^/?#]*[/?#]).+/s, "$1***");
+}
+
+/** A format that accepts everything. */
+export const anyText: Format<string> = {
+  accepted: "text",
+  parse: (text) => text,
+};
 
 /** A format that accepts only these words. */
 export function oneOf<const Word extends string>(

@@ -1,0 +1,37 @@
+// Standard output or standard error. Node.js queues what a pipe does not take at once, and drops it when the process exits.
+import type { Writable } from "node:stream";
+import { codeOf } from "../text.ts";
+
+export interface Output {
+  readonly print: (line: string) => void;
+  /** Waits until everything is written, and resolves with the first error. A reader that left early, like `head`, is none. */
+  readonly flush: () => Promise<Error | undefined>;
+}
+
+/** @param open called for the first line, because the services print nothing and leave the descriptors to their log */
+export function createOutput(open: () => Writable): Output {
+  let stream: Writable | undefined;
+  let lastWrite = Promise.resolve();
+  let failure: Error | undefined;
+
+  function write(text: string): Promise<void> {
+    return new Promise((resolve) => {
+      // The callback gets the same error.
+      stream ??= open().on("error", () => undefined);
+      stream.write(text, (error) => {
+        if (error) failure ??= error;
+        resolve();
+      });
+    });
+  }
+
+  return {
+    print(line) {
+      lastWrite = write(`${line}\n`);
+    },
+    async flush() {
+      await lastWrite;
+      return codeOf(failure) === "EPIPE" ? undefined : failure;
+    },
+  };
+}
