@@ -4,7 +4,11 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ask, controlSocketPath } from "../cluster/client.ts";
 import type { Command, CommandDeps } from "../commands/command.ts";
 import { type CommandLine, textOf } from "../config/command-line.ts";
-import { readServerFlags, serverFlags } from "../config/flags.ts";
+import {
+  readServerFlags,
+  type ServerConfig,
+  serverFlags,
+} from "../config/flags.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { readWebConfig } from "../config/web-config.ts";
 import { now } from "../clock.ts";
@@ -16,11 +20,16 @@ import { openJournal } from "../journal/journal.ts";
 import type { Log } from "../log.ts";
 import { runService, type Service } from "../service.ts";
 import { errorText } from "../text.ts";
-import { askQnetd, type Cluster } from "./ask.ts";
+import { askQnetd } from "./ask.ts";
+import { parseSavedClusters } from "./cluster.ts";
 import { createDevice, type Device, POLL_INTERVAL_MS } from "./device.ts";
 import { render } from "./metrics.ts";
 
-type Config = ReturnType<typeof readFlags>;
+interface Config extends ServerConfig {
+  readonly qnetdSocket: string;
+  readonly journalPath: string;
+  readonly controlSocket: string;
+}
 
 /** Before it listens, so that the first scrape does not find `corosync_qnetd_up 0`. */
 const FIRST_ANSWER_MS = 1_000;
@@ -50,7 +59,7 @@ export const command: Command = {
   },
 };
 
-function readFlags(line: CommandLine, { env }: CommandDeps) {
+function readFlags(line: CommandLine, { env }: CommandDeps): Config {
   // systemd creates the folders and sets the variables for the service.
   const name = "votequorum-exporter-qnetd";
   const stateFolder = env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
@@ -73,9 +82,14 @@ async function start(
   log: Log,
 ): Promise<Service> {
   const lock = (fd: number) => addon.flock(fd);
-  const journal = openJournal<readonly Cluster[]>({ path }, { log, now, lock });
+  const journal = openJournal<unknown>({ path }, { log, now, lock });
+  const { clusters: known, skipped } = parseSavedClusters(
+    await journal.restored,
+  );
+  if (skipped > 0)
+    log.warn({ path, skipped }, "Skipped damaged clusters in the journal");
   const device = createDevice({
-    known: (await journal.restored) ?? [],
+    known,
     store: (clusters) => journal.write([], clusters),
     ask: () => askQnetd(qnetdSocket),
     log,

@@ -1,29 +1,38 @@
 // The state of the quorum device. corosync-qnetd forgets a cluster with its last connection, so it is remembered here.
 import type { Log } from "../log.ts";
 import { errorText } from "../text.ts";
-import type { Cluster } from "./ask.ts";
+import { type Cluster, disconnectedNode } from "./cluster.ts";
 
 export interface DeviceDeps {
-  /** Clusters of an earlier start. */
+  /** Clusters from the journal. */
   readonly known: readonly Cluster[];
-  /** Called after each question. */
+  /** Called after each query. */
   readonly store: (clusters: readonly Cluster[]) => void;
-  /** Asks corosync-qnetd for the connected clusters. Rejects with an error for people. */
+  /** Asks corosync-qnetd for the connected clusters. Rejects with a message for operators. */
   readonly ask: () => Promise<readonly Cluster[]>;
   readonly log: Log;
   readonly nowMs: () => number;
 }
 
-export type Device = ReturnType<typeof createDevice>;
+export interface Device {
+  /** Call it every 5 s. Sends no new query while one is unanswered. */
+  readonly poll: () => Promise<void>;
+  /** undefined if corosync-qnetd did not answer within the last 10 s. */
+  readonly clusters: () => readonly Cluster[] | undefined;
+  readonly summary: () => string;
+  /** Returns an error message if the cluster is unknown. A connected cluster comes back with the next poll. */
+  readonly forget: (name: string) => string | undefined;
+}
 
 export const POLL_INTERVAL_MS = 5_000;
 const FRESH_FOR_MS = 2 * POLL_INTERVAL_MS;
-/** Clusters that are not connected. */
+/** How many disconnected clusters are remembered. */
 const MAX_GONE = 1_000;
 
-export function createDevice({ store, ask, log, nowMs, ...deps }: DeviceDeps) {
+export function createDevice(deps: DeviceDeps): Device {
+  const { store, ask, log, nowMs } = deps;
   let { known } = deps;
-  /** When the last answered question was asked. */
+  /** When the last answered query was sent. */
   let askedMs = -Infinity;
   let problem = "";
   let isAsking = false;
@@ -34,7 +43,7 @@ export function createDevice({ store, ask, log, nowMs, ...deps }: DeviceDeps) {
   async function update(): Promise<void> {
     const startMs = nowMs();
     isAsking = true;
-    problem = "it takes too long";
+    problem = "the query timed out";
     try {
       const connected = await ask();
       known = [...connected, ...gone(known, connected)];
@@ -47,7 +56,6 @@ export function createDevice({ store, ask, log, nowMs, ...deps }: DeviceDeps) {
   }
 
   return {
-    /** Call it every 5 s. Does not ask again before there is an answer. */
     async poll(): Promise<void> {
       if (!isAsking) await update();
       if (isUp() === wasUp) return;
@@ -55,13 +63,11 @@ export function createDevice({ store, ask, log, nowMs, ...deps }: DeviceDeps) {
       if (wasUp) log.info("corosync-qnetd answers");
       else log.warn({ error: problem }, "corosync-qnetd does not answer");
     },
-    /** undefined if corosync-qnetd did not answer within the last 10 s. */
     clusters: () => (isUp() ? known : undefined),
     summary: () =>
       isUp()
         ? `corosync-qnetd answers: ${known.length} clusters, ${known.filter(isGone).length} not connected`
         : `corosync-qnetd does not answer: ${problem}`,
-    /** A connected cluster comes back with the next answer. Returns an error for people if the cluster is unknown. */
     forget(name: string): string | undefined {
       const others = known.filter((cluster) => cluster.name !== name);
       if (others.length === known.length) {
@@ -79,17 +85,17 @@ function isGone({ nodes }: Cluster): boolean {
   return nodes.every(({ isConnected }) => !isConnected);
 }
 
-/** Those that are not connected any more, the latest first. */
+/** The clusters that are no longer connected, most recent first. */
 function gone(
   known: readonly Cluster[],
   connected: readonly Cluster[],
 ): readonly Cluster[] {
-  const names = connected.map(({ name }) => name);
-  const absent = { isConnected: false, hasVote: false };
+  const connectedNames = new Set(connected.map(({ name }) => name));
   return known
-    .filter(({ name }) => !names.includes(name))
+    .filter(({ name }) => !connectedNames.has(name))
     .slice(0, MAX_GONE)
-    .map(({ name, nodes }) => {
-      return { name, nodes: nodes.map((node) => ({ ...node, ...absent })) };
-    });
+    .map(({ name, nodes }) => ({
+      name,
+      nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)),
+    }));
 }

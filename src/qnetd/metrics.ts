@@ -1,13 +1,13 @@
 // The metrics of the quorum device's side, in Prometheus' text format.
 import { Gauge, Registry } from "prom-client";
-import type { Cluster } from "./ask.ts";
+import type { Cluster } from "./cluster.ts";
 
 /** @param clusters undefined if corosync-qnetd does not answer */
 export function render(
   clusters: readonly Cluster[] | undefined,
 ): Promise<string> {
   const registry = new Registry();
-  const gauge = (name: string, help: string, ...labelNames: string[]) =>
+  const gauge = (name: string, help: string, labelNames: string[] = []) =>
     new Gauge({ name, help, labelNames, registers: [registry] });
 
   gauge(
@@ -17,22 +17,22 @@ export function render(
   const configured = gauge(
     "corosync_qnetd_cluster_configured_nodes",
     "Nodes of a cluster, as its configuration said when it was last connected.",
-    "cluster_name",
+    ["cluster_name"],
   );
   const connected = gauge(
     "corosync_qnetd_cluster_connected_nodes",
     "Nodes of a cluster that are connected to the quorum device.",
-    "cluster_name",
+    ["cluster_name"],
   );
   const nodeConnected = gauge(
     "corosync_qnetd_node_connected",
     "Whether a node is connected to the quorum device.",
-    ...["cluster_name", "peer_id"],
+    ["cluster_name", "peer_id"],
   );
   const nodeVote = gauge(
     "corosync_qnetd_node_vote",
     "Whether a node has the vote of the quorum device.",
-    ...["cluster_name", "peer_id"],
+    ["cluster_name", "peer_id"],
   );
   for (const { name, nodes } of clusters ?? []) {
     const cluster = { cluster_name: name };

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
-import { askQnetd, type Cluster } from "../../src/qnetd/ask.ts";
+import { askQnetd } from "../../src/qnetd/ask.ts";
+import { parseSavedClusters } from "../../src/qnetd/cluster.ts";
 import { createDevice } from "../../src/qnetd/device.ts";
 import { render } from "../../src/qnetd/metrics.ts";
 import { folderOf } from "../http/serve.ts";
@@ -144,6 +145,36 @@ test("a frozen corosync-qnetd gets one question, delays no scrape, and its late 
   );
 });
 
+test("a cluster that disconnects between the two queries does not make corosync-qnetd look down", async (t) => {
+  const qnetd = await startQnetd(t);
+  const { device, scrape } = qnetd.startExporter();
+  qnetd.answer = () => {
+    qnetd.answer = undefined;
+    qnetd.clusters = { north: [{ nodeId: 2 }] };
+    return list(clusters);
+  };
+  await device.poll();
+  assert.deepEqual(votes(await scrape()), [0, 1]);
+});
+
+test("damaged entries in the journal are skipped, and the other clusters are remembered", async (t) => {
+  const qnetd = await startQnetd(t);
+  qnetd.clusters = {};
+  const intact = { name: "east", nodes: [{ nodeId: 1, isConnected: true }] };
+  const damaged = [null, { name: "west" }, { name: "up", nodes: [null] }];
+  for (const { saved, expected } of [
+    { saved: [...damaged, intact], expected: [0] },
+    { saved: { state: "of a node's journal" }, expected: [] },
+    { saved: 7, expected: [] },
+  ]) {
+    qnetd.stored = JSON.stringify(saved);
+    const { device, scrape } = qnetd.startExporter();
+    await device.poll();
+    assert.equal((await scrape()).value("corosync_qnetd_up"), 1);
+    assert.deepEqual(votes(await scrape()), expected);
+  }
+});
+
 function votes(scrape: ReturnType<typeof parseSamples>): readonly number[] {
   return scrape.all("corosync_qnetd_node_vote").map(({ value }) => value);
 }
@@ -167,7 +198,7 @@ async function startQnetd(t: TestContext) {
       const clock = { ms: 0 };
       const logger = { debug: write, info: write, warn: write, error: write };
       const device = createDevice({
-        known: JSON.parse(qnetd.stored) as readonly Cluster[],
+        known: parseSavedClusters(JSON.parse(qnetd.stored)).clusters,
         store: (known) => (qnetd.stored = JSON.stringify(known)),
         ask: () => askQnetd(path),
         log: logger,

@@ -79,6 +79,7 @@ export async function startDevice(clusterNames: readonly string[]) {
   });
   return {
     machine,
+    address: addressOf(first),
     qnetd,
     exporter,
     clusters,

@@ -1,5 +1,7 @@
 // The exporter beside a real corosync-qnetd with three clusters, and which tickets people get.
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect } from "node:net";
 import { test } from "node:test";
 import { program, startExporters } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
@@ -16,8 +18,13 @@ test("a failure of a quorum device is one ticket for all of its clusters, a lost
   await qnetd.start();
   await shows(device, healthy);
 
+  // Like a port check: corosync-qnetd counts it as a client.
+  const idle = connect(5403, device.address);
+  await once(idle, "connect");
   await clusters[0]?.node(2).unplug();
   await shows(device, { ...healthy, north: "10" });
+  assert.ok(!idle.closed);
+  idle.destroy();
   await clusters[0]?.node(2).heal();
   await shows(device, healthy);
   assert.deepEqual(tickets(device), []);

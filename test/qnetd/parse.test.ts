@@ -1,8 +1,10 @@
 // Never a wrong value, whatever corosync-qnetd answers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import fc from "fast-check";
-import { parseAnswers } from "../../src/qnetd/ask.ts";
+import { parseAnswers } from "../../src/qnetd/parse.ts";
 import { type Clusters, list, status } from "./answers.ts";
 
 const south = { nodeId: 3, configured: "3 (2), 4294967295 (1)" };
@@ -96,13 +98,42 @@ test("unknown lines anywhere, with more below them, change no value", () => {
   );
 });
 
-test("a connection that is none of a node could be one of a missing node, or of one that has only begun", () => {
-  const one = { north: [{ nodeId: 1 }, { nodeId: 2 }] };
-  assert.deepEqual(
-    parseAnswers(list(one), status(one, 1)),
-    parseAnswers(list(one), status(one)),
+test("an idle connection changes no value, even while a node is missing", () => {
+  const expected = parseAnswers(list(clusters), status(clusters));
+  assert.equal(expected?.length, 2);
+  assert.deepEqual(parseAnswers(list(clusters), status(clusters, 1)), expected);
+});
+
+test("a node that has not sent its configuration yet is not connected, and hides no other cluster", () => {
+  const connecting = { nodeId: 2, configured: "", vote: "" };
+  const both = { north: [{ nodeId: 1 }, connecting], south: [connecting] };
+  const nodes = [
+    { nodeId: 1, ...voting },
+    { nodeId: 2, ...missing },
+  ];
+  assert.deepEqual(parseAnswers(list(both), status(both)), [
+    { name: "north", nodes },
+  ]);
+});
+
+test("a remembered cluster does not keep the whole answer in memory", () => {
+  setFlagsFromString("--expose-gc");
+  function heapBytes(): number {
+    runInNewContext("gc()");
+    return process.memoryUsage().heapUsed;
+  }
+  const many = Object.fromEntries(
+    Array.from({ length: 1000 }, (_, index) => [
+      `a-cluster-with-a-long-name-${index}`,
+      [{ nodeId: 1 }, { nodeId: 2 }],
+    ]),
   );
-  assert.equal(parseAnswers(list(clusters), status(clusters, 1)), undefined);
-  const begun = { ...one, south: [{ nodeId: 1, configured: "", vote: "" }] };
-  assert.equal(parseAnswers(list(begun), status(begun)), undefined);
+  const before = heapBytes();
+  const remembered = Array.from(
+    { length: 50 },
+    (_, index) => parseAnswers(list(many), status(many))?.[index],
+  );
+  const keptAnswers = (heapBytes() - before) / list(many).length;
+  assert.ok(keptAnswers < 5, `as much memory as ${keptAnswers} answers`);
+  assert.equal(remembered.at(-1)?.name, "a-cluster-with-a-long-name-49");
 });
