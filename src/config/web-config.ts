@@ -10,9 +10,26 @@ import {
   textOf,
   wordOf,
 } from "./item.ts";
+import type { TlsConfig } from "./web-tls.ts";
 import { readYaml } from "./yaml.ts";
 
-export type WebConfig = Awaited<ReturnType<typeof readWebConfig>>;
+export interface WebConfig {
+  /** undefined for plain HTTP. */
+  readonly tls: TlsConfig | undefined;
+  /** Bcrypt hashes by user name. If empty, no login is required. */
+  readonly users: ReadonlyMap<string, string>;
+  /** Added to every response. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly rateLimit: RateLimit | undefined;
+  /** The file itself, and the certificates and keys that it names, by path. */
+  readonly files: ReadonlyMap<string, Buffer>;
+}
+
+/** A token bucket: `burst` requests at once, then one per interval. */
+export interface RateLimit {
+  readonly intervalMs: number;
+  readonly burst: number;
+}
 
 /** The default without a web config. */
 export const openToAll: WebConfig = {
@@ -24,8 +41,8 @@ export const openToAll: WebConfig = {
 };
 
 /** Rejects with a `UsageError`, also if a certificate or key cannot be used. */
-export async function readWebConfig(path: string) {
-  // Node.js' TLS takes memory.
+export async function readWebConfig(path: string): Promise<WebConfig> {
+  // Loaded on demand, because node:tls takes memory.
   const { readTls } = await import("./web-tls.ts");
   const file = await readYaml(path);
   const map = keysOf(
@@ -33,20 +50,16 @@ export async function readWebConfig(path: string) {
     "tls_server_config http_server_config basic_auth_users rate_limit",
   );
   return {
-    /** undefined for plain HTTP. */
     tls: await readTls(map.tls_server_config),
-    /** Bcrypt hashes by user name. If empty, no login is required. */
     users: readUsers(map.basic_auth_users),
-    /** Added to every response. */
     headers: readHeaders(map.http_server_config),
     rateLimit: readRateLimit(map.rate_limit),
-    /** The file itself, and the certificates and keys that it names, by path. */
     files: file.files,
   };
 }
 
 const USER =
-  "USER: HASH, as `htpasswd -nBC 10 USER` prints it, but with a space behind the colon, and without a dash before it";
+  "USER: HASH, as `htpasswd -nBC 10 USER` prints it, but with a space after the colon, and without a dash before it";
 
 function readUsers(item: Item | undefined): ReadonlyMap<string, string> {
   const users = [...entriesOf(item, USER)].map(([user, value]) => {
@@ -75,8 +88,7 @@ function readHeaders(item: Item | undefined): Readonly<Record<string, string>> {
   );
 }
 
-/** A token bucket: `burst` requests at once, then one per interval. */
-function readRateLimit(item: Item | undefined) {
+function readRateLimit(item: Item | undefined): RateLimit | undefined {
   const map = keysOf(item, "interval burst");
   const intervalMs = durationOf(map.interval);
   const burst = Number(textOf(map.burst));

@@ -11,17 +11,40 @@ import {
 } from "./item.ts";
 import { readAuthorities, readKeyPair, tlsVersions } from "./pem.ts";
 
-export type TlsConfig = NonNullable<Awaited<ReturnType<typeof readTls>>>;
+export interface TlsConfig {
+  /** For `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
+  readonly options: TlsOptions;
+  readonly clientAuth: ClientAuth;
+  /** The client certificate must have one of these names. If empty, any name is allowed. */
+  readonly clientAllowedSans: readonly string[];
+}
+
+/** What a `client_auth_type` means for the client's certificate. */
+export interface ClientAuth {
+  readonly isRequested: boolean;
+  readonly isRequired: boolean;
+  readonly isVerified: boolean;
+}
+
+const requested: ClientAuth = {
+  isRequested: true,
+  isRequired: false,
+  isVerified: false,
+};
 
 const clientAuthTypes = {
-  NoClientCert: "NoClientCert",
-  RequestClientCert: "RequestClientCert",
-  RequireAnyClientCert: "RequireAnyClientCert",
+  NoClientCert: { ...requested, isRequested: false },
+  RequestClientCert: requested,
+  RequireAnyClientCert: { ...requested, isRequired: true },
   /** Deprecated alias. */
-  RequireClientCert: "RequireAnyClientCert",
-  VerifyClientCertIfGiven: "VerifyClientCertIfGiven",
-  RequireAndVerifyClientCert: "RequireAndVerifyClientCert",
-} as const;
+  RequireClientCert: { ...requested, isRequired: true },
+  VerifyClientCertIfGiven: { ...requested, isVerified: true },
+  RequireAndVerifyClientCert: {
+    ...requested,
+    isRequired: true,
+    isVerified: true,
+  },
+} satisfies Record<string, ClientAuth>;
 
 const curves = {
   CurveP256: "P-256",
@@ -52,7 +75,9 @@ const ciphers = {
 } as const;
 
 /** Resolves with undefined if no option enables TLS. */
-export async function readTls(item: Item | undefined) {
+export async function readTls(
+  item: Item | undefined,
+): Promise<TlsConfig | undefined> {
   if (item === undefined) return undefined;
   const map = keysOf(
     item,
@@ -61,7 +86,7 @@ export async function readTls(item: Item | undefined) {
     "cipher_suites curve_preferences prefer_server_cipher_suites",
   );
   const clientAuthType = wordOf(map.client_auth_type, clientAuthTypes);
-  const clientAuth = clientAuthType ?? "NoClientCert";
+  const clientAuth = clientAuthType ?? clientAuthTypes.NoClientCert;
   const sans = listOf(map.client_allowed_sans).map(textOf);
   const suites = listOf(map.cipher_suites);
   const curveNames = listOf(map.curve_preferences);
@@ -70,18 +95,19 @@ export async function readTls(item: Item | undefined) {
   const ca = await readAuthorities(
     map.client_ca,
     map.client_ca_file,
-    clientAuth === "RequireAndVerifyClientCert",
+    clientAuth.isRequired && clientAuth.isVerified,
   );
   const pair = await readKeyPair(item, map);
   if (pair === undefined) {
-    if (ca ?? clientAuthType ?? sans[0])
-      throw refusal(item, "cert or cert_file");
+    const checksClients =
+      ca !== undefined || clientAuthType !== undefined || sans.length > 0;
+    if (checksClients) throw refusal(item, "cert or cert_file");
     return undefined;
   }
-  if (ca && clientAuth === "NoClientCert") {
+  if (ca && !clientAuth.isRequested) {
     throw refusal(item, "a client_auth_type for the client CA");
   }
-  if (sans.length > 0 && !clientAuth.startsWith("Require")) {
+  if (sans.length > 0 && !clientAuth.isRequired) {
     throw refusal(
       item,
       "client_auth_type RequireAndVerifyClientCert for client_allowed_sans",
@@ -89,11 +115,11 @@ export async function readTls(item: Item | undefined) {
   }
   const options = {
     ...pair,
-    // If undefined, Node.js would trust public authorities.
+    // If undefined, Node.js would trust public CAs.
     ca: ca ?? [],
-    // As in Go, an intermediate authority is enough.
+    // As in Go, an intermediate CA certificate is enough.
     allowPartialTrustChain: true,
-    requestCert: clientAuth !== "NoClientCert",
+    requestCert: clientAuth.isRequested,
     rejectUnauthorized: false,
     minVersion,
     maxVersion: wordOf(map.max_version, tlsVersions) ?? "TLSv1.3",
@@ -107,13 +133,7 @@ export async function readTls(item: Item | undefined) {
     ALPNProtocols: ["http/1.1"],
     handshakeTimeout: 10_000,
   } satisfies TlsOptions;
-  return {
-    /** For `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
-    options,
-    clientAuth,
-    /** The client certificate must have one of these names. If empty, any name is allowed. */
-    clientAllowedSans: sans,
-  };
+  return { options, clientAuth, clientAllowedSans: sans };
 }
 
 /** @param chosen "" for those of TLS 1.3 */

@@ -5,6 +5,17 @@ import type { WebConfig } from "../config/web-config.ts";
 import { createBcrypt } from "./bcrypt.ts";
 import { HttpError, type Warn } from "./http-error.ts";
 
+interface Credentials {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** @param client its address */
+type CheckLogin = (
+  client: string,
+  credentials: Credentials,
+) => Promise<boolean>;
+
 /** More than can wait for a comparison, so that guesses do not displace logins that succeeded. */
 const MAX_LOGINS = 2_000;
 /** Takes about 0.3 s. Each step doubles the time. */
@@ -13,7 +24,7 @@ const MAX_QUICK_COST = 12;
 const NOBODY = "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
 
 export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
-  const isRight = createLogins(web);
+  const isValid = createLogins(web);
   return async (request, response, next) => {
     if (web().users.size === 0) {
       next();
@@ -22,7 +33,7 @@ export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
     const client = request.socket.remoteAddress ?? "";
     const credentials = readCredentials(request.get("Authorization"));
     if (credentials !== undefined) {
-      if (await isRight(client, credentials)) {
+      if (await isValid(client, credentials)) {
         next();
         return;
       }
@@ -33,9 +44,7 @@ export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
   };
 }
 
-type Credentials = NonNullable<ReturnType<typeof readCredentials>>;
-
-function readCredentials(header = "") {
+function readCredentials(header = ""): Credentials | undefined {
   const [, encoded] = /^Basic +([\w+/=-]+)$/i.exec(header) ?? [];
   if (encoded === undefined) return undefined;
   const [user = "", ...rest] = Buffer.from(encoded, "base64")
@@ -44,10 +53,10 @@ function readCredentials(header = "") {
   return { user, password: rest.join(":") };
 }
 
-function createLogins(web: () => WebConfig) {
+function createLogins(web: () => WebConfig): CheckLogin {
   // Remember an HMAC instead of the password.
   const secret = randomBytes(32);
-  /** Those that succeeded, and those that are being compared: each only once. */
+  /** Successful and pending logins, so that each is compared only once. */
   const logins = new Map<string, Promise<boolean>>();
   // A hash with a high cost can block a thread for minutes. It must not delay logins of other users.
   const quick = createBcrypt();
@@ -62,7 +71,7 @@ function createLogins(web: () => WebConfig) {
     return isMatch && known !== undefined;
   }
 
-  return async (client: string, { user, password }: Credentials) => {
+  return async (client, { user, password }) => {
     // Includes the hash, so that a changed password invalidates the login.
     const login = createHmac("sha256", secret)
       .update(JSON.stringify([user, web().users.get(user), password]))
@@ -71,12 +80,12 @@ function createLogins(web: () => WebConfig) {
     logins.set(login, result);
     const [oldest = ""] = logins.keys();
     if (logins.size > MAX_LOGINS) logins.delete(oldest);
-    const isRight = await result.catch((error: unknown) => {
+    const isValid = await result.catch((error: unknown) => {
       logins.delete(login);
       throw error;
     });
-    if (!isRight) logins.delete(login);
-    return isRight;
+    if (!isValid) logins.delete(login);
+    return isValid;
   };
 }
 

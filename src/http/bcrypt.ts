@@ -4,11 +4,18 @@ import { Worker } from "node:worker_threads";
 import { inBackground } from "../background.ts";
 import { HttpError } from "./http-error.ts";
 
+/** @param client its address */
+export type Bcrypt = (
+  client: string,
+  password: string,
+  hash: string,
+) => Promise<boolean>;
+
 const MAX_CLIENTS = 64;
 const MAX_WAITING_PER_CLIENT = 8;
 
 /** Starts the thread on first use. Rejects immediately if too many comparisons are queued. */
-export function createBcrypt() {
+export function createBcrypt(): Bcrypt {
   /** Queues by client. The first client is next. */
   const waiting = new Map<string, readonly (() => Promise<void>)[]>();
   let worker: Worker | undefined;
@@ -17,8 +24,8 @@ export function createBcrypt() {
     worker ??= startWorker();
     worker.postMessage({ password, hash });
     try {
-      const [isMatch] = (await once(worker, "message")) as [boolean];
-      return isMatch;
+      const message: readonly unknown[] = await once(worker, "message");
+      return message[0] === true;
     } catch (error) {
       worker = undefined;
       throw error;
@@ -34,7 +41,7 @@ export function createBcrypt() {
     }
   });
 
-  return (client: string, password: string, hash: string) =>
+  return (client, password, hash) =>
     new Promise<boolean>((resolve, reject) => {
       const own = waiting.get(client) ?? [];
       const isFull =

@@ -1,57 +1,88 @@
 // GET /api/v1/events and /api/v1/events/stream: recorded changes and new ones, which the API calls events.
 import type { Request, RequestHandler, Response } from "express";
+import { defaultKinds } from "../api/events.ts";
 import type { WebConfig } from "../config/web-config.ts";
-import type { Journal } from "../journal/journal.ts";
-import { changeLines, type RecordedChange } from "../quorum/change.ts";
+import {
+  changeKinds,
+  isChangeKind,
+  type RecordedEvent,
+} from "../quorum/change.ts";
 import { HttpError } from "./http-error.ts";
 
-export type ChangeSource = Pick<Journal<unknown>, "history" | "subscribe">;
+export interface ChangeSource {
+  /** The journal, oldest event first, including events of a newer version. */
+  readonly history: () => readonly RecordedEvent[];
+  /** Returns a function that unsubscribes. */
+  readonly subscribe: (
+    listener: (events: readonly RecordedEvent[]) => void,
+  ) => () => void;
+}
 
+type EventFilter = (event: RecordedEvent) => boolean;
+
+const PARAMETERS = ["since", "until", "before", "kind", "limit"];
 const DEFAULT_LIMIT = 100;
 const MAX_LIMIT = 1000;
 
 /** Newest first. */
 export function listChanges({ history }: ChangeSource): RequestHandler {
   return (request, response) => {
-    const { since, until, kinds, limit } = readQuery(request);
+    const query = queryOf(request);
+    refuseUnknownParameters(query);
+    const hasKind = readKinds(query);
+    const limit = readLimit(query);
+    // Compared as strings, which is much faster than parsing the time of each event.
+    const since = readTime(query, "since");
+    const until = readTime(query, "until");
+    const beforeId = readEventId("before", query.get("before")) ?? Infinity;
     const matching = history().filter(
-      ({ kind, time }) =>
-        (kinds.length === 0 || kinds.includes(kind)) &&
-        time >= since &&
-        time <= until,
+      (event) =>
+        hasKind(event) &&
+        event.id < beforeId &&
+        (since === undefined || event.time >= since) &&
+        (until === undefined || event.time <= until),
     );
     response.json({ events: matching.slice(-limit).reverse() });
   };
 }
 
-function readQuery(request: Request) {
-  const query = new URL(request.url, "http://localhost").searchParams;
-  for (const name of query.keys()) {
-    if (!["since", "until", "kind", "limit"].includes(name)) {
-      throw new HttpError(
-        400,
-        `unknown parameter ${JSON.stringify(name)}, expected since, until, kind or limit`,
-      );
-    }
+export function queryOf(request: Request): URLSearchParams {
+  return new URL(request.url, "http://localhost").searchParams;
+}
+
+function refuseUnknownParameters(query: URLSearchParams): void {
+  const unknown = [...query.keys()].find((name) => !PARAMETERS.includes(name));
+  if (unknown === undefined) return;
+  throw new HttpError(
+    400,
+    `unknown parameter ${JSON.stringify(unknown)}, expected one of ${PARAMETERS.join(", ")}`,
+  );
+}
+
+function readKinds(query: URLSearchParams): EventFilter {
+  const named = query.getAll("kind").flatMap((text) => text.split(","));
+  const unknown = named.find((kind) => kind !== "all" && !isChangeKind(kind));
+  if (unknown !== undefined) {
+    throw refusal("kind", unknown, `${changeKinds.join(", ")} or all`);
   }
-  const kinds = query.getAll("kind").flatMap((text) => text.split(","));
-  for (const kind of kinds) {
-    if (!Object.hasOwn(changeLines, kind)) {
-      throw refusal("kind", kind, Object.keys(changeLines).join(", "));
-    }
-  }
-  const limit = query.get("limit") ?? String(DEFAULT_LIMIT);
-  if (!/^[1-9]\d{0,3}$/.test(limit) || Number(limit) > MAX_LIMIT) {
-    throw refusal("limit", limit, `a number from 1 to ${MAX_LIMIT}`);
-  }
-  return {
-    // In the format of the changes, because comparing strings is much faster than parsing dates.
-    since: readTime(query, "since") ?? "",
-    until: readTime(query, "until") ?? "~",
-    /** Empty: all. */
-    kinds,
-    limit: Number(limit),
-  };
+  const kinds = new Set<string>(named.length > 0 ? named : defaultKinds);
+  return ({ kind }) => kinds.has("all") || kinds.has(kind);
+}
+
+function readLimit(query: URLSearchParams): number {
+  const text = query.get("limit");
+  if (text === null) return DEFAULT_LIMIT;
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= MAX_LIMIT) return Number(text);
+  throw refusal("limit", text, `a number from 1 to ${MAX_LIMIT}`);
+}
+
+export function readEventId(
+  name: string,
+  text: string | null = null,
+): number | undefined {
+  if (text === null) return undefined;
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw refusal(name, text, "the id of an event");
 }
 
 /** Accepts the formats of Prometheus' API. */
@@ -87,7 +118,8 @@ export function streamChanges(
 ): RequestHandler {
   return (request, response) => {
     const config = web();
-    const lastId = readLastEventId(request);
+    const lastId = readEventId("Last-Event-ID", request.get("Last-Event-ID"));
+    const hasKind = readKinds(queryOf(request));
     response.type("text/event-stream").flushHeaders();
     if (request.method === "HEAD") {
       response.end();
@@ -95,9 +127,11 @@ export function streamChanges(
     }
     if (lastId !== undefined) {
       const missed = source.history().filter(({ id }) => id > lastId);
-      send(response, missed.slice(-MAX_MISSED));
+      send(response, missed.filter(hasKind).slice(-MAX_MISSED));
     }
-    const stop = source.subscribe((changes) => send(response, changes));
+    const stop = source.subscribe((changes) =>
+      send(response, changes.filter(hasKind)),
+    );
     const heartbeat = setInterval(() => {
       response.write(":\n\n");
       // After a change of the web config the client has to log in again.
@@ -110,14 +144,7 @@ export function streamChanges(
   };
 }
 
-function readLastEventId(request: Request): number | undefined {
-  const text = request.get("Last-Event-ID");
-  if (text === undefined) return undefined;
-  if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw refusal("Last-Event-ID", text, "the id of an event");
-}
-
-function send(response: Response, changes: readonly RecordedChange[]): void {
+function send(response: Response, changes: readonly RecordedEvent[]): void {
   const events = changes.map(
     (change) =>
       `id: ${change.id}\nevent: ${change.kind}\ndata: ${JSON.stringify(change)}\n\n`,

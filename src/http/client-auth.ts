@@ -35,11 +35,9 @@ function refusalOf(
 ): string | undefined {
   const certificate = client.getPeerX509Certificate();
   if (certificate === undefined) {
-    return clientAuth.startsWith("Require")
-      ? "no client certificate"
-      : undefined;
+    return clientAuth.isRequired ? "no client certificate" : undefined;
   }
-  if (clientAuth.includes("Verify") && !client.authorized) {
+  if (clientAuth.isVerified && !client.authorized) {
     return `client certificate: ${String(client.authorizationError)}`;
   }
   const isAllowed =

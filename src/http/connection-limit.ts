@@ -2,8 +2,13 @@
 import { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 
+export interface Connections {
+  readonly add: (socket: Socket) => void;
+  readonly destroyAll: () => void;
+}
+
 /** Closes the oldest connection when there are more than `max`, so that a new client can always connect. */
-export function keepNewest(max: number) {
+export function keepNewest(max: number): Connections {
   const open = new Set<Socket>();
   return {
     add(socket: Socket): void {

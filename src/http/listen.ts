@@ -1,4 +1,4 @@
-// Binds one address, with errors for people.
+// Binds one address.
 import dns from "node:dns/promises";
 import { once } from "node:events";
 import { chmodSync, lstatSync, unlinkSync } from "node:fs";
@@ -12,6 +12,12 @@ import { codeOf, errorText } from "../text.ts";
 import { keepNewest } from "./connection-limit.ts";
 import type { Warn } from "./http-error.ts";
 
+export interface Binding {
+  /** With the port that the system chose, if 0 was requested. */
+  readonly address: ListenAddress;
+  readonly close: () => Promise<void>;
+}
+
 /** Not a `UsageError`, because the address may be available a moment later. */
 export class ListenError extends Error {}
 
@@ -20,10 +26,10 @@ const MAX_CONNECTIONS = 256;
 
 const reasons: Readonly<Record<string, string>> = {
   EADDRINUSE: "another process uses this address",
-  EACCES: "this user may not use it",
+  EACCES: "permission denied",
   EADDRNOTAVAIL: "no network interface has this address",
   ENOTFOUND: "there is no such host name",
-  ENOENT: "its folder does not exist",
+  ENOENT: "its directory does not exist",
   EINVAL: "not a listening stream socket",
 };
 
@@ -56,7 +62,7 @@ export async function listen(
   mode: number,
   server: () => Server,
   warn: Warn,
-) {
+): Promise<Binding> {
   const connections = keepNewest(MAX_CONNECTIONS);
   // As Node's HTTP server does: a client may close its side after the request.
   const options = { allowHalfOpen: true, noDelay: true };
@@ -80,11 +86,10 @@ export async function listen(
   });
   const info = listener.address();
   return {
-    address: formatListenAddress(
+    address:
       typeof info === "object" && info !== null
         ? { kind: "tcp", host: info.address, port: info.port }
         : address,
-    ),
     async close() {
       const closed = once(listener, "close");
       listener.close();

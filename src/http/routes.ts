@@ -5,6 +5,8 @@ import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
 import { type ChangeSource, listChanges, streamChanges } from "./changes.ts";
 import { addRunbooks } from "./runbooks.ts";
 import type { StatusDocument } from "../api/status-document.ts";
+import { isKnownChange } from "../quorum/change.ts";
+import type { State } from "../quorum/state.ts";
 import { renderPage } from "../web/status-page.ts";
 
 export interface RouteDeps extends ChangeSource {
@@ -13,6 +15,7 @@ export interface RouteDeps extends ChangeSource {
   /** In Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly status: () => StatusDocument;
+  readonly state?: () => State;
   readonly isReady: () => boolean;
   /** Sends a test alert to each Alertmanager. */
   readonly testAlert: () => Promise<readonly TestResult[]>;
@@ -39,7 +42,13 @@ export function addRoutes(
   app.get("/api/v1/events", listChanges(deps));
   app.get("/api/v1/events/stream", streamChanges(deps, web));
   app.get("/", (_request, response) => {
-    response.send(renderPage(deps.status(), deps.history(), telemetryPath));
+    response.send(
+      renderPage(
+        deps.status(),
+        deps.history().filter(isKnownChange),
+        telemetryPath,
+      ),
+    );
   });
   addRunbooks(app);
   if (isControl) {

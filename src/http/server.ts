@@ -4,7 +4,11 @@ import {
   type RequestListener,
   type Server as HttpServer,
 } from "node:http";
-import type { ListenAddress } from "../config/listen-address.ts";
+import type { StatusListener } from "../api/status.ts";
+import {
+  formatListenAddress,
+  type ListenAddress,
+} from "../config/listen-address.ts";
 import { openToAll } from "../config/web-config.ts";
 import type { TlsConfig } from "../config/web-tls.ts";
 import type { Log } from "../log.ts";
@@ -13,7 +17,7 @@ import { type AddRoutes, createApp } from "./app.ts";
 import { refuseClients } from "./client-auth.ts";
 import { SingleRequest } from "./connection-limit.ts";
 import { limitWarnings, type Warn } from "./http-error.ts";
-import { listen, resolveAddress } from "./listen.ts";
+import { type Binding, listen, resolveAddress } from "./listen.ts";
 import { watchWebConfig } from "./web-config-watch.ts";
 
 export interface ServerOptions {
@@ -25,18 +29,29 @@ export interface ServerOptions {
   readonly webConfigIntervalMs?: number;
 }
 
-export type Server = Awaited<ReturnType<typeof startServer>>;
+export interface Server {
+  /** For example `10.0.0.5:10064`. */
+  readonly addresses: readonly string[];
+  /** The bound TCP addresses. */
+  readonly listeners: () => readonly StatusListener[];
+  /** Whether it serves HTTPS. May change with the web config. */
+  readonly isTls: () => boolean;
+  /** Messages for operators, for example about an invalid web config. */
+  readonly problems: () => readonly string[];
+  readonly close: () => Promise<void>;
+}
 
 /** For clients that send nothing or do not read the response. */
 const SILENCE_MS = 10_000;
 /** Longer than a scrape interval, so that Prometheus reuses its connection. */
 const KEEP_ALIVE_MS = 75_000;
+const WILDCARD_HOSTS = ["::", "0.0.0.0"];
 
 /** Rejects with a `UsageError` if the web config is invalid, or with a `ListenError`. */
 export async function startServer(
   options: ServerOptions,
   { addRoutes, log }: { readonly addRoutes: AddRoutes; readonly log: Log },
-) {
+): Promise<Server> {
   const warn = limitWarnings(log);
   const { webConfigFile, webConfigIntervalMs = 3_000 } = options;
   const web = await watchWebConfig(
@@ -58,7 +73,7 @@ export async function startServer(
   let server = await createHttpServer(app, web.current().tls, warn);
 
   const problems: string[] = [];
-  const bound: Awaited<ReturnType<typeof listen>>[] = [];
+  const bound: Binding[] = [];
   async function close(): Promise<void> {
     web.close();
     await Promise.all(bound.map((each) => each.close()));
@@ -74,8 +89,9 @@ export async function startServer(
     await close();
     throw error;
   }
-  const addresses = bound.map(({ address }) => address);
-  log.info({ addresses, tls: web.current().tls !== undefined }, "Listening");
+  const addresses = bound.map(({ address }) => formatListenAddress(address));
+  const isTls = () => web.current().tls !== undefined;
+  log.info({ addresses, tls: isTls() }, "Listening");
 
   if (options.controlSocket !== undefined) {
     const controlApp = createApp(
@@ -94,11 +110,17 @@ export async function startServer(
     }
   }
   return {
-    /** `10.0.0.5:10064` */
     addresses,
-    /** Whether it serves HTTPS. May change with the web config. */
-    isTls: () => web.current().tls !== undefined,
-    /** Messages for people, for example about an invalid web config. */
+    listeners: () =>
+      bound
+        .map(({ address }) => address)
+        .filter((address) => address.kind === "tcp")
+        .map(({ host, port }) => ({
+          scheme: isTls() ? "https" : "http",
+          host: WILDCARD_HOSTS.includes(host) ? null : host,
+          port,
+        })),
+    isTls,
     problems: () => [...web.problems(), ...problems],
     close,
   };

@@ -11,6 +11,14 @@ import {
 import type { Log } from "../log.ts";
 import { errorText } from "../text.ts";
 
+export interface WebConfigWatch {
+  /** The last valid web config. */
+  readonly current: () => WebConfig;
+  /** Messages for operators. Only the log has the details, because the status may be readable without a login. */
+  readonly problems: () => readonly string[];
+  readonly close: () => void;
+}
+
 const OUTDATED =
   "The web config is invalid, so the last valid one is still used: see the log";
 
@@ -20,7 +28,7 @@ export async function watchWebConfig(
   checkIntervalMs: number,
   log: Log,
   onChange: () => Promise<void>,
-) {
+): Promise<WebConfigWatch> {
   let config = path === undefined ? openToAll : await readWebConfig(path);
   let problem: string | undefined;
   let seen: FileContents = config.files;
@@ -63,9 +71,7 @@ export async function watchWebConfig(
   }
   if (path !== undefined) void watch(path);
   return {
-    /** The last valid one. */
     current: () => config,
-    /** For people. Only the log says why, because the status can be readable without a login. */
     problems: () => (problem === undefined ? [] : [OUTDATED]),
     close() {
       isClosed = true;

@@ -10,6 +10,7 @@ test("events are listed newest first, by time, kind and number", async (t) => {
   const { get } = await serve(t);
   const cases = [
     ["", [5, 4, 3, 2, 1]],
+    ["?before=4&limit=2", [3, 2]],
     ["?limit=2", [5, 4]],
     ["?kind=quorum-lost&kind=quorum-gained", [5, 1]],
     ["?kind=quorum-lost,quorum-gained&limit=1", [5]],
@@ -37,6 +38,7 @@ test("an invalid parameter is refused with its name, value and what is accepted"
     ["limit=0", /^limit: "0" is not accepted, expected a number from 1 to/],
     ["limit=1e3", /^limit: /],
     ["kind=quorum", /^kind: "quorum" is not accepted, expected quorum-lost, /],
+    ["before=noon", /^before: "noon" is not accepted, expected the id/],
     ["form=x", /^unknown parameter "form"/],
   ] as const;
   for (const [query, message] of wrong) {
@@ -47,8 +49,8 @@ test("an invalid parameter is refused with its name, value and what is accepted"
 });
 
 /** Resolves with the response headers. */
-async function openStream(port: number, lastEventId?: string) {
-  const path = "/api/v1/events/stream";
+async function openStream(port: number, lastEventId?: string, query = "") {
+  const path = `/api/v1/events/stream${query}`;
   const headers = lastEventId && { "Last-Event-ID": lastEventId };
   const sent = request({
     port,
@@ -95,6 +97,32 @@ test("the stream sends missed events first, and then each new one", async (t) =>
       `id: 4\nevent: total-votes-changed\ndata: ${JSON.stringify(events[3])}\n\n`,
     ),
   );
+});
+
+test("kinds that version 0.1.0 would misread are only served on request", async (t) => {
+  const time = "2026-02-03T02:20:00.000Z";
+  const history = () =>
+    ["token-lost", "of-a-newer-version", "quorum-lost"].map((kind, index) => ({
+      id: index + 1,
+      time,
+      kind,
+    }));
+  const { get, port } = await serve(t, {}, { history });
+  const idsIn = (text: string) =>
+    text
+      .match(/(?<="id":)\d/g)
+      ?.sort()
+      .join();
+  for (const [query, ids] of Object.entries({
+    "": "3",
+    "?kind=token-lost,quorum-lost": "1,3",
+    "?kind=all": "1,2,3",
+  })) {
+    assert.equal(idsIn((await get(`/api/v1/events${query}`)).body), ids);
+    const stream = await openStream(port, "0", query);
+    await until(() => stream.text.includes("quorum-lost"));
+    assert.equal(idsIn(stream.text), ids);
+  }
 });
 
 test("a client with many streams does not block other clients", async (t) => {

@@ -161,6 +161,15 @@ test("a host name is served on all of its addresses", async (t) => {
   assert.deepEqual(hosts, ["127.0.0.1", "[::1]"]);
 });
 
+test("the listeners are the bound TCP ports, without a host for all addresses", async (t) => {
+  const listen = [
+    { kind: "tcp", host: "", port: 0 },
+    { kind: "unix", path: join(folderOf(t), "web.sock") },
+  ] as const;
+  const { server, port } = await serve(t, { listen });
+  assert.deepEqual(server.listeners(), [{ scheme: "http", host: null, port }]);
+});
+
 test("an address in use is refused with a clear error", async (t) => {
   const { port } = await serve(t);
   const listen = [{ kind: "tcp", host: "127.0.0.1", port }] as const;
