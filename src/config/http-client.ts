@@ -59,9 +59,12 @@ export const defaultClient: HttpClient = {
 };
 
 /** Also reads the files that it names. */
-export async function readHttpClient(map: ClientItems): Promise<HttpClient> {
+export async function readHttpClient(
+  map: ClientItems,
+  defaults: Pick<HttpClient, "timeoutMs" | "followRedirects"> = defaultClient,
+): Promise<HttpClient> {
   isOn(map.enable_http2, true);
-  const timeoutMs = durationOf(map.timeout) || Infinity;
+  const timeoutMs = durationOf(map.timeout) || defaults.timeoutMs;
   const authorization = await readLogin(map);
   return {
     headers: {
@@ -70,7 +73,7 @@ export async function readHttpClient(map: ClientItems): Promise<HttpClient> {
     },
     tls: await readTls(map.tls_config),
     proxy: readProxy(map.proxy_url),
-    followRedirects: isOn(map.follow_redirects, true),
+    followRedirects: isOn(map.follow_redirects, defaults.followRedirects),
     timeoutMs: Math.min(timeoutMs, defaultClient.timeoutMs),
   };
 }

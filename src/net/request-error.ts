@@ -1,4 +1,5 @@
 // Why a request got no response. Path, query and login of a URL can be secrets, and are never part of a message.
+import * as v from "valibot";
 import { codeOf, errorText } from "../text.ts";
 
 export type RequestErrorCode =
@@ -25,10 +26,13 @@ export type RequestErrorCode =
 
 export class RequestError extends Error {
   readonly code: RequestErrorCode;
+  /** With "wrong-name": a DNS name that the server's certificate is valid for. */
+  readonly certifiedName: string | undefined;
 
-  constructor(code: RequestErrorCode, message: string) {
+  constructor(code: RequestErrorCode, message: string, certifiedName?: string) {
     super(message);
     this.code = code;
+    this.certifiedName = certifiedName;
   }
 }
 
@@ -77,7 +81,18 @@ export function toRequestError(error: unknown): RequestError {
     return new RequestError("not-http", "the response is not valid HTTP");
   }
   const code = codes[codeOf(error)] ?? "other";
+  if (code === "wrong-name")
+    return new RequestError(code, text, certifiedName(error));
   return code === "closed"
     ? new RequestError(code, "connection closed without a response")
     : new RequestError(code, text);
+}
+
+const withCertificate = v.object({
+  cert: v.object({ subjectaltname: v.string() }),
+});
+
+function certifiedName(error: unknown): string | undefined {
+  if (!v.is(withCertificate, error)) return undefined;
+  return /DNS:(?!localhost\b)([^,]+)/.exec(error.cert.subjectaltname)?.[1];
 }

@@ -1,0 +1,75 @@
+// The status of one exporter, and how its clock compares with this host's.
+import * as v from "valibot";
+import { type StatusDocument, statusSchema } from "../api/status.ts";
+import { type Answer, ask, parseAnswer } from "./ask.ts";
+import { failureAt, portTarget, type Target } from "./target.ts";
+
+export interface Exporter {
+  /** Where it answered. */
+  readonly target: Target;
+  readonly status: StatusDocument;
+  /** The status as it was received, for `--json`. */
+  readonly json: unknown;
+  readonly clock: ClockOffset;
+}
+
+export interface ClockOffset {
+  /** Positive if its clock is ahead of this host's. */
+  readonly offsetMs: number;
+  /** In either direction: half the time that the answer took. */
+  readonly uncertaintyMs: number;
+}
+
+/** Unknown fields are kept, and `JSON.stringify` overflows the stack on deeply nested ones. */
+const MAX_DEPTH = 32;
+
+/** Tells a damaged status from the JSON of another program. */
+const anyStatus = v.object({ quorum: v.unknown() });
+
+export async function askStatus(target: Target): Promise<Answer<Exporter>> {
+  const startMs = performance.now();
+  const answer = await ask(target, {
+    path: "/api/v1/status",
+    schema: v.unknown(),
+  });
+  const uncertaintyMs = (performance.now() - startMs) / 2;
+  const middleMs = Date.now() - uncertaintyMs;
+  if (answer.failure) return answer;
+  const json = answer.value;
+  if (!v.is(anyStatus, json) || isDeeperThan(MAX_DEPTH, json)) {
+    return { failure: failureAt(target, "foreign") };
+  }
+  const parsed = parseAnswer<StatusDocument>(target, statusSchema, json);
+  if (parsed.failure) return parsed;
+  const status = parsed.value;
+  const offsetMs = Date.parse(status.time) - middleMs;
+  return {
+    value: { target, status, json, clock: { offsetMs, uncertaintyMs } },
+  };
+}
+
+/** Like `askStatus`, but switches to TLS if the port closes a plain connection, as an exporter with TLS does. */
+export async function reachExporter(target: Target): Promise<Answer<Exporter>> {
+  const plain = await askStatus(target);
+  if (target.kind === "socket" || plain.failure?.code !== "closed")
+    return plain;
+  const { address, access } = target;
+  const secure = await askStatus(
+    portTarget({ ...address, scheme: "https" }, access),
+  );
+  return secure.failure?.code === "not-tls" ? plain : secure;
+}
+
+/** undefined if it is not known: version 0.1.0 does not report its listeners. */
+export function servesTls({ target, status }: Exporter): boolean | undefined {
+  if (target.kind === "port" && target.address.scheme === "https") return true;
+  return status.listeners?.some(({ scheme }) => scheme === "https");
+}
+
+function isDeeperThan(depth: number, json: unknown): boolean {
+  if (typeof json !== "object" || json === null) return false;
+  return (
+    depth === 0 ||
+    Object.values(json).some((child) => isDeeperThan(depth - 1, child))
+  );
+}

@@ -1,0 +1,238 @@
+// Why an exporter cannot be queried, and what to do about it.
+import { DEFAULT_CLIENT_FILE } from "../config/client-file.ts";
+import type { RequestErrorCode } from "../net/request-error.ts";
+import { listNames } from "./members.ts";
+
+export type FailureCode =
+  | RequestErrorCode
+  | "client-certificate"
+  | "login-required"
+  | "login-refused"
+  | "login-needs-tls"
+  | "rate-limited"
+  | "http-status"
+  | "foreign"
+  | "damaged"
+  | "other-cluster"
+  | "other-node"
+  | "no-interface"
+  | "no-address";
+
+export interface Failure {
+  readonly code: FailureCode;
+  /** A URL without path and login, or the path of a socket. */
+  readonly where: string;
+  readonly port?: number | undefined;
+  /** A few words that fit into a table: "connection refused". */
+  readonly reason: string;
+  /** Whole sentences, the same for all nodes with this failure. "" if there is no advice. */
+  readonly fix: string;
+}
+
+export interface FailureDetails {
+  /** Instead of the usual one for the code. */
+  readonly reason?: string | undefined;
+  /** undefined for a Unix socket. */
+  readonly port?: number | undefined;
+  readonly clientFile?: string | undefined;
+}
+
+/** How far a request got. The failure of the address that got furthest says most about a node. */
+const stages = [
+  "name",
+  "route",
+  "port",
+  "protocol",
+  "identity",
+  "trust",
+  "login",
+  "content",
+] as const;
+
+interface Kind {
+  readonly stage: (typeof stages)[number];
+  readonly reason: string;
+  /** @param file the path of the client file */
+  readonly fix?: (file: string) => string;
+}
+
+const setAddress = (file: string) =>
+  `Set the address of the node's exporter under "peers" in ${file}.`;
+const checkNetwork = (file: string) =>
+  `Check that the node is up and that no firewall blocks the port. To use another network, set "peers" in ${file}.`;
+const checkLog = () =>
+  `Check "journalctl -u votequorum-exporter" on that node.`;
+
+const kinds: Readonly<Record<FailureCode, Kind>> = {
+  "no-address": { stage: "name", reason: "no usable address", fix: setAddress },
+  "unknown-host": {
+    stage: "name",
+    reason: "host name not found",
+    fix: setAddress,
+  },
+  "no-socket": { stage: "name", reason: "does not exist" },
+  aborted: { stage: "name", reason: "cancelled" },
+  "no-permission": { stage: "route", reason: "permission denied" },
+  "no-interface": {
+    stage: "route",
+    reason: "address without interface",
+    fix: setAddress,
+  },
+  unreachable: {
+    stage: "route",
+    reason: "host unreachable",
+    fix: checkNetwork,
+  },
+  timeout: { stage: "route", reason: "no answer in time", fix: checkNetwork },
+  proxy: {
+    stage: "route",
+    reason: "the proxy refused",
+    fix: (file) => `Check proxy_url in ${file}.`,
+  },
+  refused: {
+    stage: "port",
+    reason: "connection refused",
+    fix: (file) =>
+      `Check that the exporter is running. If it listens on another address or port, set "peers" in ${file}.`,
+  },
+  other: { stage: "protocol", reason: "the request failed" },
+  closed: { stage: "protocol", reason: "connection closed", fix: checkLog },
+  redirect: { stage: "protocol", reason: "invalid redirect", fix: setAddress },
+  "not-http": {
+    stage: "protocol",
+    reason: "the response is not HTTP",
+    fix: setAddress,
+  },
+  foreign: {
+    stage: "protocol",
+    reason: "the response is not from votequorum-exporter",
+    fix: setAddress,
+  },
+  "too-large": {
+    stage: "protocol",
+    reason: "the response is too large",
+    fix: setAddress,
+  },
+  "not-tls": {
+    stage: "protocol",
+    reason: "the port does not use TLS",
+    fix: () =>
+      "Enable TLS there with --web.config.file, or use an http:// URL.",
+  },
+  "other-cluster": {
+    stage: "identity",
+    reason: "belongs to another cluster",
+    fix: (file) =>
+      `Compare corosync.conf on both nodes, or set the right address under "peers" in ${file}.`,
+  },
+  "other-node": {
+    stage: "identity",
+    reason: "another node answers",
+    fix: (file) =>
+      `Compare the node IDs in corosync.conf, or set the right address under "peers" in ${file}.`,
+  },
+  "wrong-name": {
+    stage: "identity",
+    reason: "the certificate is for another name",
+    fix: (file) =>
+      `List each node with the name in its certificate under "peers" in ${file}.`,
+  },
+  tls: {
+    stage: "trust",
+    reason: "TLS failed",
+    fix: (file) => `Compare tls_config in ${file} with the node's web config.`,
+  },
+  "unknown-ca": {
+    stage: "trust",
+    reason: "unknown certificate authority",
+    fix: (file) => `Set tls_config.ca_file in ${file}.`,
+  },
+  expired: {
+    stage: "trust",
+    reason: "the certificate is expired or not yet valid",
+    fix: () => "Renew the certificate, or correct the clock of this host.",
+  },
+  "client-certificate": {
+    stage: "login",
+    reason: "TLS connection closed",
+    fix: (file) =>
+      `The exporter probably requires a client certificate that it trusts: set tls_config.cert_file and key_file in ${file}. Its log has the reason.`,
+  },
+  "login-required": {
+    stage: "login",
+    reason: "a login is required",
+    fix: (file) => `Set basic_auth in ${file}.`,
+  },
+  "login-needs-tls": {
+    stage: "login",
+    reason: "asks for a login without TLS",
+    fix: () =>
+      "No password was sent, because this cluster uses TLS. Enable TLS there with --web.config.file.",
+  },
+  "login-refused": {
+    stage: "content",
+    reason: "the login was refused",
+    fix: (file) =>
+      `Compare the login in --url, ${file} or ~/.netrc with basic_auth_users in the node's web config.`,
+  },
+  "rate-limited": {
+    stage: "content",
+    reason: "too many requests",
+    fix: () => "Try again, or raise rate_limit in the node's web config.",
+  },
+  "http-status": { stage: "content", reason: "HTTP error", fix: checkLog },
+  damaged: { stage: "content", reason: "invalid response", fix: checkLog },
+};
+
+/** A reason can quote names from the response. */
+const MAX_REASON_LENGTH = 200;
+
+export function failureOf(
+  code: FailureCode,
+  where: string,
+  details: FailureDetails = {},
+): Failure {
+  const kind = kinds[code];
+  const {
+    reason = kind.reason,
+    port,
+    clientFile = DEFAULT_CLIENT_FILE,
+  } = details;
+  const fix = kind.fix?.(clientFile) ?? "";
+  return { code, where, port, reason: reason.slice(0, MAX_REASON_LENGTH), fix };
+}
+
+/** The first of those that got furthest. */
+export function mostUseful(failures: readonly Failure[]): Failure | undefined {
+  const progress = ({ code }: Failure) => stages.indexOf(kinds[code].stage);
+  return [...failures].sort((a, b) => progress(b) - progress(a))[0];
+}
+
+export function failureText({ where, reason, fix }: Failure): string {
+  return `${where}: ${reason}. ${fix}`.trimEnd();
+}
+
+/** One paragraph for each fix: "Cannot query node2 and node3: connection refused on port 10064. Check …" */
+export function explainFailures(
+  nodes: readonly { readonly name: string; readonly failure: Failure | null }[],
+): string[] {
+  const failed = nodes.flatMap(({ name, failure }) =>
+    failure ? [{ name, reason: withPort(failure), fix: failure.fix }] : [],
+  );
+  return [...new Set(failed.map(({ fix }) => fix))].map((fix) => {
+    const group = failed.filter((node) => node.fix === fix);
+    const reasons = new Set(group.map(({ reason }) => reason));
+    const sentences = [...reasons].map((reason) => {
+      const affected = group.filter((node) => node.reason === reason);
+      return `Cannot query ${listNames(affected)}: ${reason}.`;
+    });
+    return [...sentences, fix].join(" ").trimEnd();
+  });
+}
+
+function withPort({ code, reason, port }: Failure): string {
+  if (port === undefined) return reason;
+  const { stage } = kinds[code];
+  if (stage === "route" || stage === "port") return `${reason} on port ${port}`;
+  return stage === "protocol" ? `${reason} (port ${port})` : reason;
+}

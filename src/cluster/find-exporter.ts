@@ -1,0 +1,119 @@
+// Finds the exporter that a command asks first: the one at `--url`, or the one on this host.
+import { hostname } from "node:os";
+import { withoutDomain } from "../api/node-names.ts";
+import { addressOfUrl, readClientFile } from "../config/client-file.ts";
+import {
+  type CommandLine,
+  type Environment,
+  textOf,
+} from "../config/command-line.ts";
+import { loginOfUrl } from "../config/http-client.ts";
+import { UsageError } from "../config/usage-error.ts";
+import { createClient } from "../net/client.ts";
+import { controlTarget } from "./ask.ts";
+import {
+  askStatus,
+  type Exporter,
+  reachExporter,
+  servesTls,
+} from "./exporter.ts";
+import type { Failure } from "./failure.ts";
+import { type Access, LOCALHOST, portTarget, type Target } from "./target.ts";
+
+/** The flags that `findExporter` reads. */
+export const connectionFlags = ["url", "http.config.file"] as const;
+
+export interface FirstExporter extends Exporter {
+  /** Whether it was found without `--url`. */
+  readonly isLocal: boolean;
+  /** For its peers. */
+  readonly access: Access;
+}
+
+export type Found =
+  | { readonly exporter: FirstExporter; readonly failures?: undefined }
+  /** One failure for each place that was tried. */
+  | { readonly exporter?: undefined; readonly failures: readonly Failure[] };
+
+const always = () => Promise.resolve(true);
+const never = () => Promise.resolve(false);
+
+/** Rejects with a `UsageError` if `--url` is invalid, and with a `ClientFileError` if the client file is. */
+export async function findExporter(
+  line: CommandLine,
+  env: Environment,
+): Promise<Found> {
+  const url = textOf(line, "url");
+  const address = url === undefined ? undefined : addressOfUrl(url);
+  if (url !== undefined && address === undefined) {
+    throw new UsageError(
+      "--url: expected http://HOST:PORT or https://USER:PASSWORD@HOST:PORT",
+    );
+  }
+  const access = await readAccess(
+    line,
+    env,
+    url === undefined ? undefined : loginOfUrl(new URL(url)),
+  );
+  const targets = address
+    ? [portTarget(address, access)]
+    : localTargets(access);
+  const failures: Failure[] = [];
+  for (const target of targets) {
+    const { value: exporter, failure } = await reachExporter(target);
+    if (failure) {
+      failures.push(failure);
+      continue;
+    }
+    const usesTls = servesTls(exporter) ? always : access.usesTls;
+    const isLocal = url === undefined;
+    return {
+      exporter: { ...exporter, isLocal, access: { ...access, usesTls } },
+    };
+  }
+  return { failures };
+}
+
+async function readAccess(
+  line: CommandLine,
+  env: Environment,
+  urlLogin: string | undefined,
+): Promise<Access> {
+  const file = await readClientFile(textOf(line, "http.config.file"));
+  let isHostSecured: Promise<boolean> | undefined;
+  const access: Access = {
+    file,
+    env,
+    send: createClient(file),
+    urlLogin,
+    // Whoever types http://USER:PASSWORD@ means it, and may be asking another cluster.
+    usesTls: urlLogin ? never : () => (isHostSecured ??= hostUsesTls(access)),
+  };
+  return access;
+}
+
+/** Users who cannot open the socket use the port. Its address, or the name in its certificate, can be under `peers`. */
+function localTargets(access: Access): readonly Target[] {
+  const shortName = (name: string) => withoutDomain(name).toLowerCase();
+  const listed = [...access.file.peers]
+    .filter(([node]) => shortName(node) === shortName(hostname()))
+    .map(([, address]) => ({ ...LOCALHOST, ...address }));
+  // db.site1 and db.site2: the answer of the wrong one would pass for this host's.
+  const addresses = listed.length === 1 ? [LOCALHOST, ...listed] : [LOCALHOST];
+  return [
+    controlTarget(access.env),
+    ...addresses.map((address) => portTarget(address, access)),
+  ];
+}
+
+/** Whether the exporter of this host uses TLS. If there is none, the client file decides. */
+async function hostUsesTls(access: Access): Promise<boolean> {
+  const { value: exporter } = await askStatus(controlTarget(access.env));
+  const reported = exporter && servesTls(exporter);
+  if (reported !== undefined) return reported;
+  const withoutLogin = { ...access, usesTls: always };
+  const { failure } = await askStatus(portTarget(LOCALHOST, withoutLogin));
+  const speaksHttp =
+    failure === undefined || failure.code === "login-needs-tls";
+  return !speaksHttp && (failure.code === "closed" || access.file.hasTlsConfig);
+}

@@ -1,0 +1,188 @@
+// Finds the exporters of all nodes, and makes sure that each answer comes from the node that was meant.
+import { isIPv6 } from "node:net";
+import {
+  findNodes,
+  type NamedNode,
+  namedNodes,
+  ownNodeId,
+} from "../api/node-names.ts";
+import type { StatusDocument } from "../api/status.ts";
+import type { PeerAddress } from "../config/client-file.ts";
+import type { Answer } from "./ask.ts";
+import { type Exporter, reachExporter } from "./exporter.ts";
+import { type Failure, failureOf, mostUseful } from "./failure.ts";
+import type { FirstExporter } from "./find-exporter.ts";
+import { type Address, failureAt, LOCALHOST, portTarget } from "./target.ts";
+
+export type NodeAnswer = NamedNode &
+  (
+    | {
+        readonly exporter: Exporter;
+        readonly status: StatusDocument;
+        readonly failure: null;
+      }
+    | {
+        readonly exporter: null;
+        readonly status: null;
+        readonly failure: Failure;
+      }
+  );
+
+/** Asks all nodes of corosync's node list concurrently. Never rejects. */
+export async function askNodes(
+  first: FirstExporter,
+): Promise<readonly NodeAnswer[]> {
+  const answers = await Promise.all(
+    namedNodes(first.status).map(async (node): Promise<NodeAnswer> => {
+      const { value: exporter, failure } = await reachNode(first, node);
+      return failure
+        ? { ...node, exporter: null, status: null, failure }
+        : { ...node, exporter, status: exporter.status, failure: null };
+    }),
+  );
+  const hostnames = new Map(
+    answers.map(({ nodeId, status }) => [nodeId, status?.hostname]),
+  );
+  const named = namedNodes(first.status, hostnames);
+  return answers.map((answer, index) => ({ ...answer, ...named[index] }));
+}
+
+/** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
+async function reachNode(
+  first: FirstExporter,
+  node: NamedNode,
+): Promise<Answer<Exporter>> {
+  if (node.nodeId === ownNodeId(first.status)) return { value: first };
+  const peers = addressesOf(first, node);
+  const tryAt = (base: Address) =>
+    peers.map((peer) => reachAddress(first, node, base, peer));
+  const [likely = LOCALHOST, ...others] = baseAddresses(first);
+  const attempts = tryAt(likely);
+  const hasPort = peers.some(({ port }) => port !== undefined);
+  const exporter = await firstValue([
+    ...attempts,
+    ...(hasPort ? [] : others.flatMap(tryAt)),
+  ]);
+  if (exporter) return { value: exporter };
+  // That the other ports are closed is no news.
+  const failures = (await Promise.all(attempts)).flatMap(
+    ({ failure }) => failure ?? [],
+  );
+  const clientFile = first.access.file.path;
+  return {
+    failure:
+      mostUseful(failures) ??
+      failureOf("no-address", node.name, { clientFile }),
+  };
+}
+
+/** Those under `peers` in the client file, or else its ring addresses and its name. */
+function addressesOf(
+  { access, status }: FirstExporter,
+  node: NamedNode,
+): readonly PeerAddress[] {
+  const nodes = namedNodes(status);
+  const listed = [...access.file.peers]
+    .filter(([word]) =>
+      findNodes(nodes, word).some(({ nodeId }) => nodeId === node.nodeId),
+    )
+    .map(([, address]) => address);
+  if (listed.length > 0) return listed;
+  // The label of a node without a name is its ID, which a resolver would take for an IPv4 address.
+  const isHost = (text: string) =>
+    isIPv6(text) || /^(?!\d+$)[\w.-]+$/.test(text);
+  return [...new Set([...node.addresses, node.label])]
+    .filter(isHost)
+    .map((host) => ({ host }));
+}
+
+/** Peers are probably set up like the first exporter, or else still use the default port. The most likely comes first. */
+function baseAddresses({
+  isLocal,
+  target,
+  status,
+}: FirstExporter): readonly Address[] {
+  const reached = target.kind === "port" ? target.address : LOCALHOST;
+  if (!isLocal) return [reached];
+  const listeners = (status.listeners ?? [])
+    .filter(({ host }) => !/^(?:127\.[\d.]+|::1)$/.test(host ?? ""))
+    .concat(status.listeners ?? [])
+    .map(({ scheme, port }) => ({ ...LOCALHOST, scheme, port }));
+  const scheme = listeners[0]?.scheme ?? reached.scheme;
+  return [...listeners, { ...reached, scheme }].filter(
+    ({ port }, index, all) =>
+      all.findIndex((each) => each.port === port) === index,
+  );
+}
+
+async function reachAddress(
+  first: FirstExporter,
+  node: NamedNode,
+  base: Address,
+  peer: PeerAddress,
+): Promise<Answer<Exporter>> {
+  const { access, isLocal } = first;
+  const address = { ...base, ...peer };
+  let answer = await reachExporter(portTarget(address, access));
+  // TLS is enabled on one node after the other. A node without it gets no password.
+  const isTlsDemanded =
+    !isLocal || peer.scheme === "https" || access.file.hasTlsConfig;
+  if (answer.failure?.code === "not-tls" && !isTlsDemanded) {
+    answer = await reachExporter(
+      portTarget({ ...address, scheme: "http" }, access),
+    );
+  }
+  if (answer.failure) return answer;
+  const failure = checkIdentity(first.status, node, peer.host, answer.value);
+  return failure ? { failure } : answer;
+}
+
+/** A name can resolve to another node, or to the node of that name in another cluster. */
+function checkIdentity(
+  own: StatusDocument,
+  node: NamedNode,
+  host: string,
+  { target, status }: Exporter,
+): Failure | undefined {
+  const { clusterName, nodeName, config } = status;
+  if (config !== null && clusterName !== own.clusterName) {
+    const reason = `belongs to another cluster (${clusterName ?? "no name"})`;
+    return failureAt(target, "other-cluster", reason);
+  }
+  // Many clusters keep a default name.
+  if (!node.addresses.includes(host) && haveSeparateRings(own, status)) {
+    return failureAt(target, "other-cluster");
+  }
+  const nodeId = ownNodeId(status);
+  const isMeant =
+    nodeId === undefined
+      ? nodeName === null || nodeName === node.label
+      : nodeId === node.nodeId;
+  if (isMeant) return undefined;
+  const reason = `${host} is ${nodeName}, which runs with ID ${nodeId ?? "unknown"}`;
+  return failureAt(target, "other-node", reason);
+}
+
+function haveSeparateRings(a: StatusDocument, b: StatusDocument): boolean {
+  const ringAddresses = ({ config }: StatusDocument) =>
+    config?.nodes.flatMap(({ addresses }) => addresses) ?? [];
+  const ours = new Set(ringAddresses(a));
+  const theirs = ringAddresses(b);
+  return (
+    ours.size > 0 &&
+    theirs.length > 0 &&
+    !theirs.some((address) => ours.has(address))
+  );
+}
+
+/** Resolves as soon as one attempt succeeds, or with undefined when all have failed. */
+function firstValue(
+  attempts: readonly Promise<Answer<Exporter>>[],
+): Promise<Exporter | undefined> {
+  const values = attempts.map(async (attempt) => {
+    const { value, failure } = await attempt;
+    if (failure) throw new Error(failure.reason);
+    return value;
+  });
+  return Promise.any(values).catch(() => undefined);
+}

@@ -1,0 +1,152 @@
+// Where an exporter is, and which login it may be sent.
+import { isIPv6 } from "node:net";
+import type { ClientFile, PeerAddress } from "../config/client-file.ts";
+import { netrcLogin } from "../config/client-netrc.ts";
+import type { Environment } from "../config/command-line.ts";
+import { defaultClient } from "../config/http-client.ts";
+import {
+  createClient,
+  type HttpRequest,
+  type HttpResponse,
+  type Send,
+} from "../net/client.ts";
+import { type Failure, type FailureCode, failureOf } from "./failure.ts";
+
+export type Target = SocketTarget | PortTarget;
+
+export interface SocketTarget {
+  readonly kind: "socket";
+  /** Its path. */
+  readonly name: string;
+}
+
+export interface PortTarget {
+  readonly kind: "port";
+  /** https://node2:10064 */
+  readonly name: string;
+  readonly address: Address;
+  readonly access: Access;
+}
+
+export type Address = Required<PeerAddress>;
+
+/** What all requests of a command share. */
+export interface Access {
+  readonly file: ClientFile;
+  readonly env: Environment;
+  /** With the login and the headers of the file. */
+  readonly send: Send;
+  /** The header `Authorization` from `--url`. */
+  readonly urlLogin: string | undefined;
+  /** Whether the cluster uses TLS, so that no password may be sent without it. */
+  readonly usesTls: () => Promise<boolean>;
+}
+
+export type TargetRequest = Pick<
+  HttpRequest,
+  "method" | "timeoutMs" | "maxBytes"
+> & { readonly path: string };
+
+export interface TargetResponse extends HttpResponse {
+  readonly login: "none" | "sent" | "withheld";
+}
+
+export const LOCALHOST: Address = {
+  scheme: "http",
+  host: "localhost",
+  port: 10064,
+  prefix: "",
+};
+
+const sendToSocket = createClient({
+  client: { ...defaultClient, timeoutMs: 3_000 },
+});
+
+export function portTarget(address: Address, access: Access): PortTarget {
+  return { kind: "port", name: originOf(address), address, access };
+}
+
+/** Rejects with a `RequestError`. */
+export async function sendTo(
+  target: Target,
+  request: TargetRequest,
+): Promise<TargetResponse> {
+  if (target.kind === "port") return sendToPort(target, request);
+  const url = `http://localhost${request.path}`;
+  const route = { socketPath: target.name };
+  return { ...(await sendToSocket({ ...request, url, route })), login: "none" };
+}
+
+/** @param reason instead of the usual one for the code */
+export function failureAt(
+  target: Target,
+  code: FailureCode,
+  reason?: string,
+): Failure {
+  if (target.kind === "socket") {
+    // The usual advice is about networks.
+    return { ...failureOf(code, target.name, { reason }), fix: "" };
+  }
+  const { name, address, access } = target;
+  return failureOf(code, name, {
+    reason,
+    port: address.port,
+    clientFile: access.file.path,
+  });
+}
+
+async function sendToPort(
+  target: PortTarget,
+  what: TargetRequest,
+): Promise<TargetResponse> {
+  const { address, access } = target;
+  const request = { ...what, ...locate(address, what.path) };
+  if (address.scheme === "https") return sendWithLogin(target, request);
+  // Plain HTTP starts without any secret, because the port can turn out to expect TLS.
+  const { client } = access.file;
+  const response = await createClient({ client: { ...client, headers: {} } })(
+    request,
+  );
+  // A reverse proxy can ask for its login or header with any status.
+  const hasSecrets =
+    access.urlLogin !== undefined || Object.keys(client.headers).length > 0;
+  const isRefused = hasSecrets
+    ? response.status !== 200
+    : response.status === 401;
+  if (!isRefused) return { ...response, login: "none" };
+  if (await access.usesTls()) return { ...response, login: "withheld" };
+  return sendWithLogin(target, request);
+}
+
+/** With the login of `--url`, else that of the client file, else that of ~/.netrc if the exporter asks for one. */
+async function sendWithLogin(
+  { address, access }: PortTarget,
+  request: HttpRequest,
+): Promise<TargetResponse> {
+  const { send, urlLogin, file, env } = access;
+  const response = await send({ ...request, authorization: urlLogin });
+  if (urlLogin !== undefined || "Authorization" in file.client.headers) {
+    return { ...response, login: "sent" };
+  }
+  const authorization =
+    response.status === 401 ? await netrcLogin(address.host, env) : undefined;
+  if (authorization === undefined) return { ...response, login: "none" };
+  return { ...(await send({ ...request, authorization })), login: "sent" };
+}
+
+function locate(
+  address: Address,
+  path: string,
+): Pick<HttpRequest, "url" | "route"> {
+  const host = address.host.replace(/%.*/, "");
+  // A proxy can reach neither an interface of this host nor its localhost.
+  const isDirect = host !== address.host || host === LOCALHOST.host;
+  return {
+    url: originOf({ ...address, host }) + address.prefix + path,
+    route: isDirect ? { hostname: address.host } : undefined,
+  };
+}
+
+function originOf({ scheme, host, port }: Address): string {
+  return `${scheme}://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+}
