@@ -10,15 +10,8 @@ import {
 } from "node:fs/promises";
 import { dirname } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
-import type { RecordedChange } from "../quorum/change.ts";
 import { codeOf } from "../text.ts";
-
-/** One line: changes and the state after them. In one line, so that a crash cannot separate them. */
-export interface Entry<Saved> {
-  readonly events: readonly RecordedChange[];
-  /** undefined if there is none yet. */
-  readonly saved: Saved | undefined;
-}
+import { type Content, type Entry, parseContent } from "./content.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
 export type Lock = (fd: number) => boolean;
@@ -27,25 +20,45 @@ const IN_USE = "another exporter uses it";
 /** Newer versions may append to this line. */
 const FIRST_LINE = '{"journal":"votequorum-exporter"';
 
-/** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
-export async function readJournal<Saved>(path: string, lock: Lock) {
-  const events: RecordedChange[] = [];
-  let saved: Saved | undefined;
+/** So that formatting a line does not delay an event. */
+const EVENTS_PER_LINE = 500;
+/** The modification time of a journal whose last write failed. */
+const STALE_TIME = new Date(0);
+
+export interface JournalFile extends Content {
+  /** undefined if it does not exist. */
+  readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
-  let canAppend = false;
+  readonly canAppend: boolean;
+}
+
+/** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
+export async function readJournal(
+  path: string,
+  lock: Lock,
+): Promise<JournalFile> {
   if (!(await exists(path))) {
-    return { file: undefined, canAppend, events, saved };
+    return {
+      file: undefined,
+      canAppend: false,
+      events: [],
+      saved: undefined,
+      damaged: 0,
+      isStale: false,
+    };
   }
   const { file, isWritable } = await openForAppending(path);
   try {
     if (!lock(file.fd)) throw new Error(IN_USE);
-    canAppend = (await startsAsJournal(file, path)) && isWritable;
-    for await (const line of lines(file)) {
-      const entry = parse<Saved>(line);
-      events.push(...(entry.events ?? []));
-      saved = entry.saved ?? saved;
-    }
-    return { file, canAppend, events, saved };
+    const canAppend = (await startsAsJournal(file, path)) && isWritable;
+    const { mtimeMs } = await file.stat();
+    const content = await parseContent(
+      file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }),
+    );
+    // On a read-only disk, the previous exporter could not even mark it.
+    const isStale =
+      content.isStale || mtimeMs === STALE_TIME.getTime() || !isWritable;
+    return { ...content, file, canAppend, isStale };
   } catch (error) {
     await file.close();
     throw error;
@@ -53,17 +66,19 @@ export async function readJournal<Saved>(path: string, lock: Lock) {
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */
-export async function append(
-  file: FileHandle,
-  entry: Entry<unknown>,
-): Promise<void> {
+export async function append(file: FileHandle, entry: Entry): Promise<void> {
   await file.appendFile(`\n${JSON.stringify(entry)}`);
+}
+
+/** Tells the next start that a write failed. Setting a time needs no free space, and the next write clears it. */
+export async function markStale(file: FileHandle): Promise<void> {
+  await file.utimes(STALE_TIME, STALE_TIME);
 }
 
 /** Replaces the file atomically. */
 export async function replaceJournal(
   path: string,
-  entry: Entry<unknown>,
+  entry: Entry,
   lock: Lock,
 ): Promise<FileHandle> {
   await mkdir(dirname(path), { recursive: true, mode: 0o750 });
@@ -72,7 +87,11 @@ export async function replaceJournal(
   try {
     if (!lock(file.fd)) throw new Error(IN_USE);
     await file.appendFile(`${FIRST_LINE}}`);
-    await append(file, entry);
+    for (let start = 0; start < entry.events.length; start += EVENTS_PER_LINE) {
+      const events = entry.events.slice(start, start + EVENTS_PER_LINE);
+      await append(file, { events, saved: undefined });
+    }
+    await append(file, { events: [], saved: entry.saved });
     await file.sync();
     await rename(temporary, path);
     return file;
@@ -122,32 +141,4 @@ async function startsAsJournal(
   throw new UsageError(
     `--journal.path=${path} is not a journal of this exporter; name another file`,
   );
-}
-
-async function* lines(file: FileHandle): AsyncGenerator<string> {
-  const chunks: AsyncIterable<string> = file.createReadStream({
-    encoding: "utf8",
-    start: 0,
-    autoClose: false,
-  });
-  let rest = "";
-  for await (const chunk of chunks) {
-    // Without splitting `rest` again, which takes seconds for a line of several MiB.
-    const [end = "", ...starts] = chunk.split("\n");
-    rest += end;
-    for (const start of starts) {
-      yield rest;
-      rest = start;
-    }
-  }
-  yield rest;
-}
-
-/** Returns an empty entry for a damaged line. */
-function parse<Saved>(line: string): Partial<Entry<Saved>> {
-  try {
-    return (JSON.parse(line) ?? {}) as Partial<Entry<Saved>>;
-  } catch {
-    return {};
-  }
 }

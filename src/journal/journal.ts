@@ -7,21 +7,45 @@ import { UsageError } from "../config/usage-error.ts";
 import type { Log } from "../log.ts";
 import {
   type Change,
+  isKnownChange,
   record,
   type RecordedChange,
   type RecordedEvent,
 } from "../quorum/change.ts";
 import type { Instant } from "../quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
+import { type Entry, MAX_EVENTS } from "./content.ts";
 import {
   append,
-  type Entry,
   type Lock,
+  markStale,
   readJournal,
   replaceJournal,
 } from "./file.ts";
 
-export type Journal<Saved> = ReturnType<typeof openJournal<Saved>>;
+export interface Journal<Saved = unknown> {
+  /**
+   * Resolves with the last readable state, or undefined if there is none or the disk did not answer within 5 s.
+   * Rejects with a UsageError if the file is not a journal.
+   */
+  readonly restored: Promise<Saved | undefined>;
+  /** Whether the previous exporter had a newer state than the restored one, which is lost. */
+  readonly wasStale: () => boolean;
+  /** Returns immediately. Call it every 10 s, even if nothing changed. */
+  readonly write: (changes: readonly Change[], saved: unknown) => void;
+  /** The last 10,000 events, oldest first. */
+  readonly events: () => readonly RecordedEvent[];
+  /** The same, without the events of a newer version. */
+  readonly history: () => readonly RecordedChange[];
+  /** Returns a function that unsubscribes. */
+  readonly subscribe: (listener: Listener) => () => void;
+  /** The number of failed reads and writes. */
+  readonly errors: () => number;
+  /** Why it cannot be read or written now, for people. */
+  readonly problems: () => readonly string[];
+  /** Writes pending entries, for at most 1 s. */
+  readonly close: () => Promise<void>;
+}
 
 type Listener = (changes: readonly RecordedChange[]) => void;
 
@@ -31,8 +55,6 @@ export interface JournalDeps {
   readonly lock: Lock;
 }
 
-/** Changes that are kept, on disk and in memory: 2 of 48 MiB (packaging/start.sh). docs/openapi.yaml and why.md name it. */
-const MAX_HISTORY = 10_000;
 /** A larger file is written anew, with the newest changes only. */
 const REWRITE_ABOVE_BYTES = 16 * 1024 * 1024;
 /** After this time the disk is considered stuck. */
@@ -40,18 +62,20 @@ const DISK_TIMEOUT_MS = 5_000;
 const NO_ANSWER = "the disk does not answer";
 const CLOSE_TIMEOUT_MS = 1_000;
 
-export function openJournal<Saved>(
+export function openJournal<Saved = unknown>(
   { path }: { readonly path: string },
   { log, now, lock }: JournalDeps,
-) {
+): Journal<Saved> {
+  let events: readonly RecordedEvent[] = [];
   let history: readonly RecordedChange[] = [];
   const listeners = new Set<Listener>();
 
   let file: FileHandle | undefined;
   let isRead = false;
+  let wasStale = false;
   /** If there is no file, it is too large, or a write to it failed. */
   let isNewFileDue = true;
-  let unwritten: Entry<Saved> | undefined;
+  let unwritten: Entry | undefined;
 
   let errors = 0;
   /** Why it cannot be read or written now. */
@@ -65,17 +89,38 @@ export function openJournal<Saved>(
   // Write immediately, so that a new file is locked and an unwritable disk is reported at the start.
   firstRead.then(writing.start).catch(() => undefined);
 
-  async function read(): Promise<Saved | undefined> {
-    const found = await readJournal<Saved>(path, lock);
-    history = newest([...found.events, ...history]);
+  async function read(): Promise<unknown> {
+    const found = await readJournal(path, lock);
+    const { damaged, saved } = found;
+    if (damaged > 0)
+      log.warn({ path, damaged }, "Skipped damaged entries of the journal");
+    events = newest([...found.events, ...events]);
+    history = events.filter(isKnownChange);
     file = found.file;
+    wasStale = found.isStale;
     isNewFileDue = !found.canAppend;
-    unwritten ??= { events: [], saved: found.saved };
+    // Writing a stale state again would pass it off as the last one.
+    if (!wasStale) unwritten ??= { events: [], saved };
     isRead = true;
-    return found.saved;
+    return saved;
   }
 
-  async function restore(): Promise<Saved | undefined> {
+  function add(changes: readonly Change[]): readonly RecordedChange[] {
+    if (changes.length === 0) return [];
+    // Based on the time, so that IDs increase even if the old events could not be read.
+    const firstId = Math.max(
+      (events.at(-1)?.id ?? 0) + 1,
+      Math.trunc(now().realtimeMs),
+    );
+    const added = changes.map((change, index) =>
+      record(change, firstId + index),
+    );
+    events = newest([...events, ...added]);
+    history = newest([...history, ...added]);
+    return added;
+  }
+
+  async function restore(): Promise<unknown> {
     const timeout = delay(DISK_TIMEOUT_MS, undefined, { ref: false });
     try {
       return await Promise.race([
@@ -101,7 +146,7 @@ export function openJournal<Saved>(
       unwritten = undefined;
       if (file === undefined || isNewFileDue) {
         const old = file;
-        file = await replaceJournal(path, { ...entry, events: history }, lock);
+        file = await replaceJournal(path, { ...entry, events }, lock);
         old?.close().catch(() => undefined);
       } else {
         await append(file, entry);
@@ -110,8 +155,7 @@ export function openJournal<Saved>(
       isNewFileDue = size > REWRITE_ABOVE_BYTES || nlink === 0;
       syncing.start();
     } catch (error) {
-      isNewFileDue = true;
-      fail("Cannot write the journal", error);
+      await failWrite(error);
     }
   }
 
@@ -123,9 +167,14 @@ export function openJournal<Saved>(
       if (problem) log.info({ path }, "Writing the journal works again");
       problem = undefined;
     } catch (error) {
-      isNewFileDue = true;
-      fail("Cannot write the journal", error);
+      await failWrite(error);
     }
+  }
+
+  async function failWrite(error: unknown): Promise<void> {
+    isNewFileDue = true;
+    fail("Cannot write the journal", error);
+    if (file !== undefined) await markStale(file).catch(() => undefined);
   }
 
   function fail(message: string, error: unknown): void {
@@ -136,21 +185,10 @@ export function openJournal<Saved>(
   }
 
   return {
-    /**
-     * Resolves with the last readable state, or undefined if there is none or the disk did not answer within 5 s.
-     * Rejects with a UsageError if the file is not a journal.
-     */
-    restored: restore(),
-    /** Returns immediately. Call it every 10 s, even if nothing changed. */
-    write(changes: readonly Change[], saved: Saved): void {
-      const added = changes.map((change) => {
-        // Based on the time, so that IDs increase even if the old changes could not be read.
-        const nextId = (history.at(-1)?.id ?? 0) + 1;
-        const id = Math.max(nextId, Math.trunc(now().realtimeMs));
-        const recorded = record(change, id);
-        history = newest([...history, recorded]);
-        return recorded;
-      });
+    restored: restore() as Promise<Saved | undefined>,
+    wasStale: () => wasStale,
+    write(changes, saved) {
+      const added = add(changes);
       unwritten = {
         events: newest([...(unwritten?.events ?? []), ...added]),
         saved,
@@ -164,20 +202,14 @@ export function openJournal<Saved>(
       if (added.length === 0) return;
       for (const listener of listeners) listener(added);
     },
-    /** The last 10,000 changes, oldest first. */
+    events: () => events,
     history: () => history,
-    /** The same, with the events of a newer version. */
-    events: (): readonly RecordedEvent[] => history,
-    /** Returns a function that unsubscribes. */
-    subscribe(listener: Listener): () => void {
+    subscribe(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    /** Number of failed reads and writes. */
     errors: () => errors,
-    /** Why it cannot be read or written now, for people. */
     problems: () => (problem === undefined ? [] : [problem]),
-    /** Writes pending entries, for at most 1 s. */
     async close(): Promise<void> {
       const written = writing
         .ended()
@@ -192,6 +224,6 @@ export function openJournal<Saved>(
   };
 }
 
-function newest(changes: readonly RecordedChange[]): readonly RecordedChange[] {
-  return changes.length > MAX_HISTORY ? changes.slice(-MAX_HISTORY) : changes;
+function newest<Event>(events: readonly Event[]): readonly Event[] {
+  return events.length > MAX_EVENTS ? events.slice(-MAX_EVENTS) : events;
 }

@@ -2,22 +2,22 @@
 import { createInterface } from "node:readline";
 import { now } from "../../src/clock.ts";
 import { openJournal } from "../../src/journal/journal.ts";
+import { parseSavedState } from "../../src/journal/saved-state.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
-import { initialState, save, type SavedState } from "../../src/quorum/state.ts";
+import { initialState, save } from "../../src/quorum/state.ts";
 import { createStore } from "../../src/store.ts";
 import { connected, FRESH_MS, membership } from "../quorum/events.ts";
 
 const [path = ""] = process.argv.slice(2);
 const log = { debug: fail, info: fail, warn: fail, error: fail };
-const journal = openJournal<SavedState>(
-  { path },
-  { log, now, lock: () => true },
-);
+const journal = openJournal({ path }, { log, now, lock: () => true });
 const store = createStore(
   initialState(now(), { freshForMs: FRESH_MS, bootId: "boot" }),
 );
 store.subscribe((changes, state) => journal.write(changes, save(state, now())));
-const restored = journal.restored.then((saved) => store.restore(saved));
+const restored = journal.restored.then((saved) =>
+  store.restore(parseSavedState(saved, { isStale: journal.wasStale() })),
+);
 
 store.apply([{ ...connected(0), at: now() }]);
 createInterface(process.stdin).on("line", (line) => {

@@ -38,7 +38,7 @@ function folder(context: TestContext): string {
 function openAt(
   path: string,
   lock: Lock = () => true,
-): Journal<unknown> & { readonly logged: readonly string[] } {
+): Journal & { readonly logged: readonly string[] } {
   const logged: string[] = [];
   const logAs = (level: string) => (_: unknown, message?: string) =>
     logged.push(`${level}: ${message ?? ""}`);
@@ -87,6 +87,7 @@ test("a truncated line loses only its own entry", async (context) => {
 
   const third = openAt(path);
   assert.equal(await third.restored, 1);
+  assert.equal(third.wasStale(), false);
   third.write([lost()], 3);
   await third.close();
   const fourth = openAt(path);
@@ -107,8 +108,44 @@ test("a journal of a newer version can be read", async (context) => {
   writeFileSync(path, lines.map((line) => JSON.stringify(line)).join("\n"));
   const journal = openAt(path);
   assert.equal(await journal.restored, "newest");
-  assert.deepEqual(journal.history(), [event]);
+  assert.deepEqual(journal.events(), [event]);
+  assert.deepEqual(journal.history(), []);
   await journal.close();
+});
+
+const HEADER = '{"journal":"votequorum-exporter"}';
+
+test("a damaged event is skipped and logged, and its neighbours are kept", async (context) => {
+  const path = join(folder(context), "journal");
+  const good = { id: 1, time: "2030-01-01T00:00:00.000Z", kind: "quorum-lost" };
+  const damaged = [
+    { id: 2, time: good.time, kimd: "quorum-lost" },
+    { ...good, time: "2030-13-01T00:00:00.000Z" },
+    { ...good, kind: "node-left" },
+    { ...good, kind: "corosync-paused", seconds: 1e300 },
+    null,
+  ];
+  const entry = { events: [good, ...damaged, good], saved: 1 };
+  writeFileSync(path, `${HEADER}\n${JSON.stringify(entry)}`);
+  const journal = openAt(path);
+  assert.equal(await journal.restored, 1);
+  assert.deepEqual(journal.events(), [good, good]);
+  assert.deepEqual(journal.logged, [
+    "warn: Skipped damaged entries of the journal",
+  ]);
+  await journal.close();
+});
+
+test("if the last line is whole but unreadable, the state before it is known to be stale", async (context) => {
+  const path = join(folder(context), "journal");
+  const nested = `{"saved":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
+  for (const last of ['{"saved";2}', '{"savde":2}', nested]) {
+    writeFileSync(path, [HEADER, '{"saved":1}', last].join("\n"));
+    const journal = openAt(path);
+    assert.equal(await journal.restored, 1);
+    assert.equal(journal.wasStale(), true);
+    await journal.close();
+  }
 });
 
 test("a file that is not a journal is refused and not changed", async (context) => {
@@ -135,7 +172,7 @@ test("a second exporter runs without the journal, also after the file was replac
   const first = openAt(path, lock);
   for (const files of [1, 2]) {
     // Large enough that the next write replaces the file.
-    first.write([], "s".repeat(17 * 1024 * 1024));
+    first.write([], "s".repeat(files === 1 ? 17 * 1024 * 1024 : 1));
     await until(
       "the file is locked",
       () => locked.size === files && existsSync(path),

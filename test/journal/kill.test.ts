@@ -2,32 +2,44 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import fc from "fast-check";
+import { until } from "../../lab/until.ts";
 
-const ROUNDS = Number(process.env["KILL_ROUNDS"] ?? 5);
 const child = fileURLToPath(new URL("child.ts", import.meta.url));
 
-test("a quorum loss that a scrape showed 100 ms before a kill is counted once afterwards", async (context) => {
+const rounds = fc.sample(
+  fc.record({
+    /** Changes of quorum that have reached the file at the kill. */
+    written: fc.integer({ min: 1, max: 9 }),
+    /** Changes that may still be under way. */
+    racing: fc.integer({ min: 0, max: 3 }),
+    changesWhileDown: fc.boolean(),
+  }),
+  { seed: 1, numRuns: Number(process.env["KILL_ROUNDS"] ?? 6) },
+);
+
+test("every quorum loss is written without waiting for a timer, and counted once after a kill", async (context) => {
   const directory = mkdtempSync(join(tmpdir(), "journal-"));
   context.after(() => rmSync(directory, { recursive: true, force: true }));
+  const path = join(directory, "journal");
   let isQuorate = true;
   let losses = 0;
-  /** Time from the last scrape to the kill. */
-  let livedMs = Infinity;
-  let missed = 0;
+  let certainLosses = 0;
+  const flip = (): void => {
+    isQuorate = !isQuorate;
+    if (!isQuorate) losses += 1;
+  };
 
-  for (let round = 0; round <= ROUNDS; round += 1) {
-    const exporter = spawn(
-      process.execPath,
-      ["--import", "tsx", child, join(directory, "journal")],
-      { stdio: ["pipe", "pipe", "inherit"] },
-    );
+  for (const { written, racing, changesWhileDown } of rounds) {
+    const exporter = spawn(process.execPath, ["--import", "tsx", child, path], {
+      stdio: ["pipe", "pipe", "inherit"],
+    });
     context.after(() => exporter.kill("SIGKILL"));
     const lines = createInterface(exporter.stdout);
     const scrape = async (): Promise<number> => {
@@ -37,28 +49,31 @@ test("a quorum loss that a scrape showed 100 ms before a kill is counted once af
       assert.equal(counted, listed, "the counter and the events say the same");
       return counted ?? NaN;
     };
-    const flip = (): void => {
-      isQuorate = !isQuorate;
-      if (!isQuorate) losses += 1;
+    const change = async (times: number): Promise<void> => {
+      for (let done = 0; done < times; done += 1) {
+        flip();
+        assert.equal(await scrape(), losses);
+      }
     };
 
     const counted = await scrape();
+    assert.ok(counted >= certainLosses, `${counted} of ${certainLosses}`);
     assert.ok(counted <= losses, `${counted} of ${losses}`);
-    if (livedMs >= 100) assert.equal(counted, losses);
-    missed += losses - counted;
     losses = counted;
 
-    for (let flips = 1 + Math.random() * 9; flips > 0; flips -= 1) {
-      flip();
-      assert.equal(await scrape(), losses);
-    }
-    const scrapedMs = performance.now();
-    await delay(Math.random() * 200);
-    livedMs = performance.now() - scrapedMs;
+    await change(written);
+    await until("the file has the last change", () => {
+      const last = readFileSync(path, "utf8").split("\n").at(-1) ?? "";
+      return (
+        last.includes(`"quorumLost":${losses},`) &&
+        last.includes(`"quorate":${isQuorate}`)
+      );
+    });
+    certainLosses = losses;
+    await change(racing);
     exporter.kill("SIGKILL");
     await once(exporter, "exit");
-    // Also while no exporter runs.
-    if (Math.random() < 0.5) flip();
+    if (changesWhileDown) flip();
+    if (racing === 0) certainLosses = losses;
   }
-  context.diagnostic(`${missed} losses missed that were younger than 100 ms`);
 });
