@@ -84,7 +84,7 @@ test("without root the exporter is refused until corosync accepts its user, and 
   await using cluster = await startCluster({ nodes: 1 });
   const node = cluster.node(1);
   const uid = 61_183;
-  const exporter = await startExporter(node, [], asUser(uid));
+  const exporter = await startExporter(node, [], { wrapper: asUser(uid) });
   await exporter.shows("the refusal", (scrape) => {
     const code = { code: "CS_ERR_ACCESS" };
     return (

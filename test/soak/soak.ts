@@ -1,0 +1,149 @@
+// Rounds of random faults on a real cluster. After each round it settles, and all scrapes and counters are judged.
+import { readdirSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { startCluster } from "../../lab/cluster.ts";
+import type { LaunchOptions } from "../../lab/launcher.ts";
+import { until } from "../../lab/until.ts";
+import { inflict, randomRounds } from "./faults.ts";
+import {
+  judgeCounters,
+  judgeScrape,
+  LAG_MS,
+  quorumLosses,
+  shownCount,
+} from "./judge.ts";
+import {
+  clockMs,
+  compileListener,
+  startWitness,
+  takeScrape,
+  type TimedScrape,
+  type Witness,
+} from "./witness.ts";
+
+export interface SoakOptions extends LaunchOptions {
+  readonly seed: number;
+  readonly maxRounds: number;
+}
+
+export interface Round {
+  readonly faults: readonly string[];
+  readonly scrapes: number;
+  readonly losses: number;
+  readonly wrong: readonly string[];
+  /** Of the exporter on node 1. */
+  readonly usage: Usage;
+}
+
+export interface Usage {
+  readonly descriptors: number;
+  readonly privateMiB: number;
+}
+
+const NODES = 5;
+const SCRAPE_INTERVAL_MS = 250;
+
+/** The cluster ends when the caller stops iterating. */
+export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
+  compileListener();
+  await using cluster = await startCluster({ nodes: NODES });
+  const witnesses = await Promise.all(
+    cluster.nodes.map((node) => startWitness(node, options)),
+  );
+  const done = new AbortController();
+  const scraping = witnesses.map((each) => keepScraping(each, done.signal));
+  try {
+    let before = await settle(witnesses);
+    for (const faults of randomRounds(options.seed, NODES, options.maxRounds)) {
+      await Promise.all(
+        faults.map((fault) => inflict(fault, at(witnesses, fault.nodeId - 1))),
+      );
+      const after = await settle(witnesses);
+      yield {
+        faults: faults.map(({ kind, nodeId }) => `${kind} ${nodeId}`),
+        ...judge(witnesses, before, after),
+        usage: usageOf(at(witnesses, 0)),
+      };
+      before = after;
+    }
+  } finally {
+    done.abort();
+    await Promise.all(scraping);
+  }
+}
+
+async function keepScraping(
+  witness: Witness,
+  signal: AbortSignal,
+): Promise<void> {
+  while (!signal.aborted) {
+    // An exporter that is being restarted does not answer.
+    const scrape = await takeScrape(witness).catch(() => undefined);
+    if (scrape !== undefined) witness.scrapes.push(scrape);
+    await sleep(SCRAPE_INTERVAL_MS);
+  }
+}
+
+/** Resolves with a scrape of each node, with all nodes as members and no callback shortly before or after it. */
+function settle(
+  witnesses: readonly Witness[],
+): Promise<readonly TimedScrape[]> {
+  return until("the cluster has settled", async () => {
+    const quietFromMs = clockMs() - 2 * LAG_MS;
+    const scrapes = await Promise.all(witnesses.map(takeScrape));
+    await sleep(LAG_MS);
+    const isQuiet = witnesses.every(({ declared }) => {
+      const last = declared.at(-1);
+      return last?.members?.length === NODES && last.ms < quietFromMs;
+    });
+    const isShown = scrapes.every(
+      ({ scrape }) =>
+        scrape.value("votequorum_total_votes") === NODES &&
+        scrape.value("votequorum_sync_in_progress") === 0 &&
+        scrape.all(quorumLosses.name).length > 0,
+    );
+    return isQuiet && isShown && scrapes;
+  });
+}
+
+function judge(
+  witnesses: readonly Witness[],
+  before: readonly TimedScrape[],
+  after: readonly TimedScrape[],
+): Pick<Round, "scrapes" | "losses" | "wrong"> {
+  let scrapes = 0;
+  let losses = 0;
+  const wrong: string[] = [];
+  for (const [index, witness] of witnesses.entries()) {
+    const first = at(before, index);
+    const last = at(after, index);
+    // The listener may not have caught up with newer ones.
+    const due = witness.scrapes.filter(
+      ({ untilMs }) => untilMs <= last.untilMs,
+    );
+    witness.scrapes.splice(0, due.length);
+    scrapes += due.length;
+    losses += shownCount(quorumLosses, last) - shownCount(quorumLosses, first);
+    const found = [
+      ...due.flatMap((each) => judgeScrape(each, witness)),
+      ...judgeCounters(first, last, witness),
+    ];
+    wrong.push(...found.map((text) => `${witness.node.name}: ${text}`));
+  }
+  return { scrapes, losses, wrong };
+}
+
+function usageOf({ exporter }: Witness): Usage {
+  const folder = `/proc/${String(exporter.service.pid)}`;
+  const status = readFileSync(`${folder}/status`, "utf8");
+  return {
+    descriptors: readdirSync(`${folder}/fd`).length,
+    privateMiB: Number(/^RssAnon:\s*(\d+)/m.exec(status)?.[1]) / 1024,
+  };
+}
+
+function at<Item>(items: readonly Item[], index: number): Item {
+  const item = items[index];
+  if (item === undefined) throw new Error(`There is no node ${index + 1}`);
+  return item;
+}

@@ -1,0 +1,78 @@
+// What happened on one node: the callbacks of listener.c, the scrapes, and the faults. Times are CLOCK_MONOTONIC.
+import { execFileSync } from "node:child_process";
+import { createInterface } from "node:readline";
+import type { ClusterNode } from "../../lab/cluster.ts";
+import { type Exporter, startExporter } from "../../lab/exporter.ts";
+import type { LaunchOptions } from "../../lab/launcher.ts";
+import type { Scrape } from "../../lab/samples.ts";
+import { now } from "../../src/clock.ts";
+
+export interface Span {
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
+/** What corosync had declared from `ms` on. Nothing while it does not run. */
+export interface Declared {
+  readonly ms: number;
+  readonly quorate?: boolean;
+  readonly members?: readonly number[];
+}
+
+export interface TimedScrape extends Span {
+  readonly scrape: Scrape;
+}
+
+export interface Witness {
+  readonly node: ClusterNode;
+  readonly exporter: Exporter;
+  readonly declared: Declared[];
+  /** Those that have not been judged yet. */
+  readonly scrapes: TimedScrape[];
+  /** When corosync was frozen. */
+  readonly freezes: Span[];
+  /** When the exporter could not listen, because it or corosync was restarted. */
+  readonly restarts: Span[];
+}
+
+const LISTENER = "build/soak-listener";
+
+export function clockMs(): number {
+  return now().monotonicMs;
+}
+
+export function compileListener(): void {
+  execFileSync("cc", [
+    "-Wall",
+    "-Werror",
+    "-o",
+    LISTENER,
+    "test/soak/listener.c",
+    "-lvotequorum",
+  ]);
+}
+
+export async function startWitness(
+  node: ClusterNode,
+  options: LaunchOptions,
+): Promise<Witness> {
+  const declared: Declared[] = [];
+  const { stdout } = node.spawn([LISTENER], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  if (stdout === null) throw new Error("The listener has no output");
+  createInterface(stdout).on("line", (line) => {
+    const { kind, ...facts } = JSON.parse(line) as Declared & { kind: string };
+    declared.push(
+      kind === "disconnected" ? facts : { ...declared.at(-1), ...facts },
+    );
+  });
+  const exporter = await startExporter(node, [], options);
+  return { node, exporter, declared, scrapes: [], freezes: [], restarts: [] };
+}
+
+export async function takeScrape({ exporter }: Witness): Promise<TimedScrape> {
+  const fromMs = clockMs();
+  const scrape = await exporter.scrape();
+  return { fromMs, untilMs: clockMs(), scrape };
+}
