@@ -62,10 +62,11 @@ paths:
           in: query
           description: Same format
           schema: { type: string }
-        - name: kind
+        - $ref: "#/components/parameters/Kind"
+        - name: before
           in: query
-          description: Kinds of events, repeated or separated by commas
-          schema: { $ref: "#/components/schemas/Kind" }
+          description: Only events with a smaller `id`, for the next page
+          schema: { type: integer }
         - name: limit
           in: query
           schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
@@ -89,6 +90,7 @@ paths:
         An EventSource reconnects automatically and receives up to 1,000 missed events. Every 5 seconds there is a comment
         as heartbeat.
       parameters:
+        - $ref: "#/components/parameters/Kind"
         - name: Last-Event-ID
           in: header
           description: The `id` of the last received event; 0 for all
@@ -100,124 +102,477 @@ paths:
             text/event-stream; charset=utf-8: {}
         "400": { $ref: "#/components/responses/Text" }
 components:
+  parameters:
+    Kind:
+      name: kind
+      in: query
+      description: |
+        Kinds of events, repeated or separated by commas. By default, the kinds that version 0.1.0 has. With `all`, be
+        prepared for kinds that later versions add.
+      schema:
+        anyOf:
+          - $ref: "#/components/schemas/Kind"
+          - const: all
   responses:
     Text:
       description: One line for people
       content:
         text/plain; charset=utf-8: {}
   schemas:
+    # Written by "npm run generate" from src/api; do not edit.
     Status:
       type: object
       properties:
-        version: { type: string }
-        time: { type: string, format: date-time }
-        clusterName:
-          description: Null until corosync was read once
-          type: [string, "null"]
-        nodeName: { type: [string, "null"] }
-        up:
-          description: Whether corosync answers
-          type: boolean
-        summary:
-          description: One line for people
+        version:
           type: string
-        quorum: { $ref: "#/components/schemas/Quorum" }
+        time:
+          type: string
+          format: date-time
+        clusterName:
+          anyOf:
+            - type: string
+            - type: "null"
+          description: Null until corosync has been read once
+        nodeName:
+          anyOf:
+            - type: string
+            - type: "null"
+        up:
+          type: boolean
+          description: Whether corosync answers
+        summary:
+          type: string
+          description: One line for people
+        quorum:
+          anyOf:
+            - $ref: "#/components/schemas/Quorum"
+            - type: "null"
+          description: Null while corosync does not answer
         config:
-          description: Null until the configuration was read once
-          type: [object, "null"]
-          properties:
-            version: { type: [integer, "null"] }
-            nodes:
-              type: array
-              items:
-                type: object
-                properties:
-                  nodeId: { type: integer }
-                  name: { type: string }
-                  addresses: { type: array, items: { type: string } }
-            quorum:
-              description: The keys `quorum.*` and `runtime.votequorum.*` of cmap that decide about quorum
-              type: object
-              additionalProperties: { type: [string, number] }
+          anyOf:
+            - type: object
+              properties:
+                version:
+                  anyOf:
+                    - type: integer
+                      minimum: 0
+                    - type: "null"
+                nodes:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      nodeId:
+                        type: integer
+                        minimum: 0
+                      name:
+                        type: string
+                      addresses:
+                        type: array
+                        items:
+                          type: string
+                    required:
+                      - nodeId
+                      - name
+                      - addresses
+                quorum:
+                  type: object
+                  propertyNames:
+                    type: string
+                  additionalProperties:
+                    anyOf:
+                      - type: string
+                      - type: number
+                  description: The keys `quorum.*` and `runtime.votequorum.*` of cmap that affect quorum
+                  default: {}
+                totem:
+                  anyOf:
+                    - type: object
+                      properties:
+                        tokenTimeoutSeconds:
+                          type: number
+                          minimum: 0
+                          maximum: 10000000000
+                        consensusTimeoutSeconds:
+                          type: number
+                          minimum: 0
+                          maximum: 10000000000
+                        transport:
+                          type: string
+                          description: knet, udp or udpu
+                        links:
+                          type: array
+                          items:
+                            type: integer
+                            minimum: 0
+                          description: The configured link numbers
+                        authenticated:
+                          type: boolean
+                          description: Whether all nodes need the same authkey
+                      required:
+                        - tokenTimeoutSeconds
+                        - consensusTimeoutSeconds
+                        - transport
+                        - links
+                    - type: "null"
+                boundAddresses:
+                  type: array
+                  items:
+                    type: string
+                  description: The addresses that corosync uses on this node
+                reloaded:
+                  type: boolean
+                  description: Whether corosync.conf was reloaded since corosync started. Some options in `quorum` only take effect at a start
+              required:
+                - version
+                - nodes
+            - type: "null"
+          description: Null until the configuration has been read once
         links:
-          description: From this node to the others
           type: array
           items:
             type: object
             properties:
-              nodeId: { type: integer }
-              nodeName: { type: string }
-              link: { type: integer }
-              connected: { type: boolean }
-              latencySeconds: { type: [number, "null"] }
+              nodeId:
+                type: integer
+                minimum: 0
+              nodeName:
+                type: string
+              link:
+                type: integer
+                minimum: 0
+              connected:
+                type: boolean
+              latencySeconds:
+                anyOf:
+                  - type: number
+                    minimum: 0
+                    maximum: 10000000000
+                  - type: "null"
+                description: knet's long-term average
+              lossRatio:
+                anyOf:
+                  - type: number
+                    minimum: 0
+                    maximum: 10000000000
+                  - type: "null"
+                description: The share of recent pings without an answer, from 0 to 1
+              recentLatencySeconds:
+                anyOf:
+                  - type: number
+                    minimum: 0
+                    maximum: 10000000000
+                  - type: "null"
+                description: The round-trip time of recent pings
+              mtuBytes:
+                anyOf:
+                  - type: integer
+                    minimum: 0
+                  - type: "null"
+                description: The largest payload, without headers and encryption
+            required:
+              - nodeId
+              - nodeName
+              - link
+              - connected
+              - latencySeconds
+          description: From this node to the others
         counters:
-          description: Null until the journal was read
-          type: [object, "null"]
-          properties:
-            quorumLost: { type: integer }
-            lastQuorumLoss: { type: [string, "null"], format: date-time }
+          anyOf:
+            - type: object
+              properties:
+                quorumLost:
+                  type: integer
+                  minimum: 0
+                lastQuorumLoss:
+                  anyOf:
+                    - type: string
+                      format: date-time
+                    - type: "null"
+              required:
+                - quorumLost
+                - lastQuorumLoss
+            - type: "null"
+          description: Null until the journal has been read
         alertmanagers:
           type: array
           items:
             type: object
             properties:
-              url: { type: string }
+              url:
+                type: string
               pending:
-                description: 1 while it has not accepted the latest alert or does not answer
                 type: integer
+                minimum: 0
+                description: Above 0 while it has not accepted the latest notification or does not answer
               error:
+                anyOf:
+                  - type: string
+                  - type: "null"
                 description: Null if the last request succeeded
-                type: [string, "null"]
+              sent:
+                type: integer
+                minimum: 0
+              failed:
+                type: integer
+                minimum: 0
               clockSkewSeconds:
-                description: Null below one minute
-                type: [number, "null"]
-              sent: { type: integer }
-              failed: { type: integer }
+                anyOf:
+                  - type: number
+                  - type: "null"
+                description: Positive if its clock is ahead; null below one minute
+            required:
+              - url
+              - pending
+              - error
+              - sent
+              - failed
+              - clockSkewSeconds
         problems:
+          type: array
+          items:
+            type: string
           description: Of the exporter itself
+        nodeId:
+          anyOf:
+            - type: integer
+              minimum: 0
+            - type: "null"
+        hostname:
+          type: string
+        listeners:
           type: array
-          items: { type: string }
+          items:
+            type: object
+            properties:
+              scheme:
+                enum:
+                  - http
+                  - https
+                type: string
+              host:
+                anyOf:
+                  - type: string
+                  - type: "null"
+                description: Null for all addresses
+              port:
+                type: integer
+                minimum: 0
+                maximum: 65535
+            required:
+              - scheme
+              - host
+              - port
+          description: The TCP ports of this exporter
+        eventKinds:
+          type: array
+          items:
+            type: string
+          description: The kinds of events that it records. If present, /api/v1/events accepts `kind=all`
+        findings:
+          type: array
+          items:
+            type: object
+            properties:
+              code:
+                type: string
+                description: Stable, for programs
+              severity:
+                enum:
+                  - critical
+                  - warning
+                  - info
+                type: string
+              message:
+                type: string
+              nextSteps:
+                type: array
+                items:
+                  type: string
+            required:
+              - code
+              - severity
+              - message
+              - nextSteps
+          description: What this node has noticed about the cluster
+        receivers:
+          type: array
+          items:
+            type: object
+            properties:
+              kind:
+                type: string
+                description: alertmanager, webhook or heartbeat
+              name:
+                type: string
+                description: Identifies it without any secret part of its URL
+              pending:
+                type: integer
+                minimum: 0
+                description: Above 0 while it has not accepted the latest notification or does not answer
+              error:
+                anyOf:
+                  - type: string
+                  - type: "null"
+                description: Null if the last request succeeded
+              sent:
+                type: integer
+                minimum: 0
+              failed:
+                type: integer
+                minimum: 0
+            required:
+              - kind
+              - name
+              - pending
+              - error
+              - sent
+              - failed
+          description: Everything that this node notifies
+      required:
+        - version
+        - time
+        - clusterName
+        - nodeName
+        - up
+        - summary
+        - quorum
+        - config
+        - links
+        - counters
+        - alertmanagers
+        - problems
     Quorum:
-      description: Null while corosync does not answer
-      type: [object, "null"]
+      type: object
       properties:
-        quorate: { type: boolean }
-        expectedVotes: { type: integer }
-        totalVotes: { type: integer }
-        quorumVotes:
-          description: Votes needed for quorum
+        quorate:
+          type: boolean
+        expectedVotes:
           type: integer
-        nodeFailuresTolerated: { type: integer }
+          minimum: 0
+        totalVotes:
+          type: integer
+          minimum: 0
+        quorumVotes:
+          type: integer
+          minimum: 0
+          description: Votes needed for quorum
+        nodeFailuresTolerated:
+          type: integer
+          minimum: 0
         missing:
-          description: Names of nodes that are not members
           type: array
-          items: { type: string }
-        causes: { type: array, items: { type: string } }
-        flags: { type: array, items: { type: string } }
+          items:
+            type: string
+          description: Names of nodes that are not members
+        causes:
+          type: array
+          items:
+            type: string
+          description: For people. Programs should read `findings`
+        flags:
+          type: array
+          items:
+            type: string
         qdevice:
-          description: Null if there is none
-          type: [object, "null"]
-          properties:
-            votes: { type: integer }
-            voting: { type: boolean }
+          anyOf:
+            - type: object
+              properties:
+                votes:
+                  type: integer
+                  minimum: 0
+                voting:
+                  type: boolean
+              required:
+                - votes
+                - voting
+            - type: "null"
+          description: Null if there is no quorum device
         ringRepresentative:
-          description: Equal on all nodes of a partition
-          type: [string, "null"]
-        syncInProgress: { type: boolean }
+          anyOf:
+            - type: string
+            - type: "null"
+          description: The same on all nodes of a partition
+        syncInProgress:
+          type: boolean
         blockedSince:
-          description: Since when services are blocked because no change of members has ended; null normally
-          type: [string, "null"]
-          format: date-time
+          anyOf:
+            - type: string
+              format: date-time
+            - type: "null"
+          description: Since when cluster membership is stuck, which blocks services; normally null
+          default: null
         nodes:
           type: array
           items:
             type: object
             properties:
-              nodeId: { type: integer }
-              name: { type: string }
-              state: { enum: [member, dead, leaving, unknown] }
-              votes: { type: [integer, "null"] }
-              expectedVotes: { type: [integer, "null"] }
+              nodeId:
+                type: integer
+                minimum: 0
+              name:
+                type: string
+              state:
+                enum:
+                  - member
+                  - dead
+                  - leaving
+                  - unknown
+                type: string
+              votes:
+                anyOf:
+                  - type: integer
+                    minimum: 0
+                  - type: "null"
+              expectedVotes:
+                anyOf:
+                  - type: integer
+                    minimum: 0
+                  - type: "null"
+            required:
+              - nodeId
+              - name
+              - state
+              - votes
+              - expectedVotes
+        token:
+          anyOf:
+            - type: object
+              properties:
+                state:
+                  enum:
+                    - circulating
+                    - overdue
+                    - lost
+                  type: string
+                  description: "overdue: away for more than half its timeout; lost: for a whole one"
+                ageSeconds:
+                  type: number
+                  minimum: 0
+                  maximum: 10000000000
+                  description: Time since this node last saw it; 0 up to a quarter of the timeout
+                timeoutSeconds:
+                  type: number
+                  minimum: 0
+                  maximum: 10000000000
+              required:
+                - state
+                - ageSeconds
+                - timeoutSeconds
+            - type: "null"
+      required:
+        - quorate
+        - expectedVotes
+        - totalVotes
+        - quorumVotes
+        - nodeFailuresTolerated
+        - missing
+        - causes
+        - flags
+        - qdevice
+        - ringRepresentative
+        - syncInProgress
+        - nodes
     Kind:
       enum:
         - quorum-lost
@@ -235,19 +590,591 @@ components:
         - corosync-paused
         - host-booted
         - exporter-started
+        - observation-started
+        - totem-configured
+        - token-late
+        - token-lost
+        - token-back
+        - ring-degraded
+      type: string
     Event:
-      description:
-        Depending on the kind, also with `nodeId`, `nodeName`, `link`, `from`, `to`,
-        `call`, `code`, `seconds` and `wasStopped`
-      type: object
-      required: [id, time, kind]
-      properties:
-        id:
-          description: Increases, also over restarts
-          type: integer
-        time: { type: string, format: date-time }
-        since:
-          description: Set if the change was not observed directly; it happened between `since` and `time`. The exporter did not run between them if the kind is `exporter-started`
-          type: string
-          format: date-time
-        kind: { $ref: "#/components/schemas/Kind" }
+      anyOf:
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: quorum-lost
+          required:
+            - id
+            - time
+            - kind
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: quorum-gained
+          required:
+            - id
+            - time
+            - kind
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: expected-votes-changed
+            from:
+              type: integer
+              minimum: 0
+            to:
+              type: integer
+              minimum: 0
+          required:
+            - id
+            - time
+            - kind
+            - from
+            - to
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: total-votes-changed
+            from:
+              type: integer
+              minimum: 0
+            to:
+              type: integer
+              minimum: 0
+          required:
+            - id
+            - time
+            - kind
+            - from
+            - to
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: node-joined
+            nodeId:
+              type: integer
+              minimum: 0
+            nodeName:
+              type: string
+          required:
+            - id
+            - time
+            - kind
+            - nodeId
+            - nodeName
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: node-left
+            nodeId:
+              type: integer
+              minimum: 0
+            nodeName:
+              type: string
+          required:
+            - id
+            - time
+            - kind
+            - nodeId
+            - nodeName
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: qdevice-vote-gained
+          required:
+            - id
+            - time
+            - kind
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: qdevice-vote-lost
+          required:
+            - id
+            - time
+            - kind
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: link-up
+            nodeId:
+              type: integer
+              minimum: 0
+            nodeName:
+              type: string
+            link:
+              type: integer
+              minimum: 0
+          required:
+            - id
+            - time
+            - kind
+            - nodeId
+            - nodeName
+            - link
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: link-down
+            nodeId:
+              type: integer
+              minimum: 0
+            nodeName:
+              type: string
+            link:
+              type: integer
+              minimum: 0
+          required:
+            - id
+            - time
+            - kind
+            - nodeId
+            - nodeName
+            - link
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: corosync-lost
+            call:
+              type: string
+              description: The C function that failed
+            code:
+              type: string
+              description: Such as CS_ERR_LIBRARY or TIMEOUT
+          required:
+            - id
+            - time
+            - kind
+            - call
+            - code
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: corosync-back
+          required:
+            - id
+            - time
+            - kind
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: corosync-paused
+            seconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: How long it got no CPU time, until `time`
+          required:
+            - id
+            - time
+            - kind
+            - seconds
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: host-booted
+            wasStopped:
+              type: boolean
+              description: Whether the previous boot ended with a clean shutdown
+          required:
+            - id
+            - time
+            - kind
+            - wasStopped
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: exporter-started
+          required:
+            - id
+            - time
+            - kind
+          description: The exporter did not run between `since` and `time`
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: observation-started
+            quorate:
+              type: boolean
+            members:
+              type: array
+              items:
+                type: integer
+                minimum: 0
+              description: Node IDs
+          required:
+            - id
+            - time
+            - kind
+            - quorate
+            - members
+          description: The first state after corosync was not observed between `since` and `time`
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: totem-configured
+            tokenTimeoutSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+            consensusTimeoutSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+            transport:
+              type: string
+              description: knet, udp or udpu
+            links:
+              type: array
+              items:
+                type: integer
+                minimum: 0
+              description: The configured link numbers
+          required:
+            - id
+            - time
+            - kind
+            - tokenTimeoutSeconds
+            - consensusTimeoutSeconds
+            - transport
+            - links
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: token-late
+            count:
+              type: integer
+              minimum: 0
+              description: Near misses between `since` and `time`
+            gapSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: The longest of them
+            tokenTimeoutSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+          required:
+            - id
+            - time
+            - kind
+            - count
+            - gapSeconds
+            - tokenTimeoutSeconds
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: token-lost
+          required:
+            - id
+            - time
+            - kind
+          description: The token was last seen at `since`
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: token-back
+            gapSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+          required:
+            - id
+            - time
+            - kind
+            - gapSeconds
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            kind:
+              const: ring-degraded
+            signs:
+              type: array
+              items:
+                enum:
+                  - loss
+                  - latency
+                  - retransmits
+                  - mtu
+                type: string
+            retransmits:
+              type: integer
+              minimum: 0
+            links:
+              type: array
+              items:
+                type: object
+                properties:
+                  nodeId:
+                    type: integer
+                    minimum: 0
+                  nodeName:
+                    type: string
+                  link:
+                    type: integer
+                    minimum: 0
+                  lossRatio:
+                    anyOf:
+                      - type: number
+                        minimum: 0
+                        maximum: 10000000000
+                      - type: "null"
+                    description: The share of recent pings without an answer, from 0 to 1
+                  recentLatencySeconds:
+                    anyOf:
+                      - type: number
+                        minimum: 0
+                        maximum: 10000000000
+                      - type: "null"
+                    description: The round-trip time of recent pings
+                  mtuBytes:
+                    anyOf:
+                      - type: integer
+                        minimum: 0
+                      - type: "null"
+                    description: The largest payload, without headers and encryption
+                required:
+                  - nodeId
+                  - nodeName
+                  - link
+                  - lossRatio
+                  - recentLatencySeconds
+                  - mtuBytes
+          required:
+            - id
+            - time
+            - kind
+            - signs
+            - retransmits
+            - links

@@ -8,12 +8,14 @@ import { fleetDashboard } from "../dashboards/fleet.ts";
 import { referencePage } from "../src/help/markdown.ts";
 import { sections } from "../src/metrics/metrics.ts";
 import type { Metric } from "../src/metrics/section.ts";
+import { openapiDocument } from "./openapi.ts";
 
 const NOTE =
   '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
 
 const pages: Readonly<Record<string, () => string>> = {
   "docs/commands.md": () => `${NOTE}\n\n${referencePage()}`,
+  "docs/openapi.yaml": openapiDocument,
   "docs/metrics.md": metricsPage,
   "docs/runbooks/README.md": runbooksPage,
   "dashboards/votequorum-cluster.json": () =>

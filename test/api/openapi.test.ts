@@ -15,6 +15,9 @@ interface Schema {
   readonly enum?: readonly string[];
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly items?: Schema;
+  readonly required?: readonly string[];
+  readonly anyOf?: readonly Schema[];
+  readonly additionalProperties?: Schema;
 }
 
 const api = parse(
@@ -25,7 +28,7 @@ const api = parse(
 };
 const { schemas } = api.components;
 
-/** Objects must have exactly the properties of their schema. */
+/** Objects must have all required properties, and no undocumented ones. */
 function assertMatches(value: unknown, schema: Schema = {}, at = ""): void {
   if (schema.$ref !== undefined) {
     const name = schema.$ref.split("/").at(-1) ?? "";
@@ -33,6 +36,12 @@ function assertMatches(value: unknown, schema: Schema = {}, at = ""): void {
     return;
   }
   const found = typeOf(value);
+  if (schema.anyOf !== undefined) {
+    const type = found === "integer" ? "number" : found;
+    const option = schema.anyOf.find((each) => each.type === type);
+    assertMatches(value, option ?? schema.anyOf[0], at);
+    return;
+  }
   if (schema.type !== undefined) {
     const types = [schema.type].flat();
     const isType =
@@ -46,14 +55,13 @@ function assertMatches(value: unknown, schema: Schema = {}, at = ""): void {
     for (const item of value) assertMatches(item, schema.items, `${at}[]`);
   } else if (found === "object") {
     const object = value as Readonly<Record<string, unknown>>;
-    const { properties = {} } = schema;
-    assert.deepEqual(
-      Object.keys(object).sort(),
-      Object.keys(properties).sort(),
-      at,
-    );
+    for (const key of schema.required ?? []) {
+      assert.ok(key in object, `${at}.${key} is missing`);
+    }
     for (const [key, each] of Object.entries(object)) {
-      assertMatches(each, properties[key], `${at}.${key}`);
+      const property = schema.properties?.[key] ?? schema.additionalProperties;
+      assert.ok(property, `${at}.${key} is not documented`);
+      assertMatches(each, property, `${at}.${key}`);
     }
   }
 }
