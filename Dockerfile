@@ -1,11 +1,18 @@
-# The Debian package on Debian: npm run package && docker build -t votequorum-exporter .
-FROM debian:13-slim
-COPY build/packages/*.deb /packages/
+# Builds the Debian package, and installs it on a Debian without build tools: docker build -t votequorum-exporter .
+FROM docker.io/library/debian:13-slim AS build
+RUN apt-get update \
+  && apt-get install -y --no-install-recommends ca-certificates git libnode-dev nodejs npm
+WORKDIR /src
+COPY . .
+RUN npm run package
+
+FROM docker.io/library/debian:13-slim
+COPY --from=build /src/build/packages/*.deb /packages/
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates systemd-standalone-sysusers /packages/*.deb \
   && rm -rf /packages /var/lib/apt/lists/* \
   && install -d -o 61183 -g 61183 /var/lib/votequorum-exporter /run/votequorum-exporter
-# corosync knows its clients by their numbers on the host. No distribution gives this one to anybody.
+# corosync knows its clients by their user ID on the host. No distribution assigns this one.
 USER 61183:61183
 VOLUME ["/var/lib/votequorum-exporter", "/run/votequorum-exporter"]
 EXPOSE 10064

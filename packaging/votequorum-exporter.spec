@@ -52,7 +52,9 @@ fi
 
 %files
 %config(noreplace) /etc/sysconfig/%{name}
+%dir /etc/%{name}
 %doc /usr/share/doc/%{name}
+%doc /usr/share/man/man1/%{name}.1.gz
 /usr/bin/%{name}
 /usr/lib/%{name}
 /usr/lib/systemd/system/*

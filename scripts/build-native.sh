@@ -17,7 +17,7 @@ error: cannot compile the addons for corosync, because this is missing:$missing
 Install these packages, then try again:
   Debian, Ubuntu, Proxmox VE: g++ make python3 libvotequorum-dev libcmap-dev
   RHEL, AlmaLinux, Rocky Linux: gcc-c++ make python3 corosynclib-devel
-  SLES, openSUSE: gcc-c++ make python3 libcorosync-devel
+  SLES, openSUSE: gcc-c++ make python3 corosync-devel (libcorosync-devel for corosync 2)
 END
   exit 1
 }

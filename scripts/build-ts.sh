@@ -11,6 +11,11 @@ fi
 
 PATH=$PWD/node_modules/.bin:$PATH
 tsc -p src --noCheck --types null
+# What remains of a source file that was moved or deleted must not get into a package.
+find dist -name '*.js.map' | while read -r map; do
+  module=${map%.js.map}
+  [ -e "src/${module#dist/}.ts" ] || rm -f "$map" "$module.js"
+done
 cp src/http/*.js dist/http/
 cp src/web/*.js src/web/*.css dist/web/
 # Both files, because the compiler leaves out what it finds by itself in a folder called node_modules.

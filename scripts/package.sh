@@ -10,14 +10,17 @@ sh scripts/bootstrap.sh package
 # The number of commits comes first, so that each commit has a higher version than the one before.
 version=$(node -p 'require("./package.json").version')
 homepage=$(node -p 'require("./package.json").homepage')
-revision=${1:-$(git rev-list --count HEAD).$(git log -1 --format=%cd.%h --date=format:%Y%m%d)}
+revision=${1-0}
+if [ $# -eq 0 ] && git rev-parse --quiet --verify HEAD >/dev/null 2>&1; then
+  revision=$(git rev-list --count HEAD).$(git log -1 --format=%cd.%h --date=format:%Y%m%d)
+fi
 
 umask 022
 tree=$PWD/build/package lib=$PWD/build/package/usr/lib/$name
 rm -rf "$tree"
 mkdir -p "$lib/native/build/Release" "$lib/packaging" "$tree/usr/bin" \
   "$tree/usr/lib/systemd/system/corosync.service.wants" "$tree/usr/lib/sysusers.d" \
-  "$tree/usr/share/$name" "$tree/usr/share/doc/$name"
+  "$tree/usr/share/$name" "$tree/usr/share/doc/$name" "$tree/usr/share/man/man1" "$tree/etc/$name"
 
 # The program, its addons and its dependencies, without their tests and what only a compiler reads.
 cp -R dist package.json package-lock.json .npmrc "$lib/"
@@ -39,6 +42,8 @@ ln -s ../$name-uidgid.service "$tree/usr/lib/systemd/system/corosync.service.wan
 cp packaging/$name.sysusers "$tree/usr/lib/sysusers.d/$name.conf"
 cp alerts/*.yml dashboards/*.json "$tree/usr/share/$name/"
 cp -R README.md CHANGELOG.md LICENSE docs "$tree/usr/share/doc/$name/"
+node dist/main.js --help-man >"$tree/usr/share/man/man1/$name.1"
+gzip -9n "$tree/usr/share/man/man1/$name.1"
 sed "s|@HOMEPAGE@|$homepage|" packaging/copyright >"$tree/usr/share/doc/$name/copyright"
 rm -r "$tree/usr/share/doc/$name/docs/images"
 # Links of the docs, such as ../alerts/votequorum.rules.yml, lead there as well.

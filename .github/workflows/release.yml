@@ -5,14 +5,21 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
-  packages: write
-  pages: write
-  id-token: write
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   release:
+    needs: test
+    permissions:
+      contents: write
+      packages: write
+      pages: write
+      id-token: write
     runs-on: ubuntu-latest
+    # It rejects tags by default: see "Releases" in CONTRIBUTING.md.
     environment: github-pages
     env:
       GH_TOKEN: ${{ github.token }}
