@@ -1,5 +1,6 @@
 // A real corosync cluster in network namespaces of this host. Ends with this process at the latest.
 import { appendFile, writeFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 import {
   corosyncConf,
   type CorosyncOptions,
@@ -15,6 +16,8 @@ import {
 } from "./network.ts";
 import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
+
+const TRAFFIC_SCRIPT = fileURLToPath(new URL("traffic.py", import.meta.url));
 
 export interface ClusterOptions extends CorosyncOptions {
   /** 1 to 32. */
@@ -44,6 +47,8 @@ export interface ClusterNode extends Machine, Cables {
   /** The path of its corosync.conf on this host. */
   readonly configFile: string;
   readonly corosync: Service;
+  /** Sends 20 messages per second through corosync, once started. Exits with corosync. */
+  readonly traffic: Service;
   readonly quorumtool: () => Promise<QuorumStatus>;
   /** Kills everything on it and disconnects it. Its disk is kept. */
   readonly powerOff: () => Promise<void>;
@@ -143,6 +148,12 @@ async function createNode(
     ...cables,
     configFile: machine.path("/etc/corosync/corosync.conf"),
     corosync,
+    traffic: createService(
+      machine,
+      ["python3", TRAFFIC_SCRIPT],
+      async () => (await machine.run("corosync-cpgtool")).includes("traffic"),
+      "traffic",
+    ),
     quorumtool,
     async powerOff(): Promise<void> {
       await cables.unplug();

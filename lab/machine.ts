@@ -10,17 +10,18 @@ const BOOT_ID = "/proc/sys/kernel/random/boot_id";
 // For the exporter's control socket. On a real host, systemd creates it.
 const CREATE_RUNTIME_FOLDER = "mkdir --mode=777 /run/votequorum-exporter";
 
-// The namespaces exist until this shell ends. /etc and corosync's folders in /var survive `powerOff()`.
+// The namespaces exist until this shell ends. /etc, /var/lib/corosync and /var/log survive `powerOff()`.
 const SET_UP = `
   mount -t tmpfs tmpfs /run
   mkdir /run/etc /run/work
   mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/work /etc
   rm -rf /etc/votequorum-exporter
   echo '127.0.0.1 localhost' >>/etc/hosts
-  for folder in /etc/corosync /var/lib/corosync /var/log/corosync /run /dev/shm; do
+  for folder in /etc/corosync /var/lib/corosync /var/log /run /dev/shm; do
     mount -t tmpfs tmpfs $folder
   done
   ${CREATE_RUNTIME_FOLDER}
+  mkdir /var/log/corosync
   touch /etc/corosync/boot_id
   mount --bind /etc/corosync/boot_id ${BOOT_ID}
   hostname "$0"
@@ -53,6 +54,7 @@ export interface Machine {
   /** Freezes everything that `spawn()` started, like a paused virtual machine. */
   readonly pause: () => void;
   readonly resume: () => void;
+  readonly isPaused: () => boolean;
   /** Kills everything that `spawn()` started. */
   readonly powerOff: () => Promise<void>;
   /** Clears /run and /dev/shm, and sets a new boot ID. */
@@ -82,11 +84,15 @@ export async function startMachine(name: string): Promise<Machine> {
     `--wdns=${process.cwd()}`,
   ];
   const processes = new Set<ChildProcess>();
+  let isPaused = false;
   const powerOff = async (): Promise<void> => {
+    isPaused = false;
     await Promise.all([...processes].map(kill));
   };
   const path = (inside: string) => `/proc/${pid}/root${inside}`;
-  function signalAll(signal: NodeJS.Signals): void {
+  function setPaused(wanted: boolean): void {
+    isPaused = wanted;
+    const signal = wanted ? "SIGSTOP" : "SIGCONT";
     // Each child leads a process group.
     for (const child of processes) process.kill(-Number(child.pid), signal);
   }
@@ -105,8 +111,9 @@ export async function startMachine(name: string): Promise<Machine> {
       child.once("exit", () => processes.delete(child));
       return child;
     },
-    pause: () => signalAll("SIGSTOP"),
-    resume: () => signalAll("SIGCONT"),
+    pause: () => setPaused(true),
+    resume: () => setPaused(false),
+    isPaused: () => isPaused,
     powerOff,
     async reset(): Promise<void> {
       await run(RESET, enter);

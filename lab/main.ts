@@ -4,20 +4,38 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { createInterface } from "node:readline";
 import { pipeline } from "node:stream";
 import { parseArgs } from "node:util";
-import { startCluster } from "./cluster.ts";
+import { errorText } from "../src/text.ts";
+import { type ClusterOptions, startCluster } from "./cluster.ts";
 import { COMMANDS, type Lab, perform } from "./commands.ts";
 import { startExporters } from "./exporter.ts";
 import { startMonitoring } from "./monitoring.ts";
+import { PROFILES } from "./profiles.ts";
 
-const HELP = `Starts a real corosync cluster on this host, with an exporter on each node. Ctrl-C ends it.
+const PROFILE_LINES = Object.entries(PROFILES).map(
+  ([name, { description }]) => `                   ${name}: ${description}`,
+);
+
+const HELP = `Starts a real corosync cluster on this host, with an exporter on each node. Ctrl-C stops it.
 Usage: npm run lab -- [options] [-- flags of the exporters]
   --nodes=N      1 to 32, default 3; 2 nodes use two_node, unless there is a quorum device
   --two-rings    two corosync networks
   --qdevice      a quorum device
+  --profile=X    instead of the above, a cluster with production timeouts:
+${PROFILE_LINES.join("\n")}
   --monitoring   Prometheus with the shipped rules, and two Alertmanagers
 
-Commands while it runs:
 ${COMMANDS}
+`;
+
+const TOUR = `
+A one-minute tour: open the first URL, then type these commands one at a time.
+  status            all is well
+  cut node1         node1 loses its network, and seconds later its quorum
+  status --cluster  compare what the nodes see
+  ok-to-stop node2  would the cluster survive a reboot of node2 now?
+  heal node1        node1 rejoins
+  why               what happened?
+Metrics are at /metrics. "help" lists all commands; "exit" or Ctrl-C stops the demo.
 `;
 
 async function main(): Promise<void> {
@@ -27,6 +45,7 @@ async function main(): Promise<void> {
       nodes: { type: "string", default: "3" },
       "two-rings": { type: "boolean", default: false },
       qdevice: { type: "boolean", default: false },
+      profile: { type: "string" },
       monitoring: { type: "boolean", default: false },
       help: { type: "boolean", default: false },
     },
@@ -35,18 +54,15 @@ async function main(): Promise<void> {
     say(HELP);
     return;
   }
-  const { qdevice } = values;
-  const nodes = Number(values.nodes);
-  if (!Number.isInteger(nodes) || nodes < 1 || nodes > 32) {
-    throw new TypeError(`--nodes=${values.nodes}: expected 1 to 32`);
-  }
+  const options =
+    values.profile === undefined
+      ? customCluster(values)
+      : profileCluster(values.profile);
   say("Starting the cluster …");
   const cluster = await startCluster({
-    nodes,
+    ...options,
     clusterName: "demo",
-    twoRings: values["two-rings"],
-    qdevice,
-    quorum: nodes === 2 && !qdevice ? { two_node: 1 } : {},
+    resolveNames: true,
   });
   const monitoring = values.monitoring
     ? await startMonitoring(cluster)
@@ -54,9 +70,11 @@ async function main(): Promise<void> {
   const flags = [...(monitoring?.flags ?? []), ...positionals];
   const exporters = await startExporters(cluster, flags);
 
-  say("\nA real corosync cluster runs, with an exporter on each node:");
+  say("\nA real corosync cluster is running, with an exporter on each node:");
   for (const [index, { url }] of exporters.entries()) {
-    say(`  node${index + 1}         ${await forward(10064 + index, url)}`);
+    say(
+      `  node${String(index + 1).padEnd(10)}${await forward(10064 + index, url)}`,
+    );
   }
   if (monitoring !== undefined) {
     const { prometheus, alertmanagers } = monitoring;
@@ -65,11 +83,33 @@ async function main(): Promise<void> {
       say(`  Alertmanager  ${await forward(9093 + index, url)}`);
     }
   }
-  say(`
-Open the first URL, then type \`cut 1\` here: node1 loses its network, and so its quorum. \`heal 1\` restores it.
-The metrics are at /metrics. \`help\` lists all commands. Ctrl-C ends the cluster.
-`);
+  say(TOUR);
   await prompt({ cluster, exporters, monitoring });
+}
+
+function customCluster(flags: {
+  readonly nodes: string;
+  readonly qdevice: boolean;
+  readonly "two-rings": boolean;
+}): ClusterOptions {
+  const nodes = Number(flags.nodes);
+  if (!Number.isInteger(nodes) || nodes < 1 || nodes > 32) {
+    throw new TypeError(`--nodes=${flags.nodes}: expected 1 to 32`);
+  }
+  return {
+    nodes,
+    twoRings: flags["two-rings"],
+    qdevice: flags.qdevice,
+    quorum: nodes === 2 && !flags.qdevice ? { two_node: 1 } : {},
+  };
+}
+
+function profileCluster(name: string): ClusterOptions {
+  const profile = new Map(Object.entries(PROFILES)).get(name);
+  if (profile !== undefined) return profile;
+  throw new TypeError(
+    `--profile=${name}: expected one of ${Object.keys(PROFILES).join(", ")}`,
+  );
 }
 
 /**
@@ -94,11 +134,14 @@ async function prompt(lab: Lab): Promise<void> {
   const lines = createInterface({ input, output, prompt: "lab> " });
   // Ctrl-C and Ctrl-D. Do not exit at the end of an input that is not a terminal.
   if (input.isTTY) lines.on("close", () => process.exit());
-  lines.prompt();
-  for await (const line of lines) {
+  if (input.isTTY) lines.prompt();
+  for await (const typed of lines) {
+    const line = typed.trim();
+    if (!input.isTTY) say(`${lines.getPrompt()}${line}`);
+    if (line === "exit" || line === "quit") process.exit();
     if (line === "help") say(COMMANDS);
-    else if (line !== "") say(await perform(lab, line).catch(String));
-    lines.prompt();
+    else if (line !== "") say(await perform(lab, line).catch(errorText));
+    if (input.isTTY) lines.prompt();
   }
 }
 
@@ -109,6 +152,6 @@ function say(text: string): void {
 try {
   await main();
 } catch (error) {
-  process.stderr.write(`error: ${(error as Error).message}\n`);
+  process.stderr.write(`error: ${errorText(error)}\n`);
   process.exit(error instanceof TypeError ? 2 : 1);
 }

@@ -8,16 +8,37 @@ import { json } from "node:stream/consumers";
 import type { Cluster } from "./cluster.ts";
 import type { Network } from "./network.ts";
 import type { Labels } from "./samples.ts";
-import { createService } from "./service.ts";
+import { createService, type Service } from "./service.ts";
 
-export type Monitoring = Awaited<ReturnType<typeof startMonitoring>>;
+export interface Monitoring {
+  readonly webhook: Webhook;
+  readonly alertmanagers: readonly Server[];
+  readonly prometheus: Prometheus;
+  /** Make an exporter send its alerts to the Alertmanagers. */
+  readonly flags: readonly string[];
+}
+
+export interface Server {
+  readonly service: Service;
+  readonly url: string;
+}
+
+export interface Webhook {
+  readonly url: string;
+  /** Oldest first. */
+  readonly notifications: Notification[];
+}
 
 /**
  * Starts Prometheus and a cluster of Alertmanagers with the shipped rules and routes. Pass `flags` to the exporters.
  * @param speed divides all durations
  * @param count number of Alertmanagers
  */
-export async function startMonitoring(cluster: Cluster, speed = 1, count = 2) {
+export async function startMonitoring(
+  cluster: Cluster,
+  speed = 1,
+  count = 2,
+): Promise<Monitoring> {
   const { hub, hubAddress, hostAddress, nodes } = cluster;
   const shipped = (name: string) => {
     const file = new URL(`../alerts/${name}`, import.meta.url);
@@ -97,8 +118,7 @@ export interface Notification {
 }
 
 /** @param host an address of this host, such as `hostAddress` of a cluster */
-export async function startWebhook(host: string) {
-  /** Oldest first. */
+export async function startWebhook(host: string): Promise<Webhook> {
   const notifications: Notification[] = [];
   const server = createServer((request, response) => {
     const receivedMs = Date.now();
@@ -119,7 +139,7 @@ export async function startAlertmanager(
   config: string,
   port = 9093,
   flags: readonly string[] = ["--cluster.listen-address="],
-) {
+): Promise<Server> {
   const folder = `/run/alertmanager-${port}`;
   return startServer(network, "prometheus-alertmanager", config, port, [
     `--storage.path=${folder}`,
@@ -127,14 +147,16 @@ export async function startAlertmanager(
   ]);
 }
 
-export type Prometheus = Awaited<ReturnType<typeof startPrometheus>>;
+export interface Prometheus extends Server {
+  readonly query: (expression: string) => Promise<readonly Series[]>;
+}
 
 /** @param config content of prometheus.yml */
 export async function startPrometheus(
   network: Network,
   config: object,
   flags: readonly string[] = [],
-) {
+): Promise<Prometheus> {
   // JSON is YAML.
   const text = JSON.stringify(config);
   const server = await startServer(network, "prometheus", text, 9090, [
@@ -169,7 +191,7 @@ async function startServer(
   config: string,
   port: number,
   flags: readonly string[],
-) {
+): Promise<Server> {
   const file = `/run/${command}-${port}.yml`;
   await writeFile(hub.path(file), config);
   const url = `http://${hubAddress}:${port}`;

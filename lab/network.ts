@@ -10,6 +10,7 @@ export type NetworkName = "ring0" | "ring1" | "management";
 const HUB_NUMBER = 253;
 
 export interface Network {
+  readonly rings: readonly NetworkName[];
   /** Also runs the server of the quorum device, Prometheus and Alertmanager. */
   readonly hub: Machine;
   /** In the management network. */
@@ -93,6 +94,7 @@ export async function startNetwork(
     };
   }
   return {
+    rings,
     hub,
     hubAddress: addressIn("management", HUB_NUMBER),
     hubAddressIn: (name) => addressIn(name, HUB_NUMBER),

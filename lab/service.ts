@@ -63,6 +63,8 @@ export function createService(
     async stop(): Promise<number | null> {
       const stopped = get();
       stopped.kill("SIGTERM");
+      // Like systemd: a frozen process would never exit.
+      stopped.kill("SIGCONT");
       await once(stopped, "exit");
       return stopped.exitCode;
     },

@@ -3,12 +3,11 @@
 set -eu
 cd "$(dirname "$0")/.."
 
-# Corosync's sockets are seen by their names.
+# Unlike the process list, this shows only a corosync in our own network namespace.
 if grep -q '@votequorum' /proc/net/unix; then
   sh scripts/bootstrap.sh run
   echo '==> watching the corosync of this host, by default at http://localhost:10064' >&2
-  exec node dist/main.js --journal.path=build/journal.jsonl "$@"
+  exec packaging/start.sh --journal.path=build/journal.jsonl "$@"
 fi
-echo '==> no corosync runs on this host: starting a private cluster of three nodes' >&2
-sh scripts/bootstrap.sh lab
-exec node --import tsx lab/main.ts -- "$@"
+echo '==> corosync is not running on this host: starting a demo cluster of three nodes' >&2
+exec sh scripts/lab.sh -- "$@"
