@@ -1,0 +1,74 @@
+// The network interfaces that carry corosync's rings. os.networkInterfaces() would leave out those without carrier.
+import { isIP } from "node:net";
+import * as v from "valibot";
+import type { RunTool } from "./tool.ts";
+
+const interfaceSchema = v.object({
+  ifname: v.string(),
+  /** The bridge or bond that it is a port of. */
+  master: v.optional(v.string()),
+  /** The parent of a VLAN. */
+  link: v.nullish(v.string()),
+  linkinfo: v.optional(v.object({ info_kind: v.optional(v.string()) })),
+  addr_info: v.optional(
+    v.array(v.object({ local: v.optional(v.string()) })),
+    [],
+  ),
+});
+const outputSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.array(interfaceSchema),
+);
+type Interface = v.InferOutput<typeof interfaceSchema>;
+
+/** The names of the interfaces that have one of these addresses, and of those below them. Empty if unknown. */
+export async function ringInterfaces(
+  ringAddresses: readonly string[],
+  run: RunTool,
+): Promise<readonly string[]> {
+  const { stdout } = await run("ip", ["-json", "-details", "address"]);
+  const { success, output: all } = v.safeParse(outputSchema, stdout);
+  if (!success) return [];
+  const resolved = await Promise.all(
+    ringAddresses.map((address) => resolve(address, run)),
+  );
+  const addresses = resolved.flat();
+  const found = new Set(
+    all.filter(({ addr_info }) =>
+      addr_info.some(
+        ({ local }) => local !== undefined && addresses.includes(local),
+      ),
+    ),
+  );
+  // The loop also visits what it adds.
+  for (const upper of found) {
+    for (const lower of directlyBelow(upper, all)) found.add(lower);
+  }
+  return [...found].map(({ ifname }) => ifname);
+}
+
+function directlyBelow(
+  upper: Interface,
+  all: readonly Interface[],
+): readonly Interface[] {
+  switch (upper.linkinfo?.info_kind) {
+    case "vlan":
+      return all.filter(({ ifname }) => ifname === upper.link);
+    case "bridge":
+      return all.filter(({ master }) => master === upper.ifname);
+    default:
+      // Also a bond: it survives the loss of a port, and logs when it has lost the last one.
+      return [];
+  }
+}
+
+/** With getent, because a lookup in this process could not be cancelled. */
+async function resolve(
+  address: string,
+  run: RunTool,
+): Promise<readonly string[]> {
+  if (isIP(address) !== 0) return [address];
+  const { stdout } = await run("getent", ["ahosts", "--", address]);
+  return stdout.match(/^\S+/gm) ?? [];
+}

@@ -1,0 +1,67 @@
+// Reads the entries that can be trusted. Any user can log under any identifier, but fields that start with an
+// underscore are set by journald.
+import { type Entry, parseEntries } from "./entry.ts";
+import type { RunTool, ToolFailure } from "./tool.ts";
+import type { TimeRange } from "./types.ts";
+
+const DAEMONS = [
+  "pacemaker-fenced",
+  "pacemaker-controld",
+  "pacemaker-schedulerd",
+  "sbd",
+  "watchdog-mux",
+];
+/** Some of Pacemaker's daemons run as this user. */
+const PACEMAKER_USER = "hacluster";
+
+export interface SystemLog {
+  /** Each program's entries are in the order in which they were written. */
+  readonly entries: readonly Entry[];
+  /** Whether the log has anything from before the range. */
+  readonly reachesBack: boolean;
+  /** Why entries may be missing. */
+  readonly failure: ToolFailure | undefined;
+  readonly stderr: string;
+}
+
+export async function readSystemLog(
+  { fromMs, untilMs }: TimeRange,
+  run: RunTool,
+): Promise<SystemLog> {
+  const journalctl = (args: readonly string[]) =>
+    run("journalctl", [
+      "--system",
+      "--quiet",
+      "--output=json",
+      "--output-fields=SYSLOG_IDENTIFIER,MESSAGE",
+      ...args,
+    ]);
+  const from = `@${Math.floor(fromMs / 1000)}`;
+  const range = [`--since=${from}`, `--until=@${Math.ceil(untilMs / 1000)}`];
+  const userIds = await trustedUserIds(run);
+
+  // Separate runs, so that a flood of kernel messages cannot crowd out the daemons.
+  const [daemons, kernel, earlier] = await Promise.all([
+    journalctl([
+      ...range,
+      ...DAEMONS.map((name) => `SYSLOG_IDENTIFIER=${name}`),
+      ...userIds.map((id) => `_UID=${id}`),
+    ]),
+    journalctl([...range, "_TRANSPORT=kernel"]),
+    journalctl([`--until=${from}`, "--reverse", "--lines=1"]),
+  ]);
+  const failed = [daemons, kernel, earlier].find(
+    ({ failure }) => failure !== undefined,
+  );
+  return {
+    entries: [...parseEntries(daemons.stdout), ...parseEntries(kernel.stdout)],
+    reachesBack: earlier.stdout !== "",
+    failure: failed?.failure,
+    stderr: failed?.stderr ?? "",
+  };
+}
+
+async function trustedUserIds(run: RunTool): Promise<readonly string[]> {
+  const { stdout, failure } = await run("id", ["-u", PACEMAKER_USER]);
+  return failure === undefined ? ["0", stdout.trim()] : ["0"];
+}

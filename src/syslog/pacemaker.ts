@@ -1,0 +1,182 @@
+// Who fenced a node, and why. Every survivor logs the result, but only the DC logs the reason.
+import { isIP } from "node:net";
+import {
+  type Entry,
+  type EntryKind,
+  findAll,
+  type Match,
+  quote,
+} from "./entry.ts";
+import type { Evidence, LogNode } from "./types.ts";
+
+// Not matched: failures, unfencing ('on'), duplicates ("(merged)") and manual confirmations ("by a human").
+const FENCING_SUCCEEDED: EntryKind = {
+  identifier: "pacemaker-fenced",
+  pattern:
+    /^notice: Operation '(?:reboot|off)' targeting (?<victim>\S+)(?: by (?<executor>\S+))? for (?<client>[^\s@]+?)(?:\.\d+)?@(?<origin>\S+): OK\b/,
+};
+const WATCHDOG_ASSUMED: EntryKind = {
+  identifier: "pacemaker-fenced",
+  pattern:
+    /^notice: Self-fencing \(\w+\) by (?<victim>\S+) for \S+ assumed complete/,
+};
+// Only an intention: a partition without quorum logs it too.
+const FENCING_PLANNED: EntryKind = {
+  identifier: "pacemaker-schedulerd",
+  pattern:
+    /^warning: Cluster node (?<victim>\S+) will be fenced: (?<reason>(?<resource>\S+) failed there|.+)/,
+};
+const STOP_FAILED: EntryKind = {
+  identifier: "pacemaker-schedulerd",
+  pattern:
+    /^warning: Unexpected result \(.*\) was recorded for stop of (?<resource>\S+) on (?<victim>\S+) /,
+};
+const FENCED_BUT_RUNNING: EntryKind = {
+  identifier: "pacemaker-controld",
+  pattern: /^crit: We were allegedly just fenced by (?<executor>\S+) for /,
+};
+
+interface Reason {
+  /** Continues "node2 was fenced by node1". */
+  readonly clause: string;
+  readonly isCause: boolean;
+  readonly entries: readonly Entry[];
+}
+
+export function pacemakerFencing(
+  entries: readonly Entry[],
+  victim: LogNode,
+  local: LogNode,
+): readonly Evidence[] {
+  const about = (kind: EntryKind) =>
+    findAll(entries, kind).filter(({ fields }) =>
+      isNameOf(victim, fields["victim"]),
+    );
+  const results = about(FENCING_SUCCEEDED);
+  if (results.length === 0 && victim === local)
+    return fencedButRunning(entries, local);
+  const plans = about(FENCING_PLANNED);
+  const failedStops = about(STOP_FAILED);
+  const assumptions = about(WATCHDOG_ASSUMED);
+
+  return results.map((result, index) => {
+    const previousMs = results[index - 1]?.timeMs ?? -Infinity;
+    const ledToIt = ({ timeMs }: Entry) =>
+      timeMs > previousMs && timeMs <= result.timeMs;
+    const { client = "", origin = "", executor } = result.fields;
+    const reason =
+      client === "pacemaker-controld"
+        ? schedulerReason(plans.filter(ledToIt), failedStops.filter(ledToIt))
+        : clientReason(client, origin);
+    const assumed = assumptions.filter(ledToIt);
+    const action =
+      assumed.length > 0
+        ? "is assumed to have been reset by its watchdog"
+        : `was fenced by ${executor ?? "Pacemaker"}`;
+    const clause = reason === undefined ? "" : ` ${reason.clause}`;
+    return {
+      kind: "fenced",
+      nodeId: victim.nodeId,
+      timeMs: result.timeMs,
+      isCause: reason?.isCause ?? false,
+      message: `${victim.name} ${action}${clause}.`,
+      quotes: [...(reason?.entries ?? []), ...assumed, result].map(quote),
+      // The cluster's own requests originate from the DC.
+      ...(reason === undefined &&
+        !isNameOf(local, origin) && { reasonOn: origin }),
+    };
+  });
+}
+
+function schedulerReason(
+  plans: readonly Match[],
+  failedStops: readonly Match[],
+): Reason | undefined {
+  const reasons = plans.map((plan) => reasonOfPlan(plan, failedStops));
+  // A node leaves while it is being fenced, and the scheduler may then log that as the reason.
+  return reasons.findLast(({ isCause }) => isCause) ?? reasons.at(-1);
+}
+
+function reasonOfPlan(plan: Match, failedStops: readonly Match[]): Reason {
+  const { reason = "", resource } = plan.fields;
+  const entries = [plan];
+  if (resource !== undefined) {
+    // With on-fail=fence, any operation can be the one that failed.
+    const stop = failedStops.find(
+      ({ fields }) => fields["resource"] === resource,
+    );
+    return stop === undefined
+      ? {
+          clause: `because resource ${resource} failed there`,
+          isCause: true,
+          entries,
+        }
+      : {
+          clause: `because resource ${resource} failed to stop`,
+          isCause: true,
+          entries: [stop, plan],
+        };
+  }
+  switch (reason) {
+    case "peer is no longer part of the cluster":
+      return {
+        clause: "because it had left the cluster",
+        isCause: false,
+        entries,
+      };
+    case "termination was requested":
+    case "fencing was requested":
+      return {
+        clause: "because a person or a script requested it",
+        isCause: true,
+        entries,
+      };
+    default:
+      return { clause: `(${reason})`, isCause: false, entries };
+  }
+}
+
+function clientReason(client: string, origin: string): Reason {
+  // Other clients, such as dlm, react to a failure.
+  const isManual = client === "stonith_admin";
+  const clause = isManual
+    ? `because a person or a script on ${origin} requested it`
+    : `at the request of ${client} on ${origin}`;
+  return { clause, isCause: isManual, entries: [] };
+}
+
+function fencedButRunning(
+  entries: readonly Entry[],
+  local: LogNode,
+): readonly Evidence[] {
+  return findAll(entries, FENCED_BUT_RUNNING).map((entry) => {
+    const { executor = "" } = entry.fields;
+    return {
+      kind: "fenced",
+      nodeId: local.nodeId,
+      timeMs: entry.timeMs,
+      isCause: false,
+      message: `${local.name} was fenced by ${executor}, but was still running afterwards.`,
+      quotes: [quote(entry)],
+      reasonOn: executor,
+    };
+  });
+}
+
+/** Pacemaker calls a node without a name by its ring address or its host name, with or without the domain. */
+function isNameOf(node: LogNode, logged = ""): boolean {
+  const wanted = logged.toLowerCase();
+  return [node.name, node.hostname, ...node.addresses]
+    .filter((name) => name !== undefined)
+    .map((name) => name.toLowerCase())
+    .some(
+      (name) =>
+        name === wanted ||
+        withoutDomain(name) === wanted ||
+        name === withoutDomain(wanted),
+    );
+}
+
+function withoutDomain(name: string): string {
+  return isIP(name) === 0 ? name.replace(/\..*/, "") : name;
+}

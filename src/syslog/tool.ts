@@ -1,0 +1,66 @@
+// Runs a program of the host, with limits on its time and its output.
+import { execFile } from "node:child_process";
+import { codeOf } from "../text.ts";
+
+const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
+
+export type ToolFailure = "not-installed" | "too-slow" | "too-large" | "failed";
+
+export interface ToolResult {
+  /** After a failure, what was printed until then. */
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly failure: ToolFailure | undefined;
+}
+
+/** Never rejects. */
+export type RunTool = (
+  name: string,
+  args: readonly string[],
+) => Promise<ToolResult>;
+
+/** @param timeoutMs for all runs together */
+export function toolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
+  const options = {
+    // Colours would break journalctl's JSON.
+    env: { ...env, SYSTEMD_COLORS: "0" },
+    maxBuffer: MAX_OUTPUT_BYTES,
+    killSignal: "SIGKILL",
+  } as const;
+  const deadlineMs = performance.now() + timeoutMs;
+  return (name, args) =>
+    new Promise((resolve) => {
+      const remainingMs = Math.max(
+        0,
+        Math.ceil(deadlineMs - performance.now()),
+      );
+      const signal = AbortSignal.timeout(remainingMs);
+      const child = execFile(
+        name,
+        args,
+        { ...options, signal },
+        (error, stdout, stderr) => {
+          // A process that waits for a broken disk cannot be killed, and must not keep this one alive.
+          child.unref();
+          resolve({
+            stdout,
+            stderr,
+            failure: error === null ? undefined : failureOf(error),
+          });
+        },
+      );
+    });
+}
+
+function failureOf(error: unknown): ToolFailure {
+  switch (codeOf(error)) {
+    case "ENOENT":
+      return "not-installed";
+    case "ABORT_ERR":
+      return "too-slow";
+    case "ERR_CHILD_PROCESS_STDIO_MAXBUFFER":
+      return "too-large";
+    default:
+      return "failed";
+  }
+}

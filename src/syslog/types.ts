@@ -1,0 +1,45 @@
+// What the system log is asked, and what it can prove.
+
+export interface LogNode {
+  readonly nodeId: number;
+  readonly name: string;
+  readonly hostname?: string | undefined;
+  /** Ring addresses as in corosync.conf, so they can be host names. */
+  readonly addresses: readonly string[];
+}
+
+/** By the clock of this host. */
+export interface TimeRange {
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
+export interface EvidenceQuery extends TimeRange {
+  readonly localNodeId: number;
+  /** The whole cluster. */
+  readonly nodes: readonly LogNode[];
+  /** The nodes whose failure is to be explained. */
+  readonly affectedNodeIds: readonly number[];
+}
+
+export interface Evidence {
+  readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
+  /** The node that it happened to. */
+  readonly nodeId: number;
+  readonly timeMs: number;
+  /** False if it may only be the reaction to an earlier failure, such as fencing a node that had already left. */
+  readonly isCause: boolean;
+  readonly message: string;
+  /** The entries that prove it. */
+  readonly quotes: readonly string[];
+  /** The name of another node whose log has the reason. */
+  readonly reasonOn?: string;
+}
+
+/** All its text is safe to print. */
+export interface LogReport {
+  /** Oldest first. */
+  readonly evidence: readonly Evidence[];
+  /** What is missing, and where to find it. */
+  readonly notes: readonly string[];
+}
