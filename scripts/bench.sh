@@ -1,10 +1,10 @@
 #!/bin/sh
-# `npm run bench`: measures on real clusters and writes docs/performance.md; takes some 15 minutes and 6 GB of memory.
-# With names of parts (node, sizes, fleet) it prints those alone.
+# `npm run bench`: measures on real clusters and writes docs/performance.md; takes some 20 minutes and 6 GB of memory.
+# With names of parts (see test/bench/main.ts) it measures and rewrites only those.
 set -eu
 cd "$(dirname "$0")/.."
 sh scripts/bootstrap.sh bench
 gcc -O2 -Wall -Wextra -o build/listener test/bench/listener.c -lvotequorum
 # The environment that the packages give the exporter.
-eval "$(grep '^export' packaging/start.sh)"
+eval "$(grep '^ *export' packaging/start.sh)"
 exec node --import tsx test/bench/main.ts "$@"

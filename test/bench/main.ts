@@ -1,26 +1,34 @@
-// `npm run bench`: writes docs/performance.md. With names of parts, only prints those.
+// `npm run bench`: writes docs/performance.md. With names of parts, only their sections.
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
 import { format } from "prettier";
 import { startCluster } from "../../lab/cluster.ts";
 import { measureDelays } from "./delays.ts";
 import { measureFleet } from "./fleet.ts";
+import { measureIdle } from "./idle.ts";
 import type { Section } from "./measure.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
 
-const parts: Readonly<Record<string, () => Promise<readonly Section[]>>> = {
-  async node() {
-    await using cluster = await startCluster({ nodes: 3 });
-    return [await measureScrapes(cluster), await measureDelays(cluster)];
+const PAGE = "docs/performance.md";
+
+const parts: Readonly<Record<string, () => Promise<Section>>> = {
+  async scrapes() {
+    await using cluster = await startCluster({ nodes: 3, timers: "default" });
+    return await measureScrapes(cluster);
   },
-  sizes: async () => [await measureSizes()],
-  fleet: async () => [await measureFleet()],
+  idle: measureIdle,
+  async delays() {
+    await using cluster = await startCluster({ nodes: 3 });
+    return await measureDelays(cluster);
+  },
+  sizes: measureSizes,
+  fleet: measureFleet,
 };
 
 const load = loadavg()[0] ?? NaN;
-let page = `# Performance
+const head = `# Performance
 
 Measured and written by \`npm run bench\`. Times depend on the machine.
 
@@ -28,20 +36,26 @@ Measured and written by \`npm run bench\`. Times depend on the machine.
 - This exporter: Node.js ${process.versions.node}, with the settings of the packages
 - ha_cluster_exporter ${version("prometheus-hacluster-exporter")}, corosync ${version("corosync")}, Prometheus ${version("prometheus")}, from Debian; the nodes are network namespaces
 `;
+// By title, in the order of the page.
+const sections = new Map(
+  readFileSync(PAGE, "utf8")
+    .split(/^## /m)
+    .slice(1)
+    .map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`]),
+);
 const names = process.argv.slice(2);
+if (names.length === 0) sections.clear();
 for (const name of names.length > 0 ? names : Object.keys(parts)) {
   const part = parts[name];
   if (part === undefined) {
     throw new Error(`There is no part ${name}: ${Object.keys(parts).join()}`);
   }
-  const text = (await part()).map(show).join("");
-  process.stdout.write(text);
-  page += text;
+  const section = await part();
+  process.stdout.write(show(section));
+  sections.set(section.title, show(section));
 }
-if (names.length === 0) {
-  const text = await format(page, { parser: "markdown" });
-  writeFileSync("docs/performance.md", text);
-}
+const page = [head, ...sections.values()].join("");
+writeFileSync(PAGE, await format(page, { parser: "markdown" }));
 process.exit();
 
 function version(debianPackage: string): string {

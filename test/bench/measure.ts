@@ -1,5 +1,11 @@
 // Shared by the parts of the benchmark.
+import { readFileSync } from "node:fs";
 import { run } from "../../lab/process.ts";
+import type { Service } from "../../lab/service.ts";
+
+/** The flags that the launcher gives Node.js for a service. */
+export const serviceFlags: readonly string[] =
+  readFileSync("packaging/start.sh", "utf8").match(/--[a-z]\S+/g) ?? [];
 
 /** A part of docs/performance.md. */
 export interface Section {
@@ -30,4 +36,20 @@ export async function scrapeTimes(
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.ceil(share * sorted.length) - 1] ?? NaN;
+}
+
+/** Anonymous resident memory. */
+export function privateMiB(service: Service): number {
+  return memoryMiB(service, "RssAnon");
+}
+
+export function residentMiB(service: Service): number {
+  return memoryMiB(service, "VmRSS");
+}
+
+function memoryMiB({ pid }: Service, field: string): number {
+  const status = readFileSync(`/proc/${pid}/status`, "utf8");
+  return (
+    Number(new RegExp(`^${field}:\\s+(\\d+)`, "m").exec(status)?.[1]) / 1024
+  );
 }

@@ -1,10 +1,15 @@
 // Simulates large clusters with a replacement of the C library.
 import { rmSync } from "node:fs";
-import { program } from "../../lab/exporter.ts";
 import { parseSamples } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 import { startStandin } from "../native/standin.ts";
-import { quantile, type Row, scrapeTimes, type Section } from "./measure.ts";
+import {
+  quantile,
+  type Row,
+  scrapeTimes,
+  type Section,
+  serviceFlags,
+} from "./measure.ts";
 
 const SCRAPES = 1_000;
 const ADDRESS = "127.0.0.1:20064";
@@ -36,7 +41,8 @@ async function measureSize(nodes: number): Promise<Row> {
   };
   rmSync(JOURNAL, { force: true });
   standin.start([
-    ...program,
+    ...serviceFlags,
+    "dist/main.js",
     `--web.listen-address=${ADDRESS}`,
     `--journal.path=${JOURNAL}`,
   ]);

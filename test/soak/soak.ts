@@ -1,9 +1,10 @@
 // Rounds of random faults on a real cluster. After each round it settles, and all scrapes and counters are judged.
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startCluster } from "../../lab/cluster.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { until } from "../../lab/until.ts";
+import { privateMiB } from "../bench/measure.ts";
 import { inflict, randomRounds } from "./faults.ts";
 import {
   judgeCounters,
@@ -135,10 +136,9 @@ function judge(
 
 function usageOf({ exporter }: Witness): Usage {
   const folder = `/proc/${String(exporter.service.pid)}`;
-  const status = readFileSync(`${folder}/status`, "utf8");
   return {
     descriptors: readdirSync(`${folder}/fd`).length,
-    privateMiB: Number(/^RssAnon:\s*(\d+)/m.exec(status)?.[1]) / 1024,
+    privateMiB: privateMiB(exporter.service),
   };
 }
 
