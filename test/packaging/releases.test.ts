@@ -1,0 +1,166 @@
+// Whatever was written against a release keeps working: each is built from its commit and runs beside this checkout.
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { test } from "node:test";
+import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
+import { type Exporter, startExporter } from "../../lab/exporter.ts";
+import { type LaunchOptions, runCommand } from "../../lab/launcher.ts";
+import { startAlertmanager } from "../../lab/monitoring.ts";
+import { run } from "../../lab/process.ts";
+import type { Scrape } from "../../lab/samples.ts";
+import { until } from "../../lab/until.ts";
+
+const releases = [
+  { commit: "003fa38", commands: ["status", "status --cluster"] },
+  {
+    commit: "4376adc",
+    commands: ["status", "status --cluster", "ok-to-stop", "why"],
+  },
+];
+
+/** They differ between two processes of the same version as well. */
+const VOLATILE_METRICS =
+  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_retransmits_/;
+/** Times, measurements and sentences for people, of which only the type has to stay. */
+const VOLATILE_FIELDS =
+  /\.(version|time|summary|causes|reason|advice|token|latencySeconds|recentLatencySeconds|sent|pending|\w+Ms)$/;
+
+for (const { commit, commands } of releases) {
+  const skip = await run(`git cat-file -e ${commit}`).then(
+    () => false,
+    () => "this is not a full Git clone",
+  );
+  test(
+    `release ${commit} works beside this version, and an upgrade during an incident keeps everything`,
+    { skip },
+    async () => {
+      const old = { launcher: await build(commit) };
+      await using cluster = await startCluster({ nodes: 3 });
+      const [asked, victim] = [cluster.node(1), cluster.node(3)];
+      const silent = {
+        route: { receiver: "none" },
+        receivers: [{ name: "none" }],
+      };
+      const alertmanager = await startAlertmanager(
+        cluster,
+        JSON.stringify(silent),
+      );
+      const flags = [`--alertmanager.url=${alertmanager.url}`];
+      const firing = async () =>
+        (await (
+          await fetch(`${alertmanager.url}/api/v2/alerts`)
+        ).json()) as readonly { labels: object; startsAt: string }[];
+      await startExporter(asked, flags);
+      await startExporter(cluster.node(2), flags);
+      const before = await startExporter(victim, flags, old);
+      for (const command of commands) await answersAgree(asked, command, old);
+
+      await victim.cut();
+      const alert = await until("a page", async () => (await firing())[0]);
+      await before.shows("its links as down", (scrape) =>
+        scrape
+          .all("corosync_knet_link_connected")
+          .every(({ value }) => value === 0),
+      );
+      for (const command of commands) await answersAgree(asked, command, old);
+      const scrape = await before.scrape();
+      const status = await json(before, "/api/v1/status");
+      const events = await eventsOf(before);
+
+      await before.service.stop();
+      const after = await startExporter(victim, flags);
+      await until("metrics and status are those of the release", async () => {
+        assertKeepsSeries(await after.scrape(), scrape);
+        assertKeepsFields(await json(after, "/api/v1/status"), status);
+        return true;
+      });
+      assert.deepEqual((await eventsOf(after)).slice(-events.length), events);
+      await after.shows(
+        "that it sent the alert again",
+        (each) => Number(each.value("votequorum_alerts_sent_total")) > 0,
+      );
+      assertKeepsFields(await firing(), [
+        { labels: alert.labels, startsAt: alert.startsAt },
+      ]);
+    },
+  );
+}
+
+/** Returns its launcher. */
+async function build(commit: string): Promise<string> {
+  const folder = resolve(`build/releases/${commit}`);
+  if (!existsSync(`${folder}/dist/main.js`)) {
+    await run(`mkdir -p ${folder}
+      git archive ${commit} | tar -x -C ${folder}
+      # The launcher of the first release only works where the package installs it.
+      sed -i 's|/usr/lib/votequorum-exporter|${folder}|; s|/usr/bin/node|node|' ${folder}/packaging/start.sh
+      chmod +x ${folder}/packaging/start.sh
+      sh ${folder}/scripts/bootstrap.sh run`);
+  }
+  return `${folder}/packaging/start.sh`;
+}
+
+async function answersAgree(
+  node: ClusterNode,
+  command: string,
+  old: LaunchOptions,
+): Promise<void> {
+  const args = [...command.split(" "), "--json"];
+  await until(`both versions answer "${command}" alike`, async () => {
+    const released = await runCommand(node, args, old);
+    const current = await runCommand(node, args);
+    assert.notEqual(released.exitCode, 3, released.stdout);
+    assert.equal(current.exitCode, released.exitCode, current.stdout);
+    assertKeepsFields(JSON.parse(current.stdout), JSON.parse(released.stdout));
+    return true;
+  });
+}
+
+async function json(exporter: Exporter, path: string): Promise<unknown> {
+  return (await exporter.get(path)).json();
+}
+
+async function eventsOf(exporter: Exporter): Promise<readonly unknown[]> {
+  const answer = await json(exporter, "/api/v1/events");
+  return (answer as { readonly events: readonly unknown[] }).events;
+}
+
+function assertKeepsSeries(current: Scrape, released: Scrape): void {
+  for (const type of released.text.match(/^# TYPE .*$/gm) ?? []) {
+    assert.ok(current.text.includes(`${type}\n`), type);
+  }
+  for (const { name, labels, value } of released.samples) {
+    const [found] = current.all(name, name.endsWith("_info") ? {} : labels);
+    assert.deepEqual(
+      Object.keys(found?.labels ?? {}).sort(),
+      Object.keys(labels).sort(),
+      name,
+    );
+    if (!VOLATILE_METRICS.test(name)) assert.equal(found?.value, value, name);
+  }
+}
+
+/** Objects may have more fields. */
+function assertKeepsFields(
+  current: unknown,
+  released: unknown,
+  path = "",
+): void {
+  assert.equal(typeof current, typeof released, path);
+  if (VOLATILE_FIELDS.test(path)) return;
+  if (typeof released !== "object" || released === null) {
+    assert.equal(
+      current,
+      released,
+      `${path} is ${String(current)}, not ${String(released)}`,
+    );
+    return;
+  }
+  const fields = current as Readonly<Record<string, unknown>>;
+  if (Array.isArray(released))
+    assert.equal(fields["length"], released.length, path);
+  for (const [key, value] of Object.entries(released)) {
+    assertKeepsFields(fields[key], value, `${path}.${key}`);
+  }
+}

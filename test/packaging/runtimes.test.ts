@@ -1,0 +1,181 @@
+// The content of the Debian package on three nodes with TLS, started by its launcher, under each Node.js that matters.
+// OTHER_NODE adds the path of another Node.js, and PACKAGE names a .deb to test instead of this checkout.
+import assert from "node:assert/strict";
+import { mkdtempSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { type Authority, createAuthority } from "../../lab/certificates.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  startCluster,
+} from "../../lab/cluster.ts";
+import { startExporters } from "../../lab/exporter.ts";
+import { runCommand, launchCommand } from "../../lab/launcher.ts";
+import type { Machine } from "../../lab/machine.ts";
+import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
+import { run } from "../../lab/process.ts";
+import { until } from "../../lab/until.ts";
+
+const ETC = "/etc/votequorum-exporter";
+
+const root = mkdtempSync(join(tmpdir(), "votequorum-package-"));
+after(() => rmSync(root, { recursive: true }));
+const { PACKAGE, OTHER_NODE } = process.env;
+if (PACKAGE === undefined) await run("sh scripts/package.sh");
+await run(`dpkg-deb --extract ${PACKAGE ?? "build/packages/*.deb"} ${root}`);
+const launcher = `${root}/usr/bin/votequorum-exporter`;
+
+const oldest = (await run("sh scripts/oldest-node.sh")).trim();
+for (const binary of new Set([
+  oldest,
+  process.execPath,
+  OTHER_NODE ?? oldest,
+])) {
+  const version = (await run(`${binary} --version`)).trim();
+  test(`under Node.js ${version}, the package scrapes, counts, pages and runs every command`, async () => {
+    await using cluster = await startCluster({
+      nodes: 3,
+      qdevice: true,
+      resolveNames: true,
+    });
+    for (const machine of [cluster.hub, ...cluster.nodes])
+      await installNode(machine, binary);
+    await prints(cluster.node(1), "--version", 0, new RegExp(version));
+    await tryNodes(cluster);
+    await tryQnetd(cluster);
+  });
+}
+
+async function tryNodes(cluster: Cluster): Promise<void> {
+  const [asked, victim] = [cluster.node(1), cluster.node(3)];
+  const authority = await createAuthority();
+  for (const node of cluster.nodes) await secure(node, authority);
+  const pager = await startWebhook(cluster.hostAddress);
+  const alertmanager = await startAlertmanager(
+    cluster,
+    JSON.stringify({
+      route: { receiver: "pager", group_by: ["..."], group_wait: "1s" },
+      receivers: [{ name: "pager", webhook_configs: [{ url: pager.url }] }],
+    }),
+  );
+  const notified = (name: string) =>
+    until(`a notification about ${name}`, () =>
+      pager.notifications
+        .flatMap(({ alerts }) => alerts)
+        .find(({ labels }) => labels["alertname"] === name),
+    );
+  const flags = [
+    `--web.config.file=${ETC}/web.yml`,
+    `--alertmanager.url=${alertmanager.url}`,
+  ];
+  await prints(asked, `--config.check ${flags.join(" ")}`, 0, /is valid/);
+  const exporters = await startExporters(cluster, flags, {
+    launcher,
+    tls: { ca: authority.ca },
+  });
+  const counted = (losses: readonly number[]) =>
+    Promise.all(
+      exporters.map((exporter, index) =>
+        exporter.shows(
+          `quorum after ${String(losses[index])} losses`,
+          (scrape) =>
+            scrape.value("votequorum_quorate") === 1 &&
+            scrape.value("votequorum_quorum_changes_total", {
+              to: "inquorate",
+            }) === losses[index],
+        ),
+      ),
+    );
+  await counted([0, 0, 0]);
+
+  await prints(asked, "status", 0, /^VOTEQUORUM OK/);
+  await prints(
+    asked,
+    "status --url=https://node2:10064",
+    0,
+    /Seen from +node2/,
+  );
+  await prints(asked, "status --cluster", 0, /^VOTEQUORUM OK: 3 nodes/);
+  await prints(asked, "ok-to-stop", 0, /^YES:/);
+  await prints(asked, "doctor", 0, /^ok /);
+  await prints(asked, "why --help", 0, /--since/);
+  await prints(asked, "test-alert", 0, /^ok /);
+  await notified("CorosyncTestAlert");
+
+  await victim.cut();
+  const page = await notified("CorosyncQuorumLost");
+  assert.equal(page.labels["node_name"], victim.name);
+  await prints(asked, "status --cluster", 2, /no quorum on node3/);
+  await prints(asked, "ok-to-stop", 1, /^NO:/);
+
+  await victim.heal();
+  await counted([0, 0, 1]);
+  await prints(asked, "why --json", 0, /"quorumLost":\["node3"\]/);
+  await prints(asked, "why", 0, /node3/);
+  for (const exporter of exporters) {
+    for (const path of ["/", "/runbooks/CorosyncQuorumLost"]) {
+      assert.equal((await exporter.get(path)).status, 200, path);
+    }
+    assert.equal(await exporter.service.stop(), 0);
+    assert.doesNotMatch(exporter.service.stderr, /Warning:|\n +at /);
+  }
+}
+
+async function tryQnetd({ hub, hubAddress }: Cluster): Promise<void> {
+  const command = [
+    ...launchCommand({ launcher }),
+    "qnetd",
+    "--journal.path=/run/qnetd.jsonl",
+  ];
+  hub.spawn(command, { stdio: "ignore" });
+  await until("the exporter of qnetd shows three nodes", async () => {
+    const response = await fetch(`http://${hubAddress}:10065/metrics`);
+    return /^corosync_qnetd_cluster_connected_nodes.* 3$/m.test(
+      await response.text(),
+    );
+  });
+}
+
+/** The launcher of the packages runs /usr/bin/node. The overlay is private to the machine. */
+async function installNode(machine: Machine, binary: string): Promise<void> {
+  const path = realpathSync(binary);
+  if (path === "/usr/bin/node") return;
+  await machine.run(`mkdir /run/bin
+    ln -s ${path} /run/bin/node
+    mount -t overlay overlay -o lowerdir=/run/bin:/usr/bin /usr/bin`);
+}
+
+async function secure(node: ClusterNode, authority: Authority): Promise<void> {
+  const { cert, key } = await authority.issue(node.name, [
+    `DNS:${node.name}`,
+    `IP:${node.address}`,
+  ]);
+  const files = {
+    "ca.pem": authority.ca,
+    "cert.pem": cert,
+    "key.pem": key,
+    "web.yml": "tls_server_config: { cert_file: cert.pem, key_file: key.pem }",
+    "client.yml": "tls_config: { ca_file: ca.pem }",
+  };
+  for (const [name, content] of Object.entries(files)) {
+    await node.writeFile(`${ETC}/${name}`, content);
+  }
+}
+
+/** Repeats the command until it does, because nodes learn of a change one after the other. */
+async function prints(
+  node: ClusterNode,
+  words: string,
+  exitCode: number,
+  output: RegExp,
+): Promise<void> {
+  await until(`"${words}" prints ${String(output)}`, async () => {
+    const outcome = await runCommand(node, words.split(" "), { launcher });
+    assert.equal(outcome.stderr, "");
+    assert.match(outcome.stdout, output);
+    assert.equal(outcome.exitCode, exitCode, outcome.stdout);
+    return true;
+  });
+}
