@@ -45,10 +45,12 @@ export async function readWebConfig(path: string): Promise<WebConfig> {
   // Loaded on demand, because node:tls takes memory.
   const { readTls } = await import("./web-tls.ts");
   const file = await readYaml(path);
-  const map = keysOf(
-    file,
-    "tls_server_config http_server_config basic_auth_users rate_limit",
-  );
+  const map = keysOf(file, [
+    "tls_server_config",
+    "http_server_config",
+    "basic_auth_users",
+    "rate_limit",
+  ]);
   return {
     tls: await readTls(map.tls_server_config),
     users: readUsers(map.basic_auth_users),
@@ -74,13 +76,15 @@ function readUsers(item: Item | undefined): ReadonlyMap<string, string> {
 
 function readHeaders(item: Item | undefined): Readonly<Record<string, string>> {
   // http2 has no effect: only HTTP/1.1 is supported.
-  const map = keysOf(item, "http2 headers");
+  const map = keysOf(item, ["http2", "headers"]);
   isOn(map.http2, true);
-  const headers = keysOf(
-    map.headers,
-    "Strict-Transport-Security X-Content-Type-Options X-Frame-Options",
-    "X-XSS-Protection Content-Security-Policy",
-  );
+  const headers = keysOf(map.headers, [
+    "Strict-Transport-Security",
+    "X-Content-Type-Options",
+    "X-Frame-Options",
+    "X-XSS-Protection",
+    "Content-Security-Policy",
+  ]);
   wordOf(headers["X-Content-Type-Options"], { nosniff: true });
   wordOf(headers["X-Frame-Options"], { deny: true, sameorigin: true });
   return Object.fromEntries(
@@ -89,7 +93,7 @@ function readHeaders(item: Item | undefined): Readonly<Record<string, string>> {
 }
 
 function readRateLimit(item: Item | undefined): RateLimit | undefined {
-  const map = keysOf(item, "interval burst");
+  const map = keysOf(item, ["interval", "burst"]);
   const intervalMs = durationOf(map.interval);
   const burst = Number(textOf(map.burst));
   if (map.burst !== undefined && !(Number.isInteger(burst) && burst >= 0)) {

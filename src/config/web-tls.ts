@@ -79,12 +79,21 @@ export async function readTls(
   item: Item | undefined,
 ): Promise<TlsConfig | undefined> {
   if (item === undefined) return undefined;
-  const map = keysOf(
-    item,
-    "cert cert_file key key_file client_ca client_ca_file",
-    "client_auth_type client_allowed_sans min_version max_version",
-    "cipher_suites curve_preferences prefer_server_cipher_suites",
-  );
+  const map = keysOf(item, [
+    "cert",
+    "cert_file",
+    "key",
+    "key_file",
+    "client_ca",
+    "client_ca_file",
+    "client_auth_type",
+    "client_allowed_sans",
+    "min_version",
+    "max_version",
+    "cipher_suites",
+    "curve_preferences",
+    "prefer_server_cipher_suites",
+  ]);
   const clientAuthType = wordOf(map.client_auth_type, clientAuthTypes);
   const clientAuth = clientAuthType ?? clientAuthTypes.NoClientCert;
   const sans = listOf(map.client_allowed_sans).map(textOf);

@@ -4,7 +4,7 @@ import type { TestResult } from "../notify/pager.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
 import { type ChangeSource, listChanges, streamChanges } from "./changes.ts";
 import { addRunbooks } from "./runbooks.ts";
-import type { StatusDocument } from "../api/status-document.ts";
+import type { StatusDocument } from "../api/status.ts";
 import { isKnownChange } from "../quorum/change.ts";
 import type { State } from "../quorum/state.ts";
 import { renderPage } from "../web/status-page.ts";

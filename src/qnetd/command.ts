@@ -1,14 +1,17 @@
 // `qnetd`: the exporter beside corosync-qnetd, the server of quorum devices. `qnetd forget` tells it to forget a cluster.
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { ask, controlSocketPath } from "../cluster/client.ts";
+import * as v from "valibot";
 import type { Command, CommandDeps } from "../commands/command.ts";
-import { type CommandLine, textOf } from "../config/command-line.ts";
 import {
-  readServerFlags,
-  type ServerConfig,
-  serverFlags,
-} from "../config/flags.ts";
+  anyText,
+  type CommandLine,
+  textOf,
+  valueOf,
+} from "../config/command-line.ts";
+import { controlSocketPath } from "../config/control-socket.ts";
+import { flagTable } from "../config/flag-table.ts";
+import { readServerFlags, type ServerConfig } from "../config/flags.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { readWebConfig } from "../config/web-config.ts";
 import { now } from "../clock.ts";
@@ -19,7 +22,6 @@ import { startServer } from "../http/server.ts";
 import { openJournal } from "../journal/journal.ts";
 import type { Log } from "../log.ts";
 import { runService, type Service } from "../service.ts";
-import { errorText } from "../text.ts";
 import { askQnetd } from "./ask.ts";
 import { parseSavedClusters } from "./cluster.ts";
 import { createDevice, type Device, POLL_INTERVAL_MS } from "./device.ts";
@@ -31,15 +33,13 @@ interface Config extends ServerConfig {
   readonly controlSocket: string;
 }
 
-/** Before it listens, so that the first scrape does not find `corosync_qnetd_up 0`. */
+/** How long to wait for corosync-qnetd before listening, so that the first scrape does not find `corosync_qnetd_up 0`. */
 const FIRST_ANSWER_MS = 1_000;
 
+const forgetAnswer = v.object({ error: v.optional(v.string()) });
+
 export const command: Command = {
-  flags: {
-    values: [...serverFlags.values, "qnetd.socket", "journal.path"],
-    switches: serverFlags.switches,
-    words: "forget CLUSTER",
-  },
+  flags: flagTable.qnetd,
   async run(line, deps) {
     const config = readFlags(line, deps);
     const [verb, name] = line.words;
@@ -65,8 +65,7 @@ function readFlags(line: CommandLine, { env }: CommandDeps): Config {
   const stateFolder = env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   return {
     ...readServerFlags(line, env, ":10065"),
-    qnetdSocket:
-      textOf(line, "qnetd.socket") ?? "/run/corosync-qnetd/corosync-qnetd.sock",
+    qnetdSocket: valueOf(line, "qnetd.socket", anyText),
     journalPath:
       textOf(line, "journal.path") ?? join(stateFolder, "journal.jsonl"),
     controlSocket: controlSocketPath({
@@ -132,11 +131,17 @@ async function forget(
   { controlSocket: socketPath }: Config,
   { print }: CommandDeps,
 ): Promise<number> {
+  // Loaded on demand, because the service does not need an HTTP client.
+  const { ask, socketTarget } = await import("../cluster/ask.ts");
   const path = `/-/forget/${encodeURIComponent(name)}`;
-  const answer = ask({ socketPath }, "POST", path).catch((error: unknown) => {
-    return { error: `No exporter at ${socketPath}: ${errorText(error)}` };
+  const { value, failure } = await ask(socketTarget(socketPath), {
+    method: "POST",
+    path,
+    schema: forgetAnswer,
   });
-  const { error } = (await answer) as { readonly error?: string };
+  const error = failure
+    ? `No exporter at ${socketPath}: ${failure.reason}`
+    : value.error;
   print(error ?? `Cluster "${name}" is forgotten until it connects`);
   return error === undefined ? 0 : 1;
 }

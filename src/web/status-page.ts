@@ -1,14 +1,14 @@
 // GET /: the status page. page.js fetches it every 2 seconds and replaces the sections that changed. Without JavaScript
 // the browser reloads it.
-import type { AlertmanagerStatus } from "../notify/sender.ts";
 import { changeLines, type RecordedChange } from "../quorum/change.ts";
 import { type Html, html } from "./html.ts";
 import type {
+  AlertmanagerStatus,
   StatusDocument,
   StatusLink,
   StatusNode,
   StatusQuorum,
-} from "../api/status-document.ts";
+} from "../api/status.ts";
 
 const SHOWN_CHANGES = 12;
 

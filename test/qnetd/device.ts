@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
-import { program, startExporters } from "../../lab/exporter.ts";
+import { startExporters } from "../../lab/exporter.ts";
+import { launchCommand } from "../../lab/launcher.ts";
 import { startMachine } from "../../lab/machine.ts";
 import {
   startAlertmanager,
@@ -16,9 +17,9 @@ import { createService } from "../../lab/service.ts";
 const SPEED = 10;
 const RULES = ["votequorum.rules.yml", "qnetd.rules.yml"];
 
-/** @param clusterNames clusters of two nodes each */
 export type Device = Awaited<ReturnType<typeof startDevice>>;
 
+/** @param clusterNames clusters of two nodes each */
 export async function startDevice(clusterNames: readonly string[]) {
   const clusters = await Promise.all(clusterNames.map(createCluster));
   const [first] = clusters;
@@ -44,7 +45,8 @@ export async function startDevice(clusterNames: readonly string[]) {
   const exporter = createService(
     machine,
     [
-      ...[process.execPath, ...program, "qnetd"],
+      ...launchCommand(),
+      "qnetd",
       "--journal.path=/var/lib/corosync/qnetd.jsonl",
     ],
     async () => (await fetch(url)).ok,
@@ -97,7 +99,10 @@ export async function startDevice(clusterNames: readonly string[]) {
 /** With a quorum device at the address of the shared one. */
 async function createCluster(clusterName: string): Promise<Cluster> {
   const cluster = await startCluster({
-    ...{ nodes: 2, clusterName, qdevice: true, start: false },
+    nodes: 2,
+    clusterName,
+    qdevice: true,
+    start: false,
   });
   await cluster.qnetd.kill();
   await configure(cluster, cluster.hubAddress, addressOf(cluster));

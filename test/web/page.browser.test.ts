@@ -8,7 +8,7 @@ import {
   chromium,
   type Page,
 } from "playwright-core";
-import type { StatusDocument } from "../../src/api/status-document.ts";
+import type { StatusDocument } from "../../src/api/status.ts";
 import { serve } from "../http/serve.ts";
 import { noCorosync, partition, quorate } from "../api/statuses.ts";
 

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { test } from "node:test";
-import { program, startExporters } from "../../../lab/exporter.ts";
+import { startExporters } from "../../../lab/exporter.ts";
+import { launchCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 import { configure, type Device, startDevice } from "../../qnetd/device.ts";
 
@@ -62,7 +63,7 @@ test("a failure of a quorum device is one ticket for all of its clusters, a lost
     "CorosyncQdeviceNotVoting north",
     "CorosyncQnetdClusterDisconnected south",
   ]);
-  const command = [process.execPath, ...program, "qnetd", "forget", "south"];
+  const command = [...launchCommand(), "qnetd", "forget", "south"];
   await device.machine.run(command.join(" "));
   await shows(device, { north: "11", east: "11" });
 });
