@@ -1,7 +1,6 @@
 // Generates pages and dashboards from source code. With --check, only reports outdated files.
 import { readFileSync, writeFileSync } from "node:fs";
 import { format } from "prettier";
-import { parse } from "yaml";
 import { clusterDashboard } from "../dashboards/cluster.ts";
 import { dashboardJson } from "../dashboards/dashboard.ts";
 import { fleetDashboard } from "../dashboards/fleet.ts";
@@ -9,6 +8,7 @@ import { referencePage } from "../src/help/markdown.ts";
 import { sections } from "../src/metrics/metrics.ts";
 import type { Metric } from "../src/metrics/section.ts";
 import { openapiDocument } from "./openapi.ts";
+import { runbookIndex } from "./runbook-index.ts";
 
 const NOTE =
   '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
@@ -17,7 +17,7 @@ const pages: Readonly<Record<string, () => string>> = {
   "docs/commands.md": () => `${NOTE}\n\n${referencePage()}`,
   "docs/openapi.yaml": openapiDocument,
   "docs/metrics.md": metricsPage,
-  "docs/runbooks/README.md": runbooksPage,
+  "docs/runbooks/README.md": () => `${NOTE}\n\n${runbookIndex()}`,
   "dashboards/votequorum-cluster.json": () =>
     JSON.stringify(dashboardJson(clusterDashboard())),
   "dashboards/votequorum-fleet.json": () =>
@@ -42,7 +42,7 @@ function metricsPage(): string {
 
 All metrics have the labels \`cluster_name\` and \`node_name\` of the node that reports them. Metrics about each node as seen from there also have \`peer_name\` and \`peer_id\`. Each node includes itself.
 
-There are no old values: a metric is absent if corosync did not confirm its value within the poll interval plus timeout.
+Stale values are never served. Quorum, votes and membership are absent unless corosync confirmed them within the poll interval plus the timeout, 3 s by default. Values from cmap, such as links and configuration, are read every 5 s and can be up to 8 s old.
 
 Start with these:
 
@@ -75,44 +75,4 @@ function metricRow([name, { help, labelNames = [] }]: [
   const type = name.endsWith("_total") ? "counter" : "gauge";
   const labels = labelNames.map((label) => `\`${label}\``).join(", ");
   return `| \`${name}\` | ${type} | ${labels} | ${help} |`;
-}
-
-function runbooksPage(): string {
-  const { groups } = parse(
-    readFileSync("alerts/votequorum.rules.yml", "utf8"),
-  ) as {
-    groups: readonly {
-      rules: readonly {
-        alert?: string;
-        labels: { severity: string };
-        annotations: { summary: string };
-      }[];
-    }[];
-  };
-  const rows = groups
-    .flatMap(({ rules }) => rules)
-    .flatMap(({ alert, labels, annotations }) =>
-      alert === undefined
-        ? []
-        : [
-            `| [${alert}](${alert}.md) | ${labels.severity} | ${annotations.summary} |`,
-          ],
-    );
-  return `${NOTE}
-
-# Runbooks
-
-There is one page per alert. Its first line says what to do now. \`critical\` alerts page somebody, \`warning\` alerts are tickets. For planned work see [maintenance](../maintenance.md).
-
-| Alert | Severity | Meaning |
-| --- | --- | --- |
-${rows.join("\n")}
-
-Two commands show the state of the cluster on any node:
-
-\`\`\`sh
-votequorum-exporter status --cluster   # as seen from each node
-corosync-quorumtool -s                 # as seen by corosync on this node
-\`\`\`
-`;
 }

@@ -3,12 +3,12 @@ import { existsSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { now } from "./clock.ts";
-import { controlSocketPath } from "./cluster/client.ts";
+import { controlSocketPath } from "./config/control-socket.ts";
 import type { CommandDeps } from "./commands/command.ts";
 import { type Config, readExporterFlags, settingsOf } from "./config/config.ts";
 import { readWebConfig } from "./config/web-config.ts";
 import { loadAddon } from "./corosync/addon.ts";
-import { type Saved, startExporter } from "./exporter.ts";
+import { startExporter } from "./exporter.ts";
 import { openJournal } from "./journal/journal.ts";
 import { runService } from "./service.ts";
 
@@ -28,13 +28,17 @@ async function checkConfig(
   config: Config,
   { print }: CommandDeps,
 ): Promise<void> {
-  const { webConfigFile, alertmanagers, externalLabels } = config;
+  const { webConfigFile, alertmanagers, webhooks, heartbeats, externalLabels } =
+    config;
   print("The flags are valid");
   for (const { url } of alertmanagers) print(`Alertmanager: ${url}`);
+  // Their URLs are secrets.
+  for (const { name } of webhooks) print(`Webhook: ${name}`);
+  for (const { name } of heartbeats) print(`Heartbeat: ${name}`);
   for (const [name, value] of Object.entries(externalLabels)) {
     print(`External label: ${name}=${JSON.stringify(value)}`);
   }
-  if (alertmanagers.length === 0) {
+  if (alertmanagers.length === 0 && webhooks.length === 0) {
     print(
       "Warning: this node will page nobody, because no Alertmanager or webhook is configured",
     );
@@ -52,7 +56,7 @@ async function runExporter(
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
-    const journal = openJournal<Saved>(
+    const journal: Parameters<typeof startExporter>[1]["journal"] = openJournal(
       { path: config.journalPath },
       { log, now, lock: addon.flock },
     );

@@ -1,97 +1,91 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
-import { textOf } from "../config/command-line.ts";
-import type { StatusDocument, StatusQuorum } from "../api/status-document.ts";
+import { type Health, healthOf, healthSummary } from "../api/health.ts";
+import { compareViews } from "../cluster/compare-views.ts";
+import { failureText } from "../cluster/failure.ts";
+import { findExporter, type FirstExporter } from "../cluster/find-exporter.ts";
+import { askNodes } from "../cluster/peers.ts";
+import type { Environment } from "../config/command-line.ts";
+import { flagTable } from "../config/flag-table.ts";
+import { checkRingAddresses } from "../doctor/ring-addresses.ts";
+import { checkSharedMemory } from "../doctor/corosync.ts";
+import { thisHost } from "../doctor/host.ts";
+import { bullets } from "../help/layout.ts";
 import { printable } from "../text.ts";
-import { findExporter } from "../cluster/client.ts";
-import { askNodes, clusterReport } from "./cluster.ts";
 import type { Command } from "./command.ts";
-import { paragraph, type Report, type Row, table } from "./layout.ts";
+import { clusterDetails } from "./status-cluster.ts";
+import { nodeDetails } from "./status-node.ts";
 
-const exitCodes = { OK: 0, WARNING: 1, CRITICAL: 2, UNKNOWN: 3 } as const;
+interface Report {
+  readonly health: Health;
+  readonly headline: string;
+  readonly details: readonly string[];
+  readonly json: unknown;
+}
+
+const exitCodes: Readonly<Record<Health, number>> = {
+  OK: 0,
+  WARNING: 1,
+  CRITICAL: 2,
+  UNKNOWN: 3,
+};
 
 export const command: Command = {
-  flags: { values: ["url"], switches: ["cluster", "json"] },
+  flags: flagTable.status,
   isPlugin: true,
   async run(line, { env, print }) {
-    const found = await findExporter(textOf(line, "url"), env);
-    if (!found.status) {
+    const { exporter, failures } = await findExporter(line, env);
+    if (exporter === undefined) {
       print("VOTEQUORUM UNKNOWN: no exporter answers");
-      found.problems.flatMap((text) => paragraph("- ", text)).forEach(print);
+      bullets(failures.map(failureText)).forEach(print);
       return exitCodes.UNKNOWN;
     }
-    const { status } = found;
-    const nodes = line.flags.has("cluster") ? await askNodes(found) : undefined;
-    const report = nodes ? clusterReport(nodes, status) : nodeReport(status);
+    const report = line.flags.has("cluster")
+      ? await clusterReport(exporter, env)
+      : nodeReport(exporter);
     if (line.flags.has("json")) {
-      print(printable(JSON.stringify(nodes ?? status)));
+      print(printable(JSON.stringify(report.json)));
     } else {
-      print(`VOTEQUORUM ${report.state}: ${printable(report.headline)}`);
+      print(`VOTEQUORUM ${report.health}: ${printable(report.headline)}`);
       report.details.forEach(print);
     }
-    return exitCodes[report.state];
+    return exitCodes[report.health];
   },
 };
 
-/** The cluster as seen from one node. */
-function nodeReport(status: StatusDocument): Report {
-  const { quorum, problems } = status;
+function nodeReport({ status, json }: FirstExporter): Report {
   return {
-    state: judge(quorum),
-    headline: status.summary,
-    details: [
-      ...[...(quorum?.causes ?? []), ...problems].flatMap((text) =>
-        paragraph("- ", text),
-      ),
-      "",
-      ...table(facts(status)),
-      ...(quorum === null ? [] : ["", ...table(nodeRows(status, quorum))]),
-    ],
+    health: healthOf(status),
+    headline: healthSummary(status),
+    details: nodeDetails(status),
+    json,
   };
 }
 
-function judge(quorum: StatusQuorum | null): Report["state"] {
-  if (quorum === null) return "UNKNOWN";
-  if (!quorum.quorate || quorum.blockedSince) return "CRITICAL";
-  return quorum.nodeFailuresTolerated === 0 ? "WARNING" : "OK";
-}
-
-function facts(status: StatusDocument): readonly Row[] {
-  const { clusterName, nodeName, config, quorum, counters } = status;
-  const rows: Row[] = [
-    ["Cluster", clusterName ?? (config ? "without a name" : "unknown")],
-    ["Seen from", nodeName ?? "unknown"],
-  ];
-  if (quorum !== null) {
-    const { totalVotes, expectedVotes, quorumVotes, qdevice } = quorum;
-    rows.push(
-      ["Votes", `${totalVotes} of ${expectedVotes}, ${quorumVotes} needed`],
-      ["Flags", quorum.flags.join(" ")],
-    );
-    if (qdevice !== null) {
-      rows.push(["Quorum device", qdevice.voting ? "votes" : "does not vote"]);
-    }
-  }
-  if (counters?.lastQuorumLoss) {
-    const { quorumLost, lastQuorumLoss } = counters;
-    rows.push(["Quorum lost", `${lastQuorumLoss}, ${quorumLost} in all`]);
-  }
-  return rows;
-}
-
-function nodeRows(
-  { links }: StatusDocument,
-  { nodes }: StatusQuorum,
-): readonly Row[] {
-  const linkText = (nodeId: number) =>
-    links
-      .filter((link) => link.nodeId === nodeId)
-      .map(({ link, connected }) => `link ${link} ${connected ? "up" : "DOWN"}`)
-      .join(", ");
-  return [
-    ["ID", "NODE", "STATE", "VOTES", "LINKS"],
-    ...nodes.map(({ nodeId, name, state, votes }) => {
-      const shown = state === "member" ? state : state.toUpperCase();
-      return [nodeId, name, shown, votes ?? "", linkText(nodeId)];
-    }),
-  ];
+async function clusterReport(
+  first: FirstExporter,
+  env: Environment,
+): Promise<Report> {
+  const { status, isLocal } = first;
+  const nodes = await askNodes(first);
+  const state = compareViews(nodes, status);
+  const host = thisHost(env);
+  // Only a command on the node itself can see these reasons for a failure.
+  const hostChecks =
+    isLocal && state.health !== "OK"
+      ? [
+          ...(await checkRingAddresses(host, status, nodes)),
+          ...(await checkSharedMemory(host)),
+        ]
+      : [];
+  return {
+    health: state.health,
+    headline: state.headline,
+    details: clusterDetails({ first: status, nodes, state, hostChecks }),
+    json: nodes.map(({ nodeId, label, failure, exporter }) => ({
+      nodeId,
+      name: label,
+      error: failure?.reason ?? null,
+      status: exporter?.json ?? null,
+    })),
+  };
 }

@@ -57,7 +57,9 @@ export function readCommandLine(
     if (flag === undefined) throw unknownArgument(word, syntax);
     const isSwitch = flag.value === undefined;
     if (isSwitch && inline !== undefined) {
-      throw new UsageError(`--${name} takes no value, but got "${inline}"`);
+      throw new UsageError(
+        `--${name} takes no value, but got "${withoutSecrets(inline)}"`,
+      );
     }
     const value = isSwitch ? "" : (inline ?? rest.shift());
     if (value === undefined) {
@@ -99,7 +101,7 @@ function unknownArgument(word: string, { flags }: Syntax): UsageError {
   const names = flags.flatMap(spellings).map((name) => `--${name}`);
   const meant = nearest(typed, names);
   const hint = meant === undefined ? "see --help" : `did you mean ${meant}?`;
-  return new UsageError(`Unknown flag ${typed}: ${hint}`);
+  return new UsageError(`Unknown flag ${withoutSecrets(typed)}: ${hint}`);
 }
 
 /** The name that was probably meant. */

@@ -32,3 +32,7 @@ export function paragraph(label: string, words: string): readonly string[] {
   }
   return [...lines, line.trimEnd()];
 }
+
+export function bullets(items: readonly string[]): readonly string[] {
+  return items.flatMap((text) => paragraph("- ", text));
+}

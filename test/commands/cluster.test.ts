@@ -1,21 +1,9 @@
 // `status --cluster` and `doctor` on real clusters.
-import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
-import { program, startExporters } from "../../lab/exporter.ts";
-import { until } from "../../lab/until.ts";
-
-/** Resolves with the output as one line once it matches. Its last word is the exit code. */
-function says(node: ClusterNode, command: string, pattern: RegExp) {
-  const words = [process.execPath, ...program, command].join(" ");
-  return until(`${command} on ${node.name}: ${pattern}`, async () => {
-    const output = await node.run(`code=0; ${words} || code=$?; echo $code`);
-    const line = output.trim().replace(/\s+/g, " ");
-    assert.match(line, pattern);
-    return line;
-  });
-}
+import { startCluster } from "../../lab/cluster.ts";
+import { startExporters } from "../../lab/exporter.ts";
+import { says } from "../doctor/says.ts";
 
 test("a node that is cut off does not call the others down; doctor fails there, and after a refused reload", async () => {
   await using cluster = await startCluster({ nodes: 3 });
@@ -28,7 +16,7 @@ test("a node that is cut off does not call the others down; doctor fails there, 
   await says(
     cutOff,
     "status --cluster",
-    /^VOTEQUORUM CRITICAL: no quorum on node1 - no answer from node2, node3: there may be quorum, .* 2$/,
+    /^VOTEQUORUM CRITICAL: no quorum on node1 - No answer from node2, node3: there may be quorum, .* 2$/,
   );
   await says(cutOff, "doctor", /FAIL .*no quorum, 1 of 3 votes.* 1$/);
 

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ClusterNode, startCluster } from "../../../lab/cluster.ts";
-import { program, startExporter } from "../../../lab/exporter.ts";
+import { startExporter } from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
+import { says } from "../../doctor/says.ts";
 
 /** Runs the program on a node. Resolves with its output, and rejects if the exit code differs. */
 async function run(
@@ -10,8 +12,9 @@ async function run(
   command: string,
   exitCode: number,
 ): Promise<string> {
-  const words = [process.execPath, ...program, command].join(" ");
-  return node.run(`code=0; ${words} || code=$?; [ $code = ${exitCode} ]`);
+  const outcome = await runCommand(node, command.split(" "));
+  assert.equal(outcome.exitCode, exitCode, outcome.stdout + outcome.stderr);
+  return outcome.stdout;
 }
 
 test("status and doctor report a healthy cluster, a quorum loss and a frozen corosync", async () => {
@@ -35,8 +38,8 @@ test("status and doctor report a healthy cluster, a quorum loss and a frozen cor
     );
   await other.cut();
   // Two of three nodes tolerate no failure.
-  await becomes("status", 1);
-  assert.match(await run(node, "status --cluster", 1), /no answer from node3/);
+  await says(node, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 votes.* 1$/);
+  await says(node, "status --cluster", /no answer from node3.* 1$/);
   await other.heal();
   await becomes("status", 0);
   node.corosync.freeze();

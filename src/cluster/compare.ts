@@ -1,0 +1,73 @@
+// What the comparisons between nodes share.
+import type { StatusDocument, StatusQuorum } from "../api/status.ts";
+import type { Severity } from "../quorum/finding.ts";
+
+export interface NodeStatus {
+  readonly nodeId: number;
+  readonly name: string;
+  /** null if its exporter cannot be queried. */
+  readonly status: StatusDocument | null;
+}
+
+/** The cluster as seen by a node whose corosync answers. */
+export interface View extends NodeStatus {
+  readonly status: StatusDocument;
+  readonly quorum: StatusQuorum;
+}
+
+/** What follows from the views of several nodes. */
+export interface Conclusion<Code extends string = string> {
+  readonly code: Code;
+  readonly severity: Severity;
+  /** A clause that can be a headline: "no quorum on node1, node2". */
+  readonly text: string;
+  /** Whole sentences. */
+  readonly advice?: string;
+}
+
+export interface Group<Item> {
+  readonly value: string;
+  readonly items: readonly Item[];
+}
+
+export function viewsOf(nodes: readonly NodeStatus[]): readonly View[] {
+  return nodes.flatMap(({ nodeId, name, status }) =>
+    status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
+  );
+}
+
+/** Why exporters that answer cannot read corosync, in one paragraph for each reason. */
+export function explainMissingViews(
+  nodes: readonly NodeStatus[],
+): readonly string[] {
+  return groupBy(nodes, ({ status }) =>
+    status?.quorum === null ? status.summary : undefined,
+  ).map(({ value, items }) => `${namesOf(items)}: ${value}.`);
+}
+
+/** Items whose value is unknown are left out. */
+export function groupBy<Item>(
+  items: readonly Item[],
+  valueOf: (item: Item) => string | undefined,
+): readonly Group<Item>[] {
+  const groups = new Map<string, { value: string; items: Item[] }>();
+  for (const item of items) {
+    const value = valueOf(item);
+    if (value === undefined) continue;
+    const group = groups.get(value) ?? { value, items: [] };
+    group.items.push(item);
+    groups.set(value, group);
+  }
+  return [...groups.values()];
+}
+
+export function namesOf(nodes: readonly { readonly name: string }[]): string {
+  return nodes.map(({ name }) => name).join(", ");
+}
+
+export function conclusionText({ text, advice = "" }: Conclusion): string {
+  const sentence = text.replace(/^(?!corosync)./, (letter) =>
+    letter.toUpperCase(),
+  );
+  return `${sentence}. ${advice}`.trimEnd();
+}

@@ -1,0 +1,107 @@
+// What `status --cluster` prints below its first line.
+import { findingsOf } from "../api/findings.ts";
+import type { StatusDocument } from "../api/status.ts";
+import type { ClusterState } from "../cluster/compare-views.ts";
+import {
+  conclusionText,
+  explainMissingViews,
+  groupBy,
+  namesOf,
+  viewsOf,
+} from "../cluster/compare.ts";
+import { explainFailures } from "../cluster/failure.ts";
+import { memberIds } from "../cluster/members.ts";
+import type { NodeAnswer } from "../cluster/peers.ts";
+import type { Check } from "../doctor/check.ts";
+import { bullets, type Row, table } from "../help/layout.ts";
+import { ownName } from "./status-node.ts";
+
+export interface ClusterFacts {
+  /** Of the exporter that was asked first. */
+  readonly first: StatusDocument;
+  readonly nodes: readonly NodeAnswer[];
+  readonly state: ClusterState;
+  readonly hostChecks: readonly Check[];
+}
+
+export function clusterDetails({
+  first,
+  nodes,
+  state,
+  hostChecks,
+}: ClusterFacts): readonly string[] {
+  const notes = [
+    ...conclusionNotes(state),
+    ...hostChecks.map(({ text }) => `${ownName(first)}: ${text}`),
+    ...explainFailures(nodes),
+    ...explainMissingViews(nodes),
+    ...findingNotes(nodes),
+  ];
+  const isExplainedAbove =
+    first.quorum === null && nodes.some(({ status }) => status === first);
+  if (state.health !== "OK" && !isExplainedAbove) {
+    notes.push(`Seen from ${ownName(first)}: ${first.summary}.`);
+  }
+  return [
+    ...bullets(notes),
+    ...(nodes.length === 0 ? [] : ["", ...table(nodeRows(nodes))]),
+  ];
+}
+
+function conclusionNotes({
+  health,
+  conclusions,
+}: ClusterState): readonly string[] {
+  return conclusions.flatMap((conclusion, index) => {
+    const isHeadline = index === 0 && health !== "OK";
+    return isHeadline ? (conclusion.advice ?? []) : conclusionText(conclusion);
+  });
+}
+
+/** What single nodes have noticed. Many see the same fault, so each message and each step is printed once. */
+function findingNotes(nodes: readonly NodeAnswer[]): readonly string[] {
+  const findings = viewsOf(nodes).flatMap(({ name, status }) =>
+    findingsOf(status).map((finding) => ({ ...finding, name })),
+  );
+  const printedSteps = new Set<string>();
+  return groupBy(findings, ({ message }) => message).map(
+    ({ value: message, items }) => {
+      const sentences = [message];
+      for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {
+        if (!printedSteps.has(step)) sentences.push(step);
+        printedSteps.add(step);
+      }
+      return `${namesOf(items)}: ${sentences.join(" ")}`;
+    },
+  );
+}
+
+/** The last column lists the members that a node sees, such as "1 2 - 4", or why that is unknown. */
+function nodeRows(nodes: readonly NodeAnswer[]): readonly Row[] {
+  const seenByAny = new Set(
+    viewsOf(nodes).flatMap(({ quorum }) => memberIds(quorum)),
+  );
+  return [
+    ["ID", "NODE", "QUORUM", "VOTES", "CONFIG", "SEES"],
+    ...nodes.map(({ nodeId, name, status, failure }) => {
+      if (!status?.quorum) {
+        const reason = failure?.reason ?? "no answer from corosync";
+        const note = seenByAny.has(nodeId) ? " (others see it)" : "";
+        return [nodeId, name, "?", "", "", reason + note];
+      }
+      const { quorum, config } = status;
+      const members = memberIds(quorum);
+      const sees = nodes.map(({ nodeId: id }) =>
+        members.includes(id) ? String(id) : "-".padStart(String(id).length),
+      );
+      return [
+        nodeId,
+        name,
+        quorum.quorate ? "yes" : "NO",
+        `${quorum.totalVotes} of ${quorum.expectedVotes}`,
+        config?.version ?? "-",
+        sees.join(" "),
+      ];
+    }),
+  ];
+}

@@ -1,0 +1,76 @@
+// What `status` prints below its first line: the cluster as one node sees it.
+import { findingsOf } from "../api/findings.ts";
+import { namedNodes, ownNodeId } from "../api/node-names.ts";
+import type { StatusDocument, StatusQuorum } from "../api/status.ts";
+import { bullets, type Row, table } from "../help/layout.ts";
+import { findingText } from "../quorum/finding.ts";
+import { dateText } from "../text.ts";
+
+export function nodeDetails(status: StatusDocument): readonly string[] {
+  const { quorum, problems } = status;
+  return [
+    ...bullets([...findingsOf(status).map(findingText), ...problems]),
+    "",
+    ...table(factRows(status)),
+    ...(quorum === null ? [] : ["", ...table(nodeRows(status, quorum))]),
+  ];
+}
+
+/** Of the node that `status` is from. */
+export function ownName(status: StatusDocument): string {
+  const ownId = ownNodeId(status);
+  const node = namedNodes(status).find(({ nodeId }) => nodeId === ownId);
+  return node?.name ?? status.nodeName ?? status.hostname ?? "unknown";
+}
+
+function factRows(status: StatusDocument): readonly Row[] {
+  const { clusterName, config, quorum, counters } = status;
+  const rows: Row[] = [
+    ["Cluster", clusterName ?? (config ? "without a name" : "unknown")],
+    ["Seen from", ownName(status)],
+  ];
+  if (quorum !== null) {
+    const { totalVotes, expectedVotes, quorumVotes, qdevice, flags } = quorum;
+    rows.push(
+      ["Votes", `${totalVotes} of ${expectedVotes}, ${quorumVotes} needed`],
+      ["Flags", flags.join(" ") || "none"],
+    );
+    if (qdevice !== null) {
+      rows.push(["Quorum device", qdevice.voting ? "votes" : "does not vote"]);
+    }
+  }
+  if (counters?.lastQuorumLoss) {
+    const { quorumLost, lastQuorumLoss } = counters;
+    const times =
+      quorumLost === 1 ? "once," : `${quorumLost} times, most recently`;
+    rows.push([
+      "Quorum lost",
+      `${times} at ${dateText(Date.parse(lastQuorumLoss))} UTC`,
+    ]);
+  }
+  return rows;
+}
+
+function nodeRows(
+  status: StatusDocument,
+  { nodes }: StatusQuorum,
+): readonly Row[] {
+  const names = new Map(
+    namedNodes(status).map(({ nodeId, name }) => [nodeId, name]),
+  );
+  const linkText = (nodeId: number) =>
+    status.links
+      .filter((link) => link.nodeId === nodeId)
+      .map(({ link, connected }) => `link ${link} ${connected ? "up" : "DOWN"}`)
+      .join(", ");
+  return [
+    ["ID", "NODE", "STATE", "VOTES", "LINKS"],
+    ...nodes.map(({ nodeId, name, state, votes }) => [
+      nodeId,
+      names.get(nodeId) ?? name,
+      state === "member" ? state : state.toUpperCase(),
+      votes ?? "",
+      linkText(nodeId),
+    ]),
+  ];
+}

@@ -1,0 +1,22 @@
+/** A warning does not fail `doctor`, because the cluster works, and may be set up like that on purpose. */
+export type Outcome = "passed" | "warning" | "failed";
+
+export interface Check {
+  /** What was checked. */
+  readonly code: string;
+  readonly outcome: Outcome;
+  /** What was found, then what to do about it. */
+  readonly text: string;
+}
+
+export function passed(code: string, text: string): Check {
+  return { code, outcome: "passed", text };
+}
+
+export function warning(code: string, text: string): Check {
+  return { code, outcome: "warning", text };
+}
+
+export function failed(code: string, text: string): Check {
+  return { code, outcome: "failed", text };
+}

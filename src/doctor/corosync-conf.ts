@@ -1,0 +1,38 @@
+// The few keys of corosync.conf that the checks need. Whether the file is valid is for `corosync -t` to say.
+
+export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
+
+export interface CorosyncConf {
+  readonly clusterName: string | undefined;
+  readonly logFile: string | undefined;
+  readonly nodes: readonly ListedNode[];
+}
+
+export interface ListedNode {
+  /** With udpu, nodes need none. */
+  readonly nodeId: number | undefined;
+  readonly name: string | undefined;
+  readonly addresses: readonly string[];
+}
+
+export function parseCorosyncConf(text: string): CorosyncConf {
+  const sections = text.matchAll(/^[ \t]*node\s*\{([^]*?)^[ \t]*\}/gm);
+  return {
+    clusterName: valuesOf(text, "cluster_name").at(-1),
+    logFile: valuesOf(text, "logfile")[0],
+    nodes: [...sections].map(([, section = ""]) => ({
+      nodeId: valuesOf(section, "nodeid")
+        .map((id) => Number.parseInt(id, 10))
+        .at(-1),
+      name: valuesOf(section, "name").at(-1),
+      addresses: valuesOf(section, "ring\\d_addr"),
+    })),
+  };
+}
+
+function valuesOf(text: string, keyPattern: string): readonly string[] {
+  const lines = text.matchAll(
+    new RegExp(`^[ \\t]*${keyPattern}[ \\t]*:(.*)`, "gm"),
+  );
+  return [...lines].map(([, value = ""]) => value.trim());
+}

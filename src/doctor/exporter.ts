@@ -1,0 +1,122 @@
+// What the running exporter reports. It sees corosync and the receivers with its own user and sandbox, unlike root.
+import { findingsOf, hasCode } from "../api/findings.ts";
+import { isWorking } from "../api/health.ts";
+import type {
+  AlertmanagerStatus,
+  ReceiverStatus,
+  StatusDocument,
+} from "../api/status.ts";
+import type { FindingCode } from "../quorum/explain.ts";
+import { findingText } from "../quorum/finding.ts";
+import { type Check, failed, passed, warning } from "./check.ts";
+
+/** With these findings, something is broken now, even if there is quorum. */
+const FAULTS: readonly FindingCode[] = [
+  "reload-refused",
+  "bound-to-loopback",
+  "member-unreachable",
+  "qdevice-not-running",
+  "qdevice-not-voting",
+];
+
+export function checkQuorum(status: StatusDocument): readonly Check[] {
+  const { quorum, summary } = status;
+  if (quorum === null)
+    return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
+  const works = isWorking(status);
+  return [
+    works
+      ? passed("quorum", `corosync answers: ${summary}`)
+      : failed(
+          "quorum",
+          `The cluster is not working on this node: ${summary}. To see what happened, run "votequorum-exporter why".`,
+        ),
+    ...findingsOf(status).map((finding) => {
+      const report = works && !hasCode(finding, ...FAULTS) ? warning : failed;
+      return report(finding.code, findingText(finding));
+    }),
+  ];
+}
+
+export function checkExporter({
+  up,
+  clusterName,
+  config,
+  counters,
+  problems,
+}: StatusDocument): readonly Check[] {
+  const checks = problems.map((text) => failed("exporter", text));
+  if (up && config === null) {
+    checks.push(
+      failed(
+        "cmap",
+        "Cannot read the cluster and node names from cmap. Check the exporter's log.",
+      ),
+    );
+  }
+  if (config !== null && clusterName === null) {
+    checks.push(
+      failed(
+        "cluster-name",
+        "Prometheus raises no alerts about this node, because corosync runs without a cluster name. Set totem.cluster_name in corosync.conf, then restart corosync.",
+      ),
+    );
+  }
+  if (counters === null) {
+    checks.push(
+      failed(
+        "journal",
+        "The journal has not been read yet. If this lasts, check its disk.",
+      ),
+    );
+  }
+  return checks;
+}
+
+export function checkReceivers({
+  alertmanagers,
+  receivers = [],
+}: StatusDocument): readonly Check[] {
+  // `alertmanagers` also has their clocks, and is all that version 0.1.0 reports.
+  const others = receivers.filter(({ kind }) => kind !== "alertmanager");
+  const checks = [
+    ...alertmanagers.map(checkAlertmanager),
+    ...others.map(checkReceiver),
+  ];
+  if (
+    alertmanagers.length === 0 &&
+    others.every(({ kind }) => kind === "heartbeat")
+  ) {
+    checks.push(
+      warning(
+        "no-receiver",
+        "This node can notify nobody when it loses quorum. Set --alertmanager.url or --webhook.url, unless you rely on alerts from outside the cluster.",
+      ),
+    );
+  }
+  return checks;
+}
+
+function checkAlertmanager({
+  url,
+  error,
+  clockSkewSeconds,
+}: AlertmanagerStatus): Check {
+  const title = `Alertmanager ${url}`;
+  if (error !== null) return failed("receiver", `${title}: ${error}`);
+  if (clockSkewSeconds === null) return passed("receiver", title);
+  return failed(
+    "receiver",
+    `${title}: its clock differs by ${Math.abs(clockSkewSeconds)} s. Enable NTP on both hosts.`,
+  );
+}
+
+function checkReceiver({ kind, name, error, sent }: ReceiverStatus): Check {
+  const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
+  if (error !== null) return failed("receiver", `${title}: ${error}`);
+  if (sent > 0) return passed("receiver", title);
+  return passed(
+    "receiver",
+    `${title}: not used since the exporter started. To test it, run "votequorum-exporter test-alert".`,
+  );
+}

@@ -1,0 +1,80 @@
+// Whether corosync decides before a watchdog resets the node.
+import type { StatusDocument } from "../api/status.ts";
+import { type Check, passed, warning } from "./check.ts";
+import type { Host } from "./host.ts";
+
+const PROXMOX_WATCHDOG_SECONDS = 60;
+/** Above this, Proxmox VE's manual suggests lowering the token coefficient. */
+const PROXMOX_SUGGESTED_SECONDS = 30;
+const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
+const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
+
+export async function checkWatchdogs(
+  host: Host,
+  status: StatusDocument,
+): Promise<readonly Check[]> {
+  return [
+    ...(await checkProxmox(host, status)),
+    ...(await checkSbd(host, status)),
+  ];
+}
+
+/** On Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
+async function checkProxmox(
+  host: Host,
+  { config }: StatusDocument,
+): Promise<readonly Check[]> {
+  if (!config?.totem || (await host.read("/etc/pve")).state === "missing")
+    return [];
+  const { tokenTimeoutSeconds, consensusTimeoutSeconds } = config.totem;
+  const seconds = Number(
+    (tokenTimeoutSeconds + consensusTimeoutSeconds).toFixed(1),
+  );
+  const fact = `token + consensus is ${seconds} s`;
+  const watchdog = `Proxmox VE's ${PROXMOX_WATCHDOG_SECONDS} s watchdog`;
+  if (seconds <= PROXMOX_SUGGESTED_SECONDS) {
+    return [passed("proxmox-watchdog", `${fact}, well within ${watchdog}`)];
+  }
+  const risk =
+    seconds >= PROXMOX_WATCHDOG_SECONDS
+      ? `too long for ${watchdog}: when one node fails, all nodes with active HA can be reset`
+      : `more than half of ${watchdog}: if recovery from a node failure is delayed, all nodes with active HA can be reset`;
+  return [
+    warning(
+      "proxmox-watchdog",
+      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s by lowering token_coefficient or token in /etc/pve/corosync.conf.`,
+    ),
+  ];
+}
+
+async function checkSbd(
+  host: Host,
+  { config, quorum }: StatusDocument,
+): Promise<readonly Check[]> {
+  if (config === null || !quorum?.qdevice) return [];
+  const watchdogSeconds = await sbdWatchdogSeconds(host);
+  const syncSeconds =
+    Number(
+      config.quorum["quorum.device.sync_timeout"] ?? DEFAULT_SYNC_TIMEOUT_MS,
+    ) / 1_000;
+  if (watchdogSeconds === undefined || syncSeconds <= watchdogSeconds)
+    return [];
+  return [
+    warning(
+      "sbd-watchdog",
+      `SBD_WATCHDOG_TIMEOUT (${watchdogSeconds} s) is shorter than the quorum device's sync_timeout (${syncSeconds} s), so SBD does not trust this quorum. Raise the former, or lower the latter.`,
+    ),
+  ];
+}
+
+/** undefined if SBD is not running, or uses disks, which have their own timeout. */
+async function sbdWatchdogSeconds(host: Host): Promise<number | undefined> {
+  if ((await host.read("/run/sbd.pid")).text === "") return undefined;
+  const files = await Promise.all(
+    ["/etc/default/sbd", "/etc/sysconfig/sbd"].map(host.read),
+  );
+  const settings = files.map(({ text }) => text).join("\n");
+  if (/^SBD_DEVICE=["']?\//m.test(settings)) return undefined;
+  const [, seconds] = /^SBD_WATCHDOG_TIMEOUT=["']?(\d+)/m.exec(settings) ?? [];
+  return Number(seconds ?? DEFAULT_SBD_WATCHDOG_SECONDS);
+}

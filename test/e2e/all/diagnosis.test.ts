@@ -1,0 +1,185 @@
+// `status` and `doctor` name the reason when a real cluster does not form or does not work.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startCluster } from "../../../lab/cluster.ts";
+import { startExporter, startExporters } from "../../../lab/exporter.ts";
+import { until } from "../../../lab/until.ts";
+import { assertExample } from "../../docs/example.ts";
+import { says } from "../../doctor/says.ts";
+
+const CONF = "/etc/corosync/corosync.conf";
+
+test("a full /dev/shm is named, before and after the exporter has to reconnect", async () => {
+  await using cluster = await startCluster({
+    nodes: 2,
+    quorum: { two_node: 1 },
+  });
+  const [full, other] = [cluster.node(1), cluster.node(2)];
+  const exporter = await startExporter(full);
+  await startExporter(other);
+  assertExample(
+    "doctor",
+    await says(
+      full,
+      "doctor",
+      /corosync answers.* can query node2 later This node.* 0$/,
+    ),
+  );
+  // Each node has a /dev/shm of its own.
+  const fill = "cat /dev/zero >>/dev/shm/filler || true";
+  await full.run(`mount -o remount,size=32m /dev/shm; ${fill}`);
+  await says(full, "doctor", /corosync answers.* FAIL \/dev\/shm is full.* 1$/);
+  await exporter.service.stop();
+  await until("corosync has freed the exporter's buffers", () =>
+    full.run("! ls /dev/shm/qb-*/qb-request-*"),
+  );
+  await full.run(fill);
+  await exporter.service.start();
+  await says(full, "status", /^VOTEQUORUM UNKNOWN: .*\/dev\/shm.* 3$/);
+  await says(other, "status --cluster", /- node1: .*\/dev\/shm.* 1$/);
+});
+
+test("a corosync-qdevice that is not running is told apart from one that is not connected", async () => {
+  await using cluster = await startCluster({
+    nodes: 2,
+    qdevice: true,
+    start: false,
+  });
+  await cluster.qnetd.stop();
+  await cluster.node(1).boot();
+  await cluster.node(2).corosync.start();
+  await startExporters(cluster);
+  await says(
+    cluster.node(1),
+    "doctor",
+    /corosync answers.* FAIL .*not connected to corosync-qnetd.*5403.* 1$/,
+  );
+  await says(
+    cluster.node(2),
+    "doctor",
+    /corosync answers.* FAIL .*corosync-qdevice is not running.* 1$/,
+  );
+  await says(
+    cluster.node(2),
+    "status --cluster",
+    /node1: .*not connected.* node2: .*not running.* 1$/,
+  );
+});
+
+test("the authkey is named when nodes with different keys never meet", async () => {
+  await using cluster = await startCluster({
+    nodes: 2,
+    start: false,
+    totem: { crypto_cipher: "aes256", crypto_hash: "sha256" },
+  });
+  for (const node of cluster.nodes) {
+    await node.run("head -c 256 /dev/urandom >/etc/corosync/authkey");
+    await node.boot();
+  }
+  await startExporters(cluster);
+  await says(
+    cluster.node(2),
+    "status --cluster",
+    /sha256sum \/etc\/corosync\/authkey.* 2$/,
+  );
+  await says(
+    cluster.node(2),
+    "doctor",
+    /sha256sum \/etc\/corosync\/authkey.* 1$/,
+  );
+});
+
+test("nodes without a name are shown by their host name, and one that resolves to loopback is named", async () => {
+  await using cluster = await startCluster({
+    nodes: 2,
+    start: false,
+    names: false,
+    totem: { transport: "udpu" },
+    quorum: { two_node: 1 },
+  });
+  const hosts = "10.0.0.1 lb1.example\n10.0.0.2 lb2.example\n";
+  for (const each of cluster.nodes) {
+    await each.writeFile("/etc/hosts", hosts);
+    await each.run(`sed -i -E 's/10.0.0.([12])/lb\\1.example/' ${CONF}`);
+    await each.boot();
+  }
+  await startExporters(cluster);
+  const node = cluster.node(1);
+  await says(
+    node,
+    "status",
+    /Seen from lb1.example .* 2 lb2.example member .* 0$/,
+  );
+  await says(node, "status --cluster", / 2 lb2.example yes .* 0$/);
+  await says(node, "status --cluster --json", /^\[\{"nodeId":1,"name":"1",/);
+
+  await node.writeFile("/etc/hosts", hosts.replace("10.0.0.1", "127.0.0.1"));
+  await says(
+    node,
+    "doctor",
+    /later .*lb1.example \(127.0.0.1\) is a loopback.* 0$/,
+  );
+  await node.corosync.stop();
+  await node.corosync.start();
+  await says(
+    node,
+    "doctor",
+    /FAIL corosync is bound to the loopback address 127.0.0.1.* 1$/,
+  );
+  await says(
+    cluster.node(2),
+    "status --cluster",
+    /lb1.example: corosync is bound to the loopback.* 2$/,
+  );
+});
+
+test("a ring address that is not on its host, and differs between the nodes, is named", async () => {
+  await using cluster = await startCluster({ nodes: 2, start: false });
+  const [wrong, other] = [cluster.node(1), cluster.node(2)];
+  await wrong.run(`sed -i 's/10.0.0.1$/10.0.0.77/' ${CONF}`);
+  await Promise.all([wrong.boot(), other.boot()]);
+  await startExporters(cluster);
+  for (const command of ["doctor", "status --cluster"]) {
+    await says(wrong, command, /10.0.0.77 is not on this host/);
+    await says(
+      other,
+      command,
+      /addresses of node1 differ: 10.0.0.77 on node1; 10.0.0.1 on node2/,
+    );
+  }
+});
+
+test("status is not OK while corosync waits for consensus and still counts a dead node", async () => {
+  await using cluster = await startCluster({
+    nodes: 3,
+    totem: { token: 3000, consensus: 300_000 },
+  });
+  await startExporters(cluster);
+  const node = cluster.node(1);
+  await says(node, "status", /^VOTEQUORUM OK/);
+  await cluster.node(3).powerOff();
+  const status = await says(
+    node,
+    "status",
+    /^VOTEQUORUM CRITICAL: .*the token is lost.* 2$/,
+  );
+  assert.match(status, /^3 +node3 +member/m);
+  await says(
+    node,
+    "status --cluster",
+    /^VOTEQUORUM CRITICAL: the token is lost.* 2$/,
+  );
+  await says(node, "doctor", /FAIL .*the token is lost.* 1$/);
+});
+
+test("doctor names the node with a smaller MTU", async () => {
+  await using cluster = await startCluster({ nodes: 3, start: false });
+  await cluster.node(3).impair({ mtuBytes: 1200 });
+  await Promise.all(cluster.nodes.map((node) => node.corosync.start()));
+  await startExporters(cluster);
+  await says(
+    cluster.node(3),
+    "doctor",
+    /later The MTUs of link 0 differ: 14\d\d .* on node1, node2; 11\d\d .* on node3\..* 0$/,
+  );
+});

@@ -1,0 +1,100 @@
+// The program in shell scripts, started through packaging/start.sh.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { launchCommand } from "../../lab/launcher.ts";
+import { type Outcome, outcomeOf } from "../../lab/process.ts";
+import { partition } from "../api/statuses.ts";
+import { folderOf, serve } from "../http/serve.ts";
+
+/** In the script, "$@" is the program. */
+function shell(script: string): Promise<Outcome> {
+  return outcomeOf(
+    spawn(
+      "bash",
+      ["-o", "pipefail", "-c", script, "bash", ...launchCommand()],
+      { stdio: ["ignore", "pipe", "pipe"] },
+    ),
+  );
+}
+
+/** Many times what a pipe holds. */
+const longStatus = { ...partition, problems: ["x".repeat(500_000)] };
+
+async function longOutput(t: TestContext): Promise<string> {
+  const { port } = await serve(t, {}, { status: () => longStatus });
+  return `"$@" status --json --url=http://127.0.0.1:${port}`;
+}
+
+test("a slow reader gets the whole output", async (t) => {
+  // The shell reads a pipe one byte at a time.
+  const { stdout, exitCode } = await shell(
+    `${await longOutput(t)} | { read -r line; printf %s "$line"; }`,
+  );
+  assert.deepEqual(JSON.parse(stdout), longStatus);
+  assert.equal(exitCode, 2);
+});
+
+test("a reader that leaves early causes no message, and does not change the exit code", async (t) => {
+  assert.deepEqual(await shell(`${await longOutput(t)} | head -c 1`), {
+    exitCode: 2,
+    stdout: "{",
+    stderr: "",
+  });
+});
+
+test("output that cannot be written is reported in one line, and is no success", async () => {
+  const { exitCode, stderr } = await shell('"$@" --help >/dev/full');
+  assert.match(stderr, /^votequorum-exporter: Cannot write .*ENOSPC.*\n$/);
+  assert.equal(exitCode, 3);
+});
+
+test("only the services have a small heap", async (t) => {
+  const folder = folderOf(t, {
+    "heap.cjs":
+      'console.log(require("v8").getHeapStatistics().heap_size_limit); process.exit();',
+  });
+  async function heapMiB(args: string) {
+    const { stdout } = await shell(
+      `NODE_OPTIONS=--require=${join(folder, "heap.cjs")} "$@" ${args}`,
+    );
+    return Number.parseFloat(stdout) / 2 ** 20;
+  }
+  for (const args of ["", "--log.level=warn", "qnetd"])
+    assert.ok((await heapMiB(args)) < 64, args);
+  for (const args of ["why", "status --cluster"])
+    assert.ok((await heapMiB(args)) > 200, args);
+});
+
+test("help is about the command that was named", async () => {
+  for (const args of ["why --help", "why node1 -h", "help why"]) {
+    const { exitCode, stdout } = await shell(`"$@" ${args}`);
+    assert.match(stdout, /^usage: votequorum-exporter why /);
+    assert.equal(exitCode, 0);
+  }
+});
+
+test("--config.check warns if nobody will be paged, and lists receivers without their secrets", async (t) => {
+  const empty = join(folderOf(t, { empty: "" }), "empty");
+  const nobody = await shell(
+    `"$@" --config.check --alertmanager.config.file=${empty}`,
+  );
+  assert.match(nobody.stdout, /^Warning: .*page nobody/m);
+  assert.equal(nobody.exitCode, 0);
+  const { stdout } = await shell(
+    '"$@" --config.check --webhook.url=https://hook.test/secret --heartbeat.url=https://ping.test/secret',
+  );
+  assert.match(stdout, /^Webhook: .*hook.test.*\nHeartbeat: .*ping.test/m);
+  assert.doesNotMatch(stdout, /secret|Warning/);
+});
+
+test("a misplaced argument is quoted without secrets and escape sequences", async () => {
+  for (const before of ["", "--config.check ", "status ", "--webhook.url:"]) {
+    const { stdout, stderr } = await shell(
+      `"$@" ${before}'\x1bhttps://me:secret@hook.test/secret?secret'`,
+    );
+    assert.match(stdout + stderr, /Unknown .*\\u001bhttps:/);
+    assert.doesNotMatch(stdout + stderr, /secret/);
+  }
+});
