@@ -1,14 +1,18 @@
 // Connects the parts: corosync's events update the store; pager, journal and log subscribe to its changes.
+import * as v from "valibot";
 import type { Config } from "./config/config.ts";
 import { watchCorosync } from "./corosync/watch.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import { type Server, startServer } from "./http/server.ts";
+import { addTestAlert } from "./http/test-alert.ts";
 import { statusDocument, whyUnknown } from "./api/status-document.ts";
 import type { Journal } from "./journal/journal.ts";
+import { parseSavedState } from "./journal/saved-state.ts";
 import { type Log, logChange } from "./log.ts";
 import { createMetrics } from "./metrics/metrics.ts";
-import type { SavedPaging } from "./alerting/alert.ts";
+import { createClient } from "./net/client.ts";
 import { createPager } from "./notify/pager.ts";
+import type { SavedPager } from "./notify/saved.ts";
 import type { Instant } from "./quorum/corosync-event.ts";
 import { current } from "./quorum/current.ts";
 import { summary } from "./quorum/explain.ts";
@@ -23,10 +27,16 @@ import { createStore } from "./store.ts";
 /** State kept in the journal. */
 export interface Saved {
   readonly state: SavedState;
-  readonly alert: SavedPaging | undefined;
+  readonly alert: SavedPager;
 }
 
-/** Until then an alert has left. */
+/** Each part is parsed by its owner. */
+const savedSchema = v.fallback(
+  v.object({ state: v.optional(v.unknown()), alert: v.optional(v.unknown()) }),
+  {},
+);
+
+/** By then an alert has been sent. */
 const LOG_DELAY_MS = 10;
 
 export interface ExporterDeps {
@@ -37,13 +47,23 @@ export interface ExporterDeps {
   readonly hostname: string;
   /** Path of a Unix socket for root and this user. */
   readonly controlSocket: string | undefined;
-  readonly journal: Journal<Saved>;
+  readonly journal: Journal;
   readonly log: Log;
   readonly now: () => Instant;
 }
 
-/** Rejects only if it cannot listen. corosync, the disk and Alertmanagers may be unavailable. */
-export async function startExporter(config: Config, deps: ExporterDeps) {
+export interface RunningExporter {
+  /** One-line status. */
+  readonly summary: () => string;
+  /** Waits at most about 3 s for receivers, the disk and corosync. */
+  readonly close: () => Promise<void>;
+}
+
+/** Rejects only if it cannot listen. corosync, the disk and receivers may be unavailable. */
+export async function startExporter(
+  config: Config,
+  deps: ExporterDeps,
+): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
   const store = createStore(
@@ -52,19 +72,19 @@ export async function startExporter(config: Config, deps: ExporterDeps) {
   let isStopping = false;
   /** undefined until it listens on all addresses. */
   let server: Server | undefined = undefined;
-  const pager = createPager(
-    {
-      alertmanagers: config.alertmanagers,
-      externalLabels: config.externalLabels,
-      generatorUrl: () => linkTo(config, deps.hostname, server?.isTls()),
-    },
-    { log, now, onChange: saveNow },
-  );
+  const pager = createPager(config, {
+    log,
+    now,
+    createClient,
+    generatorUrl: () => linkTo(config, deps.hostname, server?.isTls()),
+    onChange: saveNow,
+  });
   const metrics = createMetrics({
     ...store,
     now,
     journalErrors: journal.errors,
     alertmanagers: pager.alertmanagers,
+    receivers: pager.receivers,
     missed: pager.missed,
     build,
   });
@@ -85,8 +105,10 @@ export async function startExporter(config: Config, deps: ExporterDeps) {
   );
   journal.restored.then(
     (restored) => {
-      pager.restore(restored?.alert);
-      store.restore(restored?.state);
+      const { alert, state } = v.parse(savedSchema, restored);
+      const options = { isStale: journal.wasStale() };
+      pager.restore(alert, options);
+      store.restore(parseSavedState(state, options));
     },
     // Not a journal: main.ts exits.
     () => undefined,
@@ -108,19 +130,25 @@ export async function startExporter(config: Config, deps: ExporterDeps) {
           isRestored: store.isRestored(),
           history: journal.history(),
           alertmanagers: pager.alertmanagers(),
+          receivers: pager.receivers(),
+          listeners: server?.listeners() ?? [],
           problems: [...(server?.problems() ?? []), ...journal.problems()],
         },
         now(),
       ),
     isReady: () => store.state().polledAt !== undefined,
-    history: journal.history,
+    state: store.state,
+    history: journal.events,
     subscribe: (listener) => journal.subscribe(listener),
     testAlert: () => pager.test(),
   };
   server = await startServer(
     { ...config, controlSocket: deps.controlSocket },
     {
-      addRoutes: (app, options) => addRoutes(app, options, routeDeps),
+      addRoutes(app, options) {
+        addTestAlert(app, options, pager.test);
+        addRoutes(app, options, routeDeps);
+      },
       log,
     },
   );
@@ -137,13 +165,11 @@ export async function startExporter(config: Config, deps: ExporterDeps) {
   }
 
   return {
-    /** One-line status. */
     summary(): string {
       const state = store.state();
       const quorum = current(state, now());
       return quorum === undefined ? whyUnknown(state) : summary(quorum);
     },
-    /** Waits at most about 3 s for Alertmanagers, the disk and corosync. */
     async close(): Promise<void> {
       isStopping = true;
       clearInterval(saveTimer);

@@ -1,29 +1,69 @@
-// `test-alert`: asks the running exporter to send a test alert, with its own configuration, user and network.
-import type { TestResult } from "../notify/pager.ts";
-import { errorText } from "../text.ts";
-import { ask, controlSocketPath } from "../cluster/client.ts";
+// `test-alert`: asks the running exporter to test every receiver, with its own configuration, user and network.
+import * as v from "valibot";
+import { type TestResult, testResultSchema } from "../api/test-alert.ts";
+import { ask, controlTarget } from "../cluster/ask.ts";
+import { failureText } from "../cluster/failure.ts";
+import { oneOf, valueOf } from "../config/command-line.ts";
+import { flagTable } from "../config/flag-table.ts";
+import { paragraph } from "../help/layout.ts";
+import { severities, type Severity } from "../quorum/finding.ts";
 import type { Command } from "./command.ts";
-import { bad, type Finding, good, printFindings } from "./layout.ts";
 
-/** Longer than the exporter waits for an Alertmanager. */
+/** Longer than the exporter waits for a receiver. */
 const TIMEOUT_MS = 30_000;
 
+interface Verdict {
+  readonly isOk: boolean;
+  readonly text: string;
+}
+
 export const command: Command = {
-  flags: { values: [], switches: [] },
-  async run(_line, { env, print }) {
-    const socketPath = controlSocketPath(env);
-    const asked = ask({ socketPath }, "POST", "/-/test-alert", TIMEOUT_MS);
-    const findings = await asked.then(examine, (error: unknown) => {
-      return [bad(`No exporter at ${socketPath}: ${errorText(error)}`)];
+  flags: flagTable["test-alert"],
+  async run(line, { env, print }) {
+    const severity = valueOf(line, "severity", oneOf(severities));
+    const { value: results, failure } = await ask(controlTarget(env), {
+      method: "POST",
+      path: `/-/test-alert?severity=${severity}`,
+      schema: v.array(testResultSchema),
+      timeoutMs: TIMEOUT_MS,
     });
-    return printFindings(findings, print);
+    const verdicts = failure
+      ? [
+          {
+            isOk: false,
+            text: `Cannot query the exporter: ${failureText(failure)}`,
+          },
+        ]
+      : verdictsOf(results, severity);
+    for (const { isOk, text } of verdicts) {
+      paragraph(isOk ? "ok    " : "FAIL  ", text).forEach(print);
+    }
+    return verdicts.every(({ isOk }) => isOk) ? 0 : 1;
   },
 };
 
-function examine(answer: unknown): readonly Finding[] {
-  const results = answer as readonly TestResult[];
-  if (results.length === 0) return [bad("No --alertmanager.url is configured")];
-  return results.map(({ url, error }) =>
-    error ? bad(`${url}: ${error}`) : good(`${url} accepted the test alert`),
-  );
+function verdictsOf(
+  results: readonly TestResult[],
+  wanted: Severity,
+): readonly Verdict[] {
+  if (results.length > 0)
+    return results.map((result) => verdictOf(result, wanted));
+  const text =
+    "This node notifies nobody: set --alertmanager.url or --webhook.url.";
+  return [{ isOk: false, text }];
+}
+
+function verdictOf(
+  { url, kind, severity, error }: TestResult,
+  wanted: Severity,
+): Verdict {
+  const receiver = kind === "alertmanager" ? url : `${kind} ${url}`;
+  if (error !== undefined)
+    return { isOk: false, text: `${receiver}: ${error}` };
+  if (severity !== wanted) {
+    const text = `${receiver} got severity ${severity}, because the running exporter is older than 0.2.0: restart it.`;
+    return { isOk: false, text };
+  }
+  const what = kind === "heartbeat" ? "the request" : "the test alert";
+  return { isOk: true, text: `${receiver} accepted ${what}` };
 }

@@ -8,16 +8,16 @@ import {
 import {
   type Environment,
   type Format,
-  type KnownFlags,
   readCommandLine,
   textOf,
   valueOf,
   valuesOf,
 } from "./command-line.ts";
 import { parseDuration } from "./duration.ts";
-import { readServerFlags, type ServerConfig, serverFlags } from "./flags.ts";
+import { flagTable } from "./flag-table.ts";
+import { readServerFlags, type ServerConfig } from "./flags.ts";
 import { formatListenAddress } from "./listen-address.ts";
-import { distinct, heartbeatsOf, webhooksOf } from "./webhook-config.ts";
+import { distinct, endpointUrl, webhookUrl } from "./webhook-config.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
   readonly pollIntervalMs: number;
@@ -27,20 +27,6 @@ export interface Config extends ServerConfig, ReceiversConfig {
   readonly collectCmap: boolean;
   readonly journalPath: string;
 }
-
-const exporterFlags: KnownFlags = {
-  values: [
-    ...serverFlags.values,
-    "corosync.poll-interval",
-    "corosync.timeout",
-    "journal.path",
-    "alertmanager.url",
-    "alertmanager.config.file",
-    "webhook.url",
-    "heartbeat.url",
-  ],
-  switches: [...serverFlags.switches, "collector.cmap", "no-collector.cmap"],
-};
 
 const interval: Format<number> = {
   accepted: "a duration from 100ms to 1m, such as 1s",
@@ -55,24 +41,30 @@ export async function readExporterFlags(
   argv: readonly string[],
   env: Environment,
 ): Promise<Config> {
-  const line = readCommandLine(argv, exporterFlags);
+  const line = readCommandLine(argv, flagTable.exporter);
   const alertmanagerFile = textOf(line, "alertmanager.config.file");
   const fromFile =
     alertmanagerFile === undefined
       ? { alertmanagers: [], webhooks: [], heartbeats: [], externalLabels: {} }
       : await readAlertmanagerFile(alertmanagerFile, env);
   return {
-    ...readServerFlags(line, env, ":10064"),
-    pollIntervalMs: valueOf(line, "corosync.poll-interval", interval, "1s"),
-    timeoutMs: valueOf(line, "corosync.timeout", interval, "2s"),
+    ...readServerFlags(line, env),
+    pollIntervalMs: valueOf(line, "corosync.poll-interval", interval),
+    timeoutMs: valueOf(line, "corosync.timeout", interval),
     collectCmap: !line.flags.has("no-collector.cmap"),
     journalPath: textOf(line, "journal.path") ?? defaultJournalPath(env),
     alertmanagers: [
       ...valuesOf(line, "alertmanager.url", alertmanagerUrl),
       ...fromFile.alertmanagers,
     ],
-    webhooks: distinct([...webhooksOf(line), ...fromFile.webhooks]),
-    heartbeats: distinct([...heartbeatsOf(line), ...fromFile.heartbeats]),
+    webhooks: distinct([
+      ...valuesOf(line, "webhook.url", webhookUrl),
+      ...fromFile.webhooks,
+    ]),
+    heartbeats: distinct([
+      ...valuesOf(line, "heartbeat.url", endpointUrl),
+      ...fromFile.heartbeats,
+    ]),
     externalLabels: fromFile.externalLabels,
   };
 }

@@ -50,7 +50,7 @@ const logFormat = oneOf(["logfmt", "json"]);
 export function readServerFlags(
   line: CommandLine,
   env: Environment,
-  defaultAddress: string,
+  defaultAddress?: string,
 ): ServerConfig {
   const isCheck = line.flags.has("config.check");
   // systemd passes its sockets only to the service, not to --config.check.
@@ -59,7 +59,12 @@ export function readServerFlags(
     isCheck,
     listen: isSocketUnit
       ? systemdSockets(env)
-      : valuesOf(line, "web.listen-address", listenAddress, [defaultAddress]),
+      : valuesOf(
+          line,
+          "web.listen-address",
+          listenAddress,
+          defaultAddress ? [defaultAddress] : undefined,
+        ),
     telemetryPath: valueOf(line, "web.telemetry-path", path, "/metrics"),
     webConfigFile: textOf(line, "web.config.file"),
     logLevel: valueOf(line, "log.level", logLevel, "info"),

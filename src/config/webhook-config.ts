@@ -1,6 +1,6 @@
 // Webhooks and heartbeats, from flags and from the configuration file. Their URLs are secrets, so no error quotes one.
 import { isIPv4 } from "node:net";
-import type { CommandLine } from "./command-line.ts";
+import type { Format } from "./command-line.ts";
 import { decode } from "./files.ts";
 import {
   defaultClient,
@@ -17,7 +17,6 @@ import {
   refusal,
   textOf,
 } from "./item.ts";
-import { UsageError } from "./usage-error.ts";
 
 /** Where and how to send requests. All of it is secret. */
 export interface Endpoint {
@@ -48,33 +47,27 @@ const endpointKeys = [
 
 type EndpointItems = Items<(typeof endpointKeys)[number]>;
 
-/** `--webhook.url` */
-export function webhooksOf(line: CommandLine): readonly WebhookConfig[] {
-  return endpointsOf(line, "webhook.url").map((endpoint) => ({
-    ...endpoint,
-    sendResolved: true,
-  }));
-}
-
 /** `--heartbeat.url` */
-export function heartbeatsOf(line: CommandLine): readonly EndpointConfig[] {
-  return endpointsOf(line, "heartbeat.url");
-}
-
-function endpointsOf(
-  { flags }: CommandLine,
-  flag: string,
-): readonly EndpointConfig[] {
-  return (flags.get(flag) ?? []).map((text) => {
+export const endpointUrl: Format<EndpointConfig> = {
+  accepted: ACCEPTED,
+  isSecret: true,
+  parse(text) {
     const url = parseUrl(text);
-    if (url === undefined) {
-      throw new UsageError(`--${flag}: expected ${ACCEPTED}`);
-    }
+    if (url === undefined) return undefined;
     const endpoint = { url, client: defaultClient };
     const reload = () => Promise.resolve(endpoint);
     return { ...endpoint, name: new URL(url).origin, reload };
-  });
-}
+  },
+};
+
+/** `--webhook.url` */
+export const webhookUrl: Format<WebhookConfig> = {
+  ...endpointUrl,
+  parse(text) {
+    const endpoint = endpointUrl.parse(text);
+    return endpoint && { ...endpoint, sendResolved: true };
+  },
+};
 
 /** An entry of `webhooks`. */
 export async function readWebhook(item: Item): Promise<WebhookConfig> {

@@ -1,135 +1,145 @@
-// Sends the alerts of this node to every Alertmanager, and resolves them later.
+// Evaluates the alerts of this node, and hands them to every receiver.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { AlertmanagerConfig } from "../config/alertmanager-config.ts";
-import type { Log } from "../log.ts";
+import type { Labels } from "../alerting/alert.ts";
+import { markAccepted, noAlerts, updatePaging } from "../alerting/paging.ts";
+import { savePaging } from "../alerting/saved.ts";
+import { nodeLabels, testText } from "../alerting/text.ts";
+import type { AlertmanagerStatus, ReceiverStatus } from "../api/status.ts";
+import type { TestResult } from "../api/test-alert.ts";
+import type { ReceiversConfig } from "../config/alertmanager-config.ts";
 import type { Change, RecordedChange } from "../quorum/change.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import { current } from "../quorum/current.ts";
+import type { Severity } from "../quorum/finding.ts";
 import type { State } from "../quorum/state.ts";
 import { errorText } from "../text.ts";
-import {
-  type Alert,
-  isSendable,
-  markAccepted,
-  resume,
-  type SavedPaging,
-  updatePaging,
-} from "../alerting/alert.ts";
-import { connectTo, type Request } from "../net/connection.ts";
-import { type AlertmanagerStatus, startSender } from "./sender.ts";
-import { alertLabels, type Labels } from "../alerting/text.ts";
+import { startAlertmanager } from "./alertmanager.ts";
+import { startHeartbeat } from "./heartbeat.ts";
+import { emptyOutbox } from "./outbox.ts";
+import type { Receiver, ReceiverDeps } from "./receiver.ts";
+import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
+import { startWebhook } from "./webhook.ts";
 
-export interface PagerOptions {
-  readonly alertmanagers: readonly AlertmanagerConfig[];
-  /** Added to alerts, unless they have such a label. */
-  readonly externalLabels: Labels;
-  /** URL of this exporter. */
-  readonly generatorUrl: () => string;
-}
+type Released = Pick<TestResult, "url" | "error">;
+export type { Released as TestResult };
 
-export interface PagerDeps {
-  readonly log: Log;
-  readonly now: () => Instant;
-  /** Called when `saved()` has changed. */
+export interface PagerDeps extends ReceiverDeps {
+  /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
-  readonly connect?: (config: AlertmanagerConfig) => Request;
 }
 
-export type Pager = ReturnType<typeof createPager>;
-
-export interface TestResult {
-  readonly url: string;
-  /** undefined if Alertmanager accepted it. */
-  readonly error: string | undefined;
+export interface Pager {
+  /**
+   * Call after each batch of events. Requests to Alertmanagers start in the same tick.
+   * @param history the recorded changes, including these
+   */
+  readonly update: (
+    changes: readonly Change[],
+    state: State,
+    history: readonly RecordedChange[],
+  ) => void;
+  /** The state for the journal, as plain JSON. */
+  readonly saved: () => SavedPager;
+  /** Call before the first `update`, with whatever the journal holds. */
+  readonly restore: (saved: unknown, options: RestoreOptions) => void;
+  readonly alertmanagers: () => readonly AlertmanagerStatus[];
+  /** Alertmanagers, webhooks and heartbeats. */
+  readonly receivers: () => readonly ReceiverStatus[];
+  /** Quorum losses that ended before any Alertmanager accepted the alert. */
+  readonly missed: () => number;
+  /** Sends a test alert, which resolves by itself, to every receiver. */
+  readonly test: (severity?: Severity) => Promise<readonly TestResult[]>;
+  /** Waits for requests in flight, for at most 2 s. */
+  readonly close: () => Promise<void>;
 }
 
 const CLOSE_TIMEOUT_MS = 2_000;
-/** Longer than the usual `group_wait`, so that a notification is sent. */
-const TEST_ALERT_MS = 300_000;
-const NO_NAMES = "corosync has not told the names of cluster and node yet";
+const NO_NAMES =
+  "not sent, because corosync has not reported the names of cluster and node yet";
 
-export function createPager(
-  { alertmanagers, externalLabels, generatorUrl }: PagerOptions,
-  { log, now, onChange, connect = connectTo }: PagerDeps,
-) {
-  let paging = resume({}, now());
-  let labels: Labels | undefined;
+export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
+  const { externalLabels } = config;
+  const { now, onChange } = deps;
+  let paging = noAlerts;
+  let latestState: State | undefined;
 
-  // By URL. The configuration file overrides the flag, because it can have a password.
-  const configs = new Map(alertmanagers.map((each) => [each.url, each]));
-  const senders = [...configs.values()].map((config) =>
-    startSender({
-      ...{ url: config.url, request: connect(config), generatorUrl },
-      ...{ log, now, onAccepted },
-    }),
+  // The configuration file overrides a flag with the same URL, because it can have a password.
+  const byUrl = new Map(config.alertmanagers.map((each) => [each.url, each]));
+  const alertmanagers = [...byUrl.values()].map((each) =>
+    startAlertmanager(each, { ...deps, onAccepted }),
   );
+  const webhooks = config.webhooks.map((each) => startWebhook(each, deps));
+  const quorum = () => latestState && current(latestState, now());
+  const heartbeats = config.heartbeats.map((each) =>
+    startHeartbeat(each, { ...deps, quorum }),
+  );
+  const receivers = [...alertmanagers, ...webhooks, ...heartbeats];
 
-  function onAccepted(alert: Alert): void {
+  function onAccepted(key: string, labels: Labels): void {
     const before = paging;
-    paging = markAccepted(paging, alert);
+    paging = markAccepted(before, key, labels);
     if (paging !== before) onChange();
   }
 
-  return {
-    /** Call after each batch of events. Sends alerts in the same tick. @param history the recorded changes, with these */
-    update(
-      changes: readonly Change[],
-      state: State,
-      history: readonly RecordedChange[],
-    ): void {
-      labels = alertLabels(state, externalLabels, "CorosyncTestAlert");
-      const before = paging;
-      paging = updatePaging(before, {
-        ...{ changes, state, now: now(), history },
-        ...{ externalLabels, canSend: senders.length > 0 },
+  async function test(
+    receiver: Receiver,
+    severity: Severity,
+  ): Promise<TestResult> {
+    const { kind, name } = receiver.status();
+    const result = { url: name, kind, severity };
+    const labels = latestState && nodeLabels(latestState, externalLabels);
+    if (labels === undefined) return { ...result, error: NO_NAMES };
+    try {
+      await receiver.test({
+        ...testText(labels, severity),
+        startsAtMs: now().realtimeMs,
+        endsAtMs: undefined,
       });
-      if (paging === before) return;
-      const alerts = Object.values(paging.alerts).filter(isSendable);
-      for (const sender of senders) sender.send(alerts);
+      return result;
+    } catch (error) {
+      return { ...result, error: errorText(error) };
+    }
+  }
+
+  return {
+    update(changes, state, history) {
+      latestState = state;
+      const updated = updatePaging(paging, {
+        changes,
+        state,
+        now: now(),
+        history,
+        externalLabels,
+        hasAlertmanagers: alertmanagers.length > 0,
+      });
+      const hasChanged = updated.paging.alerts !== paging.alerts;
+      paging = updated.paging;
+      for (const each of webhooks) each.update(paging.alerts, updated.resolved);
+      if (!hasChanged) return;
+      for (const each of alertmanagers) each.update(paging.alerts);
       onChange();
     },
-    /** The state for the journal, as plain JSON. */
-    saved: (): SavedPaging => paging,
-    /** Call before the first `update`. */
-    restore(saved: SavedPaging | undefined): void {
-      if (saved !== undefined) paging = resume(saved, now());
+    saved: () => ({
+      ...savePaging(paging),
+      webhooks: Object.fromEntries(
+        webhooks.map(({ name, saved }) => [name, saved()]),
+      ),
+    }),
+    restore(saved, options) {
+      const restored = restorePager(saved, options, now());
+      paging = restored.paging;
+      for (const each of webhooks)
+        each.restore(restored.outboxes.get(each.name) ?? emptyOutbox);
     },
-    alertmanagers: (): readonly AlertmanagerStatus[] =>
-      senders.map((sender) => sender.status()),
+    alertmanagers: () => alertmanagers.map((each) => each.details()),
+    receivers: () => receivers.map((each) => each.status()),
     missed: () => paging.missed,
-    /** Sends a test alert to each Alertmanager. */
-    test: (): Promise<readonly TestResult[]> => {
-      const alert = labels && testAlert(labels, now());
-      return Promise.all(
-        senders.map(async ({ status, post }) => ({
-          url: status().url,
-          error: alert
-            ? await post(alert).then(() => undefined, errorText)
-            : NO_NAMES,
-        })),
-      );
-    },
-    /** Waits for pending requests, for at most 2 s. */
-    async close(): Promise<void> {
-      const timeout = sleep(CLOSE_TIMEOUT_MS, undefined, { ref: false });
+    test: (severity = "info") =>
+      Promise.all(receivers.map((each) => test(each, severity))),
+    async close() {
       await Promise.race([
-        timeout,
-        Promise.all(senders.map((sender) => sender.close())),
+        Promise.all(receivers.map((each) => each.close())),
+        sleep(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
       ]);
     },
-  };
-}
-
-/** With severity info, so that it does not page anybody. */
-function testAlert(labels: Labels, { realtimeMs }: Instant): Alert {
-  return {
-    labels,
-    annotations: {
-      summary: "This is a test.",
-      description:
-        "Alertmanager receives alerts from this node. No action is needed.",
-    },
-    startsAtMs: realtimeMs,
-    endsAtMs: realtimeMs + TEST_ALERT_MS,
-    isLasting: false,
   };
 }

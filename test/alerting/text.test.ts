@@ -1,10 +1,12 @@
 // The alert names what a person has to look at.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { annotate } from "../../src/alerting/text.ts";
+import { idleAlert } from "../../src/alerting/alert.ts";
+import { textOf } from "../../src/alerting/text.ts";
+import { current } from "../../src/quorum/current.ts";
 import { at, cmap, healthy, membership, run } from "../quorum/events.ts";
 
-test("a missing node that has no name is told with its addresses", () => {
+test("a missing node that has no name is listed with its addresses", () => {
   const read = cmap(1100);
   const nodes = read.config.nodes.map((node) => {
     const name = String(node.nodeId);
@@ -12,7 +14,18 @@ test("a missing node that has no name is told with its addresses", () => {
   });
   const nameless = { ...read, config: { ...read.config, nodes } };
   const { state } = run([nameless, ...membership(1200, [1, 2])], healthy);
-  const facts = { state, now: at(1300), history: [] };
-  const { description } = annotate("CorosyncQuorumLost", {}, facts);
-  assert.match(description, /Missing: 3 \(10\.0\.0\.3 10\.0\.1\.3\)\./);
+  const now = at(1300);
+  const facts = {
+    state,
+    quorum: current(state, now),
+    now,
+    history: [],
+    externalLabels: {},
+  };
+  const alert = idleAlert({ name: "CorosyncQuorumLost", peers: [] }, now);
+  const text = textOf({ ...alert, phase: { kind: "firing" } }, facts);
+  assert.match(
+    text?.annotations.description ?? "",
+    /Missing: 3 \(10\.0\.0\.3 10\.0\.1\.3\)\./,
+  );
 });

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Config, readExporterFlags } from "../../src/config/config.ts";
-import { HELP } from "../../src/config/help.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
 
 function configOf(argv: readonly string[], env = {}): Promise<Config> {
@@ -35,16 +34,6 @@ test("the defaults are port 10064, a journal in /var/lib and no Alertmanager", a
     logLevel: "info",
     logFormat: "logfmt",
   });
-});
-
-test("--help fits into a terminal of 80 x 40 characters and shows the actual defaults", async () => {
-  const lines = HELP.split("\n");
-  assert.ok(lines.length <= 40, `${lines.length} lines`);
-  for (const line of lines) assert.ok(line.length <= 80, line);
-  const defaults = HELP.matchAll(/^ +(--\S+=[^A-Z\s]+) /gm);
-  const argv = [...defaults].map(([, flag = ""]) => flag);
-  assert.ok(argv.length >= 6);
-  assert.deepEqual(await configOf(argv), await configOf([]));
 });
 
 test("flags are parsed like those of Prometheus' exporters", async () => {

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
-import { type Exporter, program, startExporters } from "../../lab/exporter.ts";
+import { type Exporter, startExporters } from "../../lab/exporter.ts";
+import { runCommand } from "../../lab/launcher.ts";
 import { type Monitoring, startMonitoring } from "../../lab/monitoring.ts";
 import { until } from "../../lab/until.ts";
 
@@ -66,8 +67,7 @@ test("a restarted exporter resolves its open alert, and test-alert reaches Alert
     const sent = scrape.all("votequorum_alerts_sent_total");
     return sent.length === 2 && sent.every(({ value }) => value > 0);
   });
-  const command = [process.execPath, ...program, "test-alert"].join(" ");
-  await node.run(command);
+  assert.equal((await runCommand(node, ["test-alert"])).exitCode, 0);
   for (const { url } of monitoring.alertmanagers) {
     const response = await fetch(`${url}/api/v2/alerts`);
     assert.match(await response.text(), /CorosyncTestAlert/);

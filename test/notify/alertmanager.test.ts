@@ -1,27 +1,13 @@
 // Notifications of a real Alertmanager, while the exporter is killed and restarted.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { pino } from "pino";
 import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
 import { startNetwork } from "../../lab/network.ts";
 import { until } from "../../lab/until.ts";
-import { now } from "../../src/clock.ts";
 import { alertmanagerFromUrl } from "../../src/config/alertmanager-config.ts";
 import type { Alert } from "../../src/alerting/alert.ts";
-import { connectTo } from "../../src/net/connection.ts";
-import { startSender } from "../../src/notify/sender.ts";
-
-const alert: Alert = {
-  labels: {
-    alertname: "CorosyncQuorumLost",
-    cluster_name: "prod",
-    node_name: 'a "quoted" name \\',
-  },
-  annotations: { summary: "", description: "first" },
-  startsAtMs: 0,
-  endsAtMs: undefined,
-  isLasting: true,
-};
+import { startAlertmanager as startSender } from "../../src/notify/alertmanager.ts";
+import { firingAlert, realDeps, resolved } from "./receivers.ts";
 
 test("one quorum loss is one notification and one resolved, even if the exporter is killed in between", async () => {
   const network = await startNetwork();
@@ -37,32 +23,24 @@ test("one quorum loss is one notification and one resolved, even if the exporter
 
   /** Sends an alert from a new exporter, which is then killed. */
   async function send(...alerts: readonly Alert[]): Promise<void> {
-    const sender = startSender({
-      url,
-      request: connectTo(alertmanagerFromUrl(url) ?? assert.fail()),
-      generatorUrl: () => "http://node1:10064/",
-      log: pino({ enabled: false }),
-      now,
-      onAccepted: () => undefined,
-    });
-    for (const alert of alerts) sender.send([alert]);
+    const sender = startSender(
+      alertmanagerFromUrl(url) ?? assert.fail(),
+      realDeps,
+    );
+    for (const alert of alerts) sender.update([alert]);
     await until("it is accepted", () => sender.status().pending === 0);
     await sender.close();
   }
-  // Alertmanager does not wait for group_wait if an alert is older.
-  const firing = { ...alert, startsAtMs: Date.now() };
-  const updated = {
-    ...firing,
-    annotations: { summary: "", description: "newest" },
-  };
+  const firing = firingAlert("CorosyncQuorumLost");
+  const updated = firingAlert("CorosyncQuorumLost", "newest");
   await send(firing, updated);
   await until("a page", () => webhook.notifications.length > 0);
   await send(updated);
   const endsAtMs = Date.now() - 60_000;
-  const end = { startsAtMs: endsAtMs, endsAtMs, isLasting: false };
-  await send({ ...updated, ...end });
+  const end = resolved(updated, endsAtMs);
+  await send(end);
   await until("its end", () => webhook.notifications.length > 1);
-  await send({ ...updated, ...end });
+  await send(end);
   assert.deepEqual(
     webhook.notifications.map(({ status, alerts }) => [
       status,

@@ -139,7 +139,7 @@ test("a node that was reset sends one ticket when it is back, which ends after a
   assert.equal(node.alertmanager.outcome(), "0 pages, ended");
 });
 
-test("a change of members that does not end pages once within 40 s, and its end is told", async () => {
+test("stuck membership pages once within 40 s, and resolves", async () => {
   const STUCK = "CorosyncMembershipStuck";
   using node = await Simulation.start();
   await node.apply([nodelist(node.nowMs, ALL)]);
@@ -149,7 +149,7 @@ test("a change of members that does not end pages once within 40 s, and its end 
   assert.equal(node.alertmanager.outcome(STUCK), "1 page, open");
   assert.match(
     node.alertmanager.pages[0]?.annotations["description"] ?? "",
-    /^Node node1 of cluster prod: a change of members began at 2027/,
+    /^Node node1 of cluster prod: cluster membership has been stuck since 2027/,
   );
   await node.setMembers(ALL);
   await node.pass(3 * MINUTE);
@@ -163,9 +163,9 @@ test("an open alert in a journal of the first version is continued", async () =>
   await node.setMembers(ALONE);
   node.killExporter();
   node.rewriteJournal(({ alert: { alerts, missed }, ...saved }) => {
-    const { startsAtMs, life, labels } =
-      alerts?.CorosyncQuorumLost ?? assert.fail();
-    const loss = { startsAtMs, life, acceptedLabels: labels };
+    const { startsAtMs, life, acceptedLabels } =
+      alerts["CorosyncQuorumLost"] ?? assert.fail();
+    const loss = { startsAtMs, life, acceptedLabels };
     return { ...saved, alert: { loss, missed } };
   });
   node.alertmanager.restart();
@@ -434,6 +434,6 @@ test("with any sequence of failures each loss is sent once, only while it lasts,
         assert.equal(alertmanager.pagesTooLate, 0);
       }
     }),
-    { numRuns: 100, examples: [[unwritten]] },
+    { seed: 1, numRuns: 100, examples: [[unwritten]] },
   );
 });

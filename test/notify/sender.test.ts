@@ -16,11 +16,12 @@ import {
   alertmanagerFromUrl,
   readAlertmanagerFile,
 } from "../../src/config/alertmanager-config.ts";
-import { connectTo } from "../../src/net/connection.ts";
+import { createClient } from "../../src/net/client.ts";
 import { createPager, type Pager } from "../../src/notify/pager.ts";
-import { startSender } from "../../src/notify/sender.ts";
+import { startAlertmanager } from "../../src/notify/alertmanager.ts";
 import { makeCertificate } from "../http/serve.ts";
 import { at, cmap, healthy, membership, run } from "../quorum/events.ts";
+import { firingAlert, realDeps, resolved } from "./receivers.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-pager-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -39,17 +40,11 @@ async function page(
   const log: string[] = [];
   const write = (...line: readonly unknown[]) =>
     void log.push(JSON.stringify(line));
-  const pager = createPager(
-    {
-      ...(await readAlertmanagerFile(path, {})),
-      generatorUrl: () => "http://node1:10064/",
-    },
-    {
-      log: { debug: write, info: write, warn: write, error: write },
-      now: () => at(2500),
-      onChange: () => undefined,
-    },
-  );
+  const pager = createPager(await readAlertmanagerFile(path, {}), {
+    ...realDeps,
+    log: { debug: write, info: write, warn: write, error: write },
+    now: () => at(2500),
+  });
   t.after(() => pager.close());
   pager.update(lost.changes, lost.state, []);
   return { pager, log };
@@ -140,24 +135,22 @@ function certify(name: string) {
 
 test("while Alertmanager does not answer, no question about another alert delays the next attempt", async (t) => {
   const methods: string[] = [];
-  const none = () => undefined;
-  const sender = startSender({
-    url: "http://am1:9093",
-    request(method) {
-      methods.push(method);
-      return Promise.reject(new Error("no answer"));
+  const sender = startAlertmanager(
+    alertmanagerFromUrl("http://am1:9093") ?? assert.fail(),
+    {
+      ...realDeps,
+      createClient:
+        () =>
+        ({ method }) => {
+          methods.push(method);
+          return Promise.reject(new Error("no answer"));
+        },
     },
-    generatorUrl: () => "",
-    log: { debug: none, info: none, warn: none, error: none },
-    now: () => at(2500),
-    onAccepted: none,
-  });
+  );
   t.after(() => sender.close());
-  const annotations = { summary: "", description: "" };
-  const alert = { annotations, startsAtMs: 0, isLasting: true };
-  sender.send([
-    { ...alert, labels: { alertname: "lasts" } },
-    { ...alert, labels: { alertname: "over" }, endsAtMs: 1, isLasting: false },
+  sender.update([
+    firingAlert("CorosyncQuorumLost"),
+    resolved(firingAlert("CorosyncMembershipStuck"), 1),
   ]);
   await until("it tries again", () => methods.length > 1);
   assert.deepEqual([...new Set(methods)], ["POST"]);
@@ -224,7 +217,9 @@ test("a clock difference of more than a minute is logged once and not corrected"
   const url = `http://127.0.0.1:${await listen(t, server)}`;
   const { pager, log } = await page(t, [{ url }]);
   await until("an answer", () => bodies.length > 0);
-  assert.deepEqual(await pager.test(), [{ url, error: undefined }]);
+  assert.deepEqual(await pager.test(), [
+    { url, kind: "alertmanager", severity: "info" },
+  ]);
   assert.equal(pager.alertmanagers()[0]?.clockSkewSeconds, 300);
   assert.equal(log.filter((line) => line.includes("clock")).length, 1);
   const [{ startsAt }] = JSON.parse(bodies[0] ?? "") as [{ startsAt: string }];
@@ -257,5 +252,10 @@ test("an Alertmanager is reached by name even if two name servers and its first 
   const [config = assert.fail()] = [
     alertmanagerFromUrl(`http://am.example:${port}`),
   ];
-  await connectTo(config)("POST", "/api/v2/alerts", "[]");
+  const { status } = await createClient(config)({
+    method: "POST",
+    url: `${config.url}/api/v2/alerts`,
+    body: "[]",
+  });
+  assert.equal(status, 200);
 });

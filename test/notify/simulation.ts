@@ -3,13 +3,9 @@ import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { alertmanagerFromUrl } from "../../src/config/alertmanager-config.ts";
-import type { SavedPaging } from "../../src/alerting/alert.ts";
-import type { Request } from "../../src/net/connection.ts";
-import {
-  createPager,
-  type Pager,
-  type PagerOptions,
-} from "../../src/notify/pager.ts";
+import type { HttpResponse, Send } from "../../src/net/client.ts";
+import type { SavedPager } from "../../src/notify/saved.ts";
+import { createPager, type Pager } from "../../src/notify/pager.ts";
 import { record } from "../../src/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {
@@ -35,6 +31,19 @@ export interface Posted {
   readonly startsAt: string;
   readonly endsAt: string;
   readonly generatorURL: string;
+}
+
+export function respond(
+  fields: Partial<HttpResponse> = {},
+): Promise<HttpResponse> {
+  return Promise.resolve({
+    status: 200,
+    text: "",
+    contentType: "",
+    date: undefined,
+    retryAfterMs: undefined,
+    ...fields,
+  });
 }
 
 /** Knows the alerts of the node, and whom it notified. */
@@ -85,23 +94,24 @@ export class Alertmanager {
     this.#process += 1;
   }
 
-  readonly answer: Request = (method, path, body = "") => {
+  readonly answer: Send = ({ method, url, body = "" }) => {
+    const { pathname, searchParams } = new URL(url);
     if (!this.isUp) return Promise.reject(new Error("connection refused"));
     if (method === "GET") {
       if (!this.isAnswering) return new Promise(() => undefined);
-      if (path === "/api/v2/status") {
+      if (pathname === "/api/v2/status") {
         const name = String(this.#process).padStart(26, "0");
         const text = `{"cluster":{"name":"${name}","peers":[]}}`;
-        return Promise.resolve({ text, date: undefined });
+        return respond({ text });
       }
-      const filter = new URLSearchParams(path.split("?")[1]).getAll("filter");
+      const filter = searchParams.getAll("filter");
       const isOfNode = filter.some((each) => each.startsWith("node_name="));
       const found = alertNames.some(
         (name) =>
           filter.includes(`alertname="${name}"`) &&
           (this.isFiring(name) || (!isOfNode && this.areOthersFiring)),
       );
-      return Promise.resolve({ text: found ? "[{}]" : "[]", date: undefined });
+      return respond({ text: found ? "[{}]" : "[]" });
     }
     const [posted] = JSON.parse(body) as [Posted];
     const { alertname = "" } = posted.labels;
@@ -114,7 +124,7 @@ export class Alertmanager {
         this.pagesTooLate += 1;
       }
     }
-    return Promise.resolve({ text: "", date: undefined });
+    return respond();
   };
 }
 
@@ -130,7 +140,7 @@ function isCalled({ labels }: Posted, alertname: string): boolean {
 
 interface Saved {
   readonly state: SavedState;
-  readonly alert: SavedPaging;
+  readonly alert: SavedPager;
 }
 
 interface Exporter {
@@ -150,7 +160,7 @@ export class Simulation implements Disposable {
   nowMs = 1_000;
   readonly alertmanagers: readonly Alertmanager[];
   readonly log: string[] = [];
-  readonly #options: Omit<PagerOptions, "alertmanagers">;
+  readonly #externalLabels: Readonly<Record<string, string>>;
   readonly #clusterName: string;
   #members: readonly number[] = [1, 2, 3];
   /** undefined if corosync does not run. */
@@ -178,10 +188,7 @@ export class Simulation implements Disposable {
       { length: alertmanagers },
       () => new Alertmanager(this),
     );
-    this.#options = {
-      externalLabels,
-      generatorUrl: () => "http://node1:10064/",
-    };
+    this.#externalLabels = externalLabels;
     this.#clusterName = clusterName;
   }
 
@@ -207,7 +214,7 @@ export class Simulation implements Disposable {
   get isAlertKnown(): boolean {
     const journal = JSON.parse(this.#journal.at(-1)?.text ?? "{}") as Saved;
     const { alerts } = this.#exporter?.pager.saved() ?? journal.alert;
-    const { acceptedLabels, endsAtMs } = alerts?.CorosyncQuorumLost ?? {};
+    const { acceptedLabels, endsAtMs } = alerts["CorosyncQuorumLost"] ?? {};
     return acceptedLabels !== undefined && endsAtMs === undefined;
   }
 
@@ -222,7 +229,9 @@ export class Simulation implements Disposable {
       void this.log.push(JSON.stringify(line));
     const pager = createPager(
       {
-        ...this.#options,
+        externalLabels: this.#externalLabels,
+        webhooks: [],
+        heartbeats: [],
         alertmanagers: [...answers.keys()].flatMap(
           (url) => alertmanagerFromUrl(url) ?? [],
         ),
@@ -231,7 +240,9 @@ export class Simulation implements Disposable {
         log: { debug: log, info: log, warn: log, error: log },
         now: () => at(this.nowMs),
         onChange: () => this.#write(),
-        connect: ({ url }) => answers.get(url) ?? assert.fail(),
+        generatorUrl: () => "http://node1:10064/",
+        createClient: () => (request) =>
+          (answers.get(new URL(request.url).origin) ?? assert.fail())(request),
       },
     );
     const store = createStore(started(this.nowMs, `boot${this.#boots}`));
@@ -243,7 +254,7 @@ export class Simulation implements Disposable {
     const saved = JSON.parse(
       this.#journal.at(-1)?.text ?? "{}",
     ) as Partial<Saved>;
-    pager.restore(saved.alert);
+    pager.restore(saved.alert, { isStale: false });
     store.restore(saved.state);
     await this.apply(this.#connect());
   }

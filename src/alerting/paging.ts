@@ -1,0 +1,148 @@
+// All alerts of a node: applies what the rules observe to them.
+import { isDeepStrictEqual } from "node:util";
+import type { Change } from "../quorum/change.ts";
+import type { Instant } from "../quorum/corosync-event.ts";
+import { current } from "../quorum/current.ts";
+import {
+  type Alert,
+  idleAlert,
+  isOpen,
+  keyOf,
+  type Labels,
+  nextPhase,
+} from "./alert.ts";
+import {
+  type Departures,
+  followDepartures,
+  noDepartures,
+} from "./departures.ts";
+import { isReporter } from "./reporters.ts";
+import { alertOf, type Observation, observe, type Situation } from "./rules.ts";
+import { type Facts, textOf } from "./text.ts";
+
+export interface Paging {
+  /** The most urgent first. The same array as long as nothing in it changes. */
+  readonly alerts: readonly Alert[];
+  /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
+  readonly missed: number;
+  readonly departures: Departures;
+}
+
+export interface Update extends Omit<Facts, "quorum"> {
+  readonly changes: readonly Change[];
+  readonly hasAlertmanagers: boolean;
+}
+
+export interface Updated {
+  readonly paging: Paging;
+  /** The alerts that were open before this update, and are resolved now. */
+  readonly resolved: readonly Alert[];
+}
+
+export const noAlerts: Paging = {
+  alerts: [],
+  missed: 0,
+  departures: noDepartures,
+};
+
+export function updatePaging(before: Paging, update: Update): Updated {
+  const { changes, state, now } = update;
+  const { departures, vanished } = followDepartures(
+    before.departures,
+    changes,
+    state,
+  );
+  const quorum = current(state, now);
+  const situation = { ...update, quorum, vanished, alerts: before.alerts };
+  const alerts = observe(situation).map((observation) =>
+    updateAlert(observation, situation),
+  );
+  if (isDeepStrictEqual(alerts, before.alerts)) {
+    return { paging: { ...before, departures }, resolved: [] };
+  }
+  const openKeys = before.alerts.filter(isOpen).map(keyOf);
+  const resolved = alerts.filter(
+    (alert) => !isOpen(alert) && openKeys.includes(keyOf(alert)),
+  );
+  const missed = resolved.filter((alert) => isMissed(alert, update)).length;
+  return {
+    paging: { alerts, missed: before.missed + missed, departures },
+    resolved,
+  };
+}
+
+function updateAlert(observation: Observation, situation: Situation): Alert {
+  const { beganAt, condition, forMs = 0 } = observation;
+  const { state, now } = situation;
+  const known = alertOf(observation, situation) ?? idleAlert(observation, now);
+  const alert = beganAt ? begin(known, beganAt, observation, situation) : known;
+  const coveredBy = isOpen(alert)
+    ? (observation.coveredBy ?? alert.coveredBy)
+    : undefined;
+  const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
+  if (isFinal) return alert;
+  // During a sync the members are new, but the votes are old.
+  const isSyncing = state.sync !== "none" && condition !== "unknown";
+  if (isSyncing && beganAt === undefined) return { ...alert, coveredBy };
+
+  const phase = nextPhase(alert, condition, forMs, now);
+  const hasFired =
+    isOpen({ phase }) && (beganAt !== undefined || !isOpen(alert));
+  const isElected =
+    hasFired && (observation.isOwnEvent === true || isReporter(state));
+  const next: Alert = {
+    ...alert,
+    peers: isOpen(known) ? known.peers : observation.peers,
+    phase,
+    coveredBy,
+    // Whoever was told that it fires has to be told that it is resolved.
+    isForAlertmanagers:
+      alert.isForAlertmanagers || observation.isForAlertmanagers,
+    isForWebhooks: alert.isForWebhooks || isElected,
+  };
+  return { ...next, text: textOf(next, situation) };
+}
+
+/** Opens a new incident, or continues the open one. */
+function begin(
+  known: Alert,
+  beganAt: Instant,
+  { forMs, details, isOwnEvent }: Observation,
+  { state, now }: Situation,
+): Alert {
+  const isSameIncident = isOpen(known) && isOwnEvent !== true;
+  return {
+    ...(isOpen(known) ? known : idleAlert(known, now)),
+    phase: {
+      kind: forMs === undefined ? "unconfirmed" : "pending",
+      since: now,
+    },
+    openedAtMs: isSameIncident ? known.openedAtMs : beganAt.realtimeMs,
+    beganAt,
+    life: state.life,
+    details,
+    coveredBy: undefined,
+  };
+}
+
+function isMissed(alert: Alert, { hasAlertmanagers }: Update): boolean {
+  const isReported =
+    alert.acceptedLabels !== undefined ||
+    (hasAlertmanagers && alert.coveredBy === "reset");
+  return alert.name === "CorosyncQuorumLost" && !isReported;
+}
+
+/** Records that an Alertmanager has accepted an alert. Returns `paging` if that is known already. */
+export function markAccepted(
+  paging: Paging,
+  key: string,
+  acceptedLabels: Labels,
+): Paging {
+  const accepted = paging.alerts.find((alert) => keyOf(alert) === key);
+  if (accepted === undefined || accepted.acceptedLabels !== undefined)
+    return paging;
+  const alerts = paging.alerts.map((alert) =>
+    alert === accepted ? { ...alert, acceptedLabels } : alert,
+  );
+  return { ...paging, alerts };
+}

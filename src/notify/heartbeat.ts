@@ -1,0 +1,69 @@
+// A dead man's switch: requests a URL once a minute, as long as the cluster works on this node.
+import type { EndpointConfig } from "../config/webhook-config.ts";
+import type { Current } from "../quorum/current.ts";
+import { connectEndpoint, LONGEST_RETRY_MS } from "./endpoint.ts";
+import { backoffMs, type Receiver, type ReceiverDeps } from "./receiver.ts";
+
+const INTERVAL_MS = 60_000;
+/** How often to check whether an overdue heartbeat may be sent. */
+const CHECK_MS = 1_000;
+
+export interface HeartbeatDeps extends ReceiverDeps {
+  /** undefined while corosync does not answer. */
+  readonly quorum: () => Current | undefined;
+}
+
+export function startHeartbeat(
+  config: EndpointConfig,
+  deps: HeartbeatDeps,
+): Receiver {
+  const endpoint = connectEndpoint("heartbeat", config, deps);
+  let timer: NodeJS.Timeout | undefined;
+  let failures = 0;
+  let isClosed = false;
+
+  function schedule(delayMs: number): void {
+    if (isClosed) return;
+    timer = setTimeout(() => void beat().then(schedule), delayMs).unref();
+  }
+
+  /** Resolves with the time until the next attempt. */
+  async function beat(): Promise<number> {
+    if (reasonForSilence(deps.quorum()) !== undefined) return CHECK_MS;
+    const nextMs = deps.now().monotonicMs + INTERVAL_MS;
+    const outcome = await endpoint.request({ method: "GET" });
+    if (outcome.kind === "failed") {
+      failures += 1;
+      return Math.max(
+        outcome.retryAfterMs,
+        backoffMs(failures, LONGEST_RETRY_MS),
+      );
+    }
+    failures = 0;
+    return Math.max(0, nextMs - deps.now().monotonicMs);
+  }
+
+  schedule(CHECK_MS);
+  return {
+    status: () => ({ ...endpoint.status(), pending: Math.min(failures, 1) }),
+    async test() {
+      // Even a test must not claim that the cluster works.
+      const reason = reasonForSilence(deps.quorum());
+      if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
+      const outcome = await endpoint.request({ method: "GET" });
+      if (outcome.kind !== "accepted") throw new Error(outcome.reason);
+    },
+    close() {
+      isClosed = true;
+      clearTimeout(timer);
+      return Promise.resolve();
+    },
+  };
+}
+
+function reasonForSilence(quorum: Current | undefined): string | undefined {
+  if (quorum === undefined) return "corosync does not answer";
+  if (!quorum.quorate) return "this node has no quorum";
+  const isBlocked = quorum.isSyncing || quorum.blockedSince !== undefined;
+  return isBlocked ? "cluster services are blocked" : undefined;
+}

@@ -1,0 +1,44 @@
+// Logs each reason for a receiver's outage once, however often a request is retried, and then its recovery.
+import type { Log } from "../log.ts";
+
+const MAX_REASONS = 5;
+
+const messages = {
+  alertmanager: {
+    failed: "Cannot send alerts to Alertmanager",
+    recovered: "Alertmanager accepts alerts again",
+  },
+  webhook: {
+    failed: "Cannot send alerts to the webhook",
+    recovered: "The webhook accepts alerts again",
+  },
+  heartbeat: {
+    failed: "Cannot send the heartbeat",
+    recovered: "The heartbeat is delivered again",
+  },
+} as const;
+
+export interface OutageLog {
+  readonly failed: (reason: string) => void;
+  readonly recovered: () => void;
+}
+
+export function createOutageLog(
+  log: Log,
+  kind: keyof typeof messages,
+  name: string,
+): OutageLog {
+  const reasons = new Set<string>();
+  return {
+    failed(reason) {
+      if (reasons.has(reason) || reasons.size === MAX_REASONS) return;
+      reasons.add(reason);
+      log.warn({ [kind]: name, reason }, messages[kind].failed);
+    },
+    recovered() {
+      if (reasons.size > 0)
+        log.info({ [kind]: name }, messages[kind].recovered);
+      reasons.clear();
+    },
+  };
+}

@@ -1,0 +1,154 @@
+// What one webhook has been told, and what it is still owed. Pure functions on plain JSON, which the journal keeps.
+// Firing alerts are not queued but taken from the current ones, so that no retry reports what is no longer true.
+import * as v from "valibot";
+import {
+  type Alert,
+  hasLasted,
+  isOpen,
+  keyOf,
+  type Notification,
+} from "../alerting/alert.ts";
+import { labelsSchema, timeSchema } from "../alerting/saved.ts";
+import type { Parsed } from "../api/schema.ts";
+import type { Instant } from "../quorum/corosync-event.ts";
+
+/** Beyond this the oldest are dropped. docs/webhooks.md states it. */
+const MAX_RESOLVED = 32;
+/** Enough for corosync to start and join. An alert that is neither over nor confirmed by then is worth a message. */
+const CONFIRM_WITHIN_MS = 60_000;
+const LATE =
+  "This incident is already over. It could not be reported while it lasted.";
+
+const announcedSchema = v.object({
+  key: v.string(),
+  startsAtMs: timeSchema,
+  /** Receivers match the resolved message by them, even if cluster or node are renamed. */
+  labels: labelsSchema,
+});
+
+const resolvedSchema = v.object({
+  ...announcedSchema.entries,
+  endsAtMs: timeSchema,
+  annotations: v.object({
+    summary: v.string(),
+    description: v.string(),
+    runbook_url: v.optional(v.string()),
+  }),
+});
+
+/** Damaged content can repeat or lose a message, but not invent one. */
+export const outboxSchema = v.object({
+  /** Open alerts that have been sent. */
+  announced: v.fallback(v.array(announcedSchema), []),
+  /** Still to be sent, oldest first. */
+  resolved: v.fallback(
+    v.pipe(v.array(resolvedSchema), v.maxLength(MAX_RESOLVED)),
+    [],
+  ),
+});
+
+export type Outbox = Parsed<typeof outboxSchema>;
+export type ResolvedMessage = Parsed<typeof resolvedSchema>;
+
+export interface Message extends Notification {
+  /** `keyOf` its alert. */
+  readonly key: string;
+}
+
+export const emptyOutbox: Outbox = { announced: [], resolved: [] };
+
+/** The most urgent first. */
+export function dueMessages(
+  outbox: Outbox,
+  alerts: readonly Alert[],
+  now: Instant,
+): readonly Message[] {
+  const firing = alerts.flatMap((alert) => {
+    const { text, openedAtMs: startsAtMs } = alert;
+    const isDue =
+      isWorthAnnouncing(alert, now) && !announcementOf(alert, outbox);
+    if (!isDue || text === undefined) return [];
+    return [{ ...text, key: keyOf(alert), startsAtMs, endsAtMs: undefined }];
+  });
+  return [...firing, ...outbox.resolved];
+}
+
+function isWorthAnnouncing(
+  { isForWebhooks, phase, coveredBy }: Alert,
+  now: Instant,
+): boolean {
+  if (!isForWebhooks) return false;
+  if (phase.kind !== "unconfirmed") return phase.kind === "firing";
+  return coveredBy !== "reset" && hasLasted(phase, CONFIRM_WITHIN_MS, now);
+}
+
+function announcementOf(
+  alert: Alert,
+  { announced }: Outbox,
+): Outbox["announced"][number] | undefined {
+  return announced.find(
+    ({ key, startsAtMs }) =>
+      key === keyOf(alert) && startsAtMs === alert.openedAtMs,
+  );
+}
+
+/** Records that a message needs no further attempt. */
+export function markDone(
+  { announced, resolved }: Outbox,
+  message: Message,
+): Outbox {
+  const { key, startsAtMs, endsAtMs, labels } = message;
+  if (endsAtMs !== undefined) {
+    return { announced, resolved: resolved.filter((each) => each !== message) };
+  }
+  return {
+    announced: [...without(key, announced), { key, startsAtMs, labels }],
+    // The end of an earlier incident would now be taken for the end of this one.
+    resolved: without(key, resolved),
+  };
+}
+
+/** The message about an alert that has just resolved, if this webhook is owed one. */
+export function resolvedMessage(
+  outbox: Outbox,
+  alert: Alert,
+): ResolvedMessage | undefined {
+  const { text, phase, isForWebhooks, coveredBy } = alert;
+  if (text === undefined || phase.kind !== "resolved") return undefined;
+  const { labels, annotations } = text;
+  const { endsAtMs } = phase;
+  const announcement = announcementOf(alert, outbox);
+  if (announcement !== undefined)
+    return { ...announcement, annotations, endsAtMs };
+  if (!isForWebhooks || coveredBy !== undefined) return undefined;
+  const description = `${LATE} ${annotations.description}`;
+  return {
+    key: keyOf(alert),
+    labels,
+    annotations: { ...annotations, description },
+    startsAtMs: alert.openedAtMs,
+    endsAtMs,
+  };
+}
+
+/** Replaces an earlier message about the same alert, so that a long outage does not end in a flood. */
+export function enqueue(outbox: Outbox, message: ResolvedMessage): Outbox {
+  const resolved = [...without(message.key, outbox.resolved), message];
+  return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED) };
+}
+
+/** Forgets that alerts were sent once they are no longer open. */
+export function prune(outbox: Outbox, alerts: readonly Alert[]): Outbox {
+  const openKeys = alerts.filter(isOpen).map(keyOf);
+  const announced = outbox.announced.filter(({ key }) =>
+    openKeys.includes(key),
+  );
+  return { ...outbox, announced };
+}
+
+function without<Entry extends { readonly key: string }>(
+  key: string,
+  entries: readonly Entry[],
+): readonly Entry[] {
+  return entries.filter((entry) => entry.key !== key);
+}

@@ -1,0 +1,30 @@
+// What Alertmanagers, webhooks and heartbeats have in common.
+import type { Notification } from "../alerting/alert.ts";
+import type { ReceiverStatus } from "../api/status.ts";
+import type { Log } from "../log.ts";
+import type { ClientSource, Send } from "../net/client.ts";
+import type { Instant } from "../quorum/corosync-event.ts";
+
+/** Each receiver has its own requests and timers, so that none can delay another. */
+export interface Receiver {
+  readonly status: () => ReceiverStatus;
+  /** Makes one attempt. Rejects with the reason if it fails. */
+  readonly test: (notification: Notification) => Promise<void>;
+  /** Stops retrying. Resolves when the requests in flight have ended. */
+  readonly close: () => Promise<void>;
+}
+
+export interface ReceiverDeps {
+  readonly log: Log;
+  readonly now: () => Instant;
+  /** URL of this exporter. */
+  readonly generatorUrl: () => string;
+  readonly createClient: (source: ClientSource) => Send;
+}
+
+const FIRST_RETRY_MS = 250;
+
+/** The delay after this many failures in a row. */
+export function backoffMs(failures: number, longestMs: number): number {
+  return Math.min(FIRST_RETRY_MS * 2 ** (failures - 1), longestMs);
+}

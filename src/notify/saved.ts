@@ -1,0 +1,66 @@
+// The alerts and the state of their delivery in the journal.
+import * as v from "valibot";
+import { keyOf } from "../alerting/alert.ts";
+import type { Paging } from "../alerting/paging.ts";
+import { restorePaging, type SavedPaging } from "../alerting/saved.ts";
+import type { Instant } from "../quorum/corosync-event.ts";
+import { type Outbox, outboxSchema } from "./outbox.ts";
+
+export interface SavedPager extends SavedPaging {
+  /** By name of the webhook. */
+  readonly webhooks: Readonly<Record<string, Outbox>>;
+}
+
+export interface RestoreOptions {
+  /** Whether the previous process kept running after its last successful write, as on a full disk. */
+  readonly isStale: boolean;
+}
+
+export interface Restored {
+  readonly paging: Paging;
+  readonly outboxes: ReadonlyMap<string, Outbox>;
+}
+
+const webhooksSchema = v.fallback(
+  v.object({
+    webhooks: v.record(
+      v.string(),
+      v.fallback(outboxSchema, { announced: [], resolved: [] }),
+    ),
+  }),
+  { webhooks: {} },
+);
+
+export function restorePager(
+  saved: unknown,
+  { isStale }: RestoreOptions,
+  now: Instant,
+): Restored {
+  const { webhooks } = v.parse(webhooksSchema, saved);
+  const restored = {
+    paging: restorePaging(saved, now),
+    outboxes: new Map<string, Outbox>(Object.entries(webhooks)),
+  };
+  return isStale ? onlyDelivered(restored) : restored;
+}
+
+/** What was still to be sent may be long over. What was delivered is kept, so that it resolves. */
+function onlyDelivered({ paging, outboxes }: Restored): Restored {
+  const announcedKeys = [...outboxes.values()].flatMap(({ announced }) =>
+    announced.map(({ key }) => key),
+  );
+  const alerts = paging.alerts.filter(
+    (alert) =>
+      alert.acceptedLabels !== undefined ||
+      announcedKeys.includes(keyOf(alert)),
+  );
+  return {
+    paging: { ...paging, alerts },
+    outboxes: new Map(
+      [...outboxes].map(([name, outbox]) => [
+        name,
+        { ...outbox, resolved: [] },
+      ]),
+    ),
+  };
+}
