@@ -44,10 +44,11 @@ export async function readEvidence(
     .sort((a, b) => a.timeMs - b.timeMs);
 
   const gap = gapIn(log, evidence);
-  const notes =
-    gap === undefined
-      ? whereToAsk(evidence, affected, local)
-      : [`The system log of ${local.name} ${gap}.`];
+  const notes = [
+    ...(gap === undefined ? [] : [`The system log of ${local.name} ${gap}.`]),
+    // What keeps journalctl from working here most likely applies to the other nodes too.
+    ...(log.failure === undefined ? whereToAsk(evidence, affected, local) : []),
+  ];
   return { evidence, notes };
 }
 
@@ -85,7 +86,7 @@ function whereToAsk(
   const withReason = evidence.flatMap(({ reasonOn }) => reasonOn ?? []);
   if (withReason.length > 0) {
     return [
-      `For the reason of the fencing, run "why" on ${listOf(withReason)}.`,
+      `To see the reason for the fencing, run "why" on ${listOf(withReason)}.`,
     ];
   }
   const unexplained = affected.filter(
@@ -99,9 +100,7 @@ function whereToAsk(
     .filter((node) => node !== local)
     .map(({ name }) => name);
   const where = others.length > 0 ? listOf(others) : "a node that stayed up";
-  return [
-    `Only the system log of ${local.name} was read. For more, run "why" on ${where}.`,
-  ];
+  return [`Other system logs may say more: run "why" on ${where}.`];
 }
 
 function listOf(names: readonly string[]): string {
