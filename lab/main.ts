@@ -1,13 +1,11 @@
 // `npm start` and `npm run lab`: a cluster with exporters on this host, and a prompt to break and repair it.
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer } from "node:net";
 import { createInterface } from "node:readline";
-import { pipeline } from "node:stream";
 import { parseArgs } from "node:util";
 import { errorText } from "../src/text.ts";
 import { type ClusterOptions, startCluster } from "./cluster.ts";
 import { COMMANDS, type Lab, perform } from "./commands.ts";
 import { startExporters } from "./exporter.ts";
+import { forward } from "./forward.ts";
 import { startMonitoring } from "./monitoring.ts";
 import { PROFILES } from "./profiles.ts";
 
@@ -71,16 +69,18 @@ async function main(): Promise<void> {
   const exporters = await startExporters(cluster, flags);
 
   say("\nA real corosync cluster is running, with an exporter on each node:");
+  const links = new Map<string, string>();
   for (const [index, { url }] of exporters.entries()) {
-    say(
-      `  node${String(index + 1).padEnd(10)}${await forward(10064 + index, url)}`,
-    );
+    const { name } = cluster.node(index + 1);
+    const localUrl = await forward(url, 10064 + index, links);
+    links.set(`http://${name}:10064`, localUrl);
+    say(`  ${name.padEnd(14)}${localUrl}`);
   }
   if (monitoring !== undefined) {
     const { prometheus, alertmanagers } = monitoring;
-    say(`  Prometheus    ${await forward(9090, prometheus.url)}`);
+    say(`  Prometheus    ${await forward(prometheus.url, 9090)}`);
     for (const [index, { url }] of alertmanagers.entries()) {
-      say(`  Alertmanager  ${await forward(9093 + index, url)}`);
+      say(`  Alertmanager  ${await forward(url, 9093 + index)}`);
     }
   }
   say(TOUR);
@@ -110,23 +110,6 @@ function profileCluster(name: string): ClusterOptions {
   throw new TypeError(
     `--profile=${name}: expected one of ${Object.keys(PROFILES).join(", ")}`,
   );
-}
-
-/**
- * Makes a URL available on localhost, also for SSH tunnels.
- * @param wanted preferred port
- */
-async function forward(wanted: number, url: string): Promise<string> {
-  const { hostname, port } = new URL(url);
-  const server = createServer((near) => {
-    const far = connect(Number(port), hostname);
-    // If one side ends, close the other one.
-    pipeline(near, far, near, () => undefined);
-  });
-  const listen = (free: number) =>
-    once(server.listen(free, "localhost"), "listening");
-  await listen(wanted).catch(() => listen(0));
-  return `http://localhost:${(server.address() as AddressInfo).port}`;
 }
 
 async function prompt(lab: Lab): Promise<void> {
