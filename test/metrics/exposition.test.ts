@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { createExposition } from "../../src/metrics/exposition.ts";
+import type { Metric, Sample, Scrape } from "../../src/metrics/section.ts";
+
+const word = fc.constantFrom("a", "b");
+const moment = fc.record({
+  origin: fc.record({ cluster_name: word, node_name: word }),
+  samples: fc.array(
+    fc.record({
+      labels: fc.record({ link: word }),
+      value: fc.constantFrom(0, 1, undefined),
+    }),
+    { maxLength: 2 },
+  ),
+});
+
+test("a scrape shows nothing of an earlier or a concurrent one", async () => {
+  let current: readonly Sample[] = [];
+  const metric: Metric = {
+    help: "Help.",
+    labelNames: ["link"],
+    read: () => current,
+  };
+  const create = () =>
+    createExposition(
+      new Map([
+        ["gauge", metric],
+        ["counter_total", metric],
+      ]),
+    );
+  const used = create();
+  const scrape = {} as Scrape;
+  const pairs = fc
+    .sample(moment, { seed: 1, numRuns: 2000 })
+    .map(({ origin, samples }) => {
+      current = samples;
+      return Promise.all([used(scrape, origin), create()(scrape, origin)]);
+    });
+  for (const [shown, fresh] of await Promise.all(pairs))
+    assert.equal(shown, fresh);
+});
