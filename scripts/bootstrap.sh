@@ -10,7 +10,7 @@ fail() {
 
 packages='g++ make python3 libvotequorum-dev libcmap-dev'
 lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
-monitoring='prometheus prometheus-alertmanager'
+monitoring='prometheus prometheus-alertmanager systemd-journal-remote'
 packaging='git rpm binutils apt-utils createrepo-c gnupg'
 all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget debootstrap pacemaker pacemaker-cli-utils"
 case "${1-}" in

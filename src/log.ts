@@ -7,6 +7,12 @@ import { printable } from "./text.ts";
 /** As in pino: `log.info({ address }, "Listening")` */
 export type Log = Pick<pino.Logger, "debug" | "info" | "warn" | "error">;
 
+export interface LogOutput {
+  readonly log: Log;
+  /** Waits until all lines are written, but at most 200 ms. */
+  readonly flush: () => Promise<void>;
+}
+
 /** Buffer for a stuck standard error. Further lines are dropped and counted. */
 const MAX_WAITING_BYTES = 256 * 1024;
 const FLUSH_TIMEOUT_MS = 200;
@@ -14,7 +20,7 @@ const FLUSH_TIMEOUT_MS = 200;
 export function createLog(
   { logLevel, logFormat }: Pick<ServerConfig, "logLevel" | "logFormat">,
   fd = 2,
-) {
+): LogOutput {
   const output = pino.destination({
     fd,
     sync: false,
@@ -51,7 +57,6 @@ export function createLog(
   );
   return {
     log,
-    /** Waits until all lines are written, but at most 200 ms. */
     flush: () =>
       new Promise<void>((resolve) => {
         if (isWritten) resolve();
@@ -73,7 +78,9 @@ function logfmt(line: string): string {
 }
 
 function logfmtValue(value: unknown): string {
-  if (Array.isArray(value)) return logfmtValue(value.join(","));
+  const isPlainList =
+    Array.isArray(value) && value.every((item) => typeof item !== "object");
+  if (isPlainList) return logfmtValue(value.join(","));
   const text = typeof value === "string" ? value : JSON.stringify(value);
   return /^[^\s"=\\]+$/.test(text) ? text : JSON.stringify(text);
 }

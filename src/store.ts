@@ -4,10 +4,21 @@ import type { Change } from "./quorum/change.ts";
 import type { CorosyncEvent } from "./quorum/corosync-event.ts";
 import { resume, type SavedState, type State } from "./quorum/state.ts";
 
-export type Store = ReturnType<typeof createStore>;
+export interface Store {
+  readonly state: () => State;
+  /** False until the journal has been read, or reading it has failed. Until then the counters are not known. */
+  readonly isRestored: () => boolean;
+  /** Applies a batch, oldest event first, in one tick. */
+  readonly apply: (events: readonly CorosyncEvent[]) => void;
+  /** Continues from the state of an earlier process, if any. */
+  readonly restore: (saved: SavedState | undefined) => void;
+  /** Calls `listener` after each batch, even if nothing changed. It must not throw or block. */
+  readonly subscribe: (listener: Listener) => void;
+}
+
 export type Listener = (changes: readonly Change[], state: State) => void;
 
-export function createStore(initial: State) {
+export function createStore(initial: State): Store {
   let state = initial;
   // Events before the journal was read. They are applied again to the restored state.
   let early: CorosyncEvent[] | undefined = [];
@@ -26,17 +37,14 @@ export function createStore(initial: State) {
 
   return {
     state: () => state,
-    /** False until the journal was read, or reading it failed. Until then the counters are not known. */
     isRestored: () => early === undefined,
-    /** Applies a batch, oldest event first, in one tick. */
-    apply(events: readonly CorosyncEvent[]): void {
+    apply(events) {
       const changes = applyAll(events);
       // Listeners wait for the journal, because changes depend on the last state of the earlier process.
       if (early === undefined) notify(changes);
       else early.push(...events);
     },
-    /** Continues from the state of an earlier process, if any. */
-    restore(saved: SavedState | undefined): void {
+    restore(saved) {
       if (early === undefined) return;
       const events = early;
       early = undefined;
@@ -44,8 +52,7 @@ export function createStore(initial: State) {
       state = resumed.state;
       notify([...resumed.changes, ...applyAll(events)]);
     },
-    /** Calls `listener` after each batch, even if nothing changed. It must not throw or block. */
-    subscribe(listener: Listener): void {
+    subscribe(listener) {
       listeners.push(listener);
     },
   };

@@ -20,8 +20,9 @@ export interface Content extends Entry {
 
 /** Events that are kept, on disk and in memory: 2 of the 48 MiB in packaging/start.sh. The manual names this number. */
 export const MAX_EVENTS = 10_000;
-/** For a line, and for all events together. 10,000 events with the longest node names take half of it. */
-const MAX_CHARACTERS = 8 * 1024 * 1024;
+/** For a line, and for all events together. 10,000 events with the longest node names take less than half of it. */
+const MAX_BYTES = 10 * 1024 * 1024;
+const BYTES_PER_OBJECT = 64;
 
 const entrySchema = v.object({
   events: v.fallback(v.array(v.unknown()), []),
@@ -56,7 +57,7 @@ async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   for await (const chunk of chunks) {
     // Without splitting `line` again, which takes seconds for several MiB.
     const [end = "", ...starts] = chunk.split("\n");
-    if (line.length < MAX_CHARACTERS) line += end;
+    if (line.length < MAX_BYTES) line += end;
     for (const start of starts) {
       if (line !== "") yield line;
       line = start;
@@ -68,7 +69,7 @@ async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
 function parseLine(
   line: string,
 ): v.InferOutput<typeof entrySchema> | undefined {
-  if (line.length >= MAX_CHARACTERS) return undefined;
+  if (parsedBytes(line) >= MAX_BYTES) return undefined;
   try {
     const entry = v.parse(entrySchema, JSON.parse(line));
     // It will be written again, which fails for values that are nested thousands of levels deep.
@@ -79,6 +80,14 @@ function parseLine(
   }
 }
 
+/** An estimate of the memory that it takes once it is parsed. */
+function parsedBytes(json: string): number {
+  let bytes = json.length;
+  const opening = /[{[]/g;
+  while (opening.test(json)) bytes += BYTES_PER_OBJECT;
+  return bytes;
+}
+
 interface NewestEvents {
   readonly add: (event: RecordedEvent) => void;
   readonly events: () => readonly RecordedEvent[];
@@ -86,14 +95,14 @@ interface NewestEvents {
 
 function keepNewest(): NewestEvents {
   const kept: { readonly event: RecordedEvent; readonly size: number }[] = [];
-  let characters = 0;
+  let bytes = 0;
   return {
     add(event) {
-      const size = JSON.stringify(event).length;
+      const size = parsedBytes(JSON.stringify(event));
       kept.push({ event, size });
-      characters += size;
-      while (kept.length > MAX_EVENTS || characters > MAX_CHARACTERS) {
-        characters -= kept.shift()?.size ?? 0;
+      bytes += size;
+      while (kept.length > MAX_EVENTS || bytes > MAX_BYTES) {
+        bytes -= kept.shift()?.size ?? 0;
       }
     },
     events: () => kept.map(({ event }) => event),

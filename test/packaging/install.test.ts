@@ -95,6 +95,21 @@ test("the exporter of the quorum device runs where corosync-qnetd is installed",
   assert.match(await debian.run(metrics), /^corosync_qnetd_up 0$/m);
 });
 
+test("the exporter of the quorum device cannot read the key of qnetd's certificate authority", async () => {
+  const listed = await debian.run(`
+    mkdir -p /etc/corosync/qnetd && touch /etc/corosync/qnetd/key4.db
+    systemctl restart votequorum-exporter-qnetd
+    pid=$(systemctl show --value --property=MainPID votequorum-exporter-qnetd)
+    ls /proc/$pid/root/etc/corosync/qnetd`);
+  assert.equal(listed, "");
+});
+
+test("the package has a man page and a folder for configuration files", async () => {
+  const files = await debian.run("dpkg --listfiles votequorum-exporter");
+  assert.match(files, /^\/usr\/share\/man\/man1\/votequorum-exporter\.1\.gz$/m);
+  assert.match(files, /^\/etc\/votequorum-exporter$/m);
+});
+
 test("molly-guard finds its question, and a terminal finds the runbooks", async () => {
   const listed = await debian.run(`
     run-parts --test /etc/molly-guard/run.d

@@ -77,6 +77,7 @@ test("without the headers of corosync, the error names the packages to install",
     for (const name of [
       "libvotequorum-dev",
       "corosynclib-devel",
+      " corosync-devel",
       "libcorosync-devel",
     ]) {
       assert.ok(error.message.includes(name), error.message);
