@@ -39,7 +39,7 @@
       # Apart, so that a missing libcmap does not take votequorum down.
       'target_name': 'cmap',
       'sources': ['cmap.cc'],
-      'libraries': ['-lcmap', '-lcorosync_common'],
+      'libraries': ['-lcmap', '-lcorosync_common', '-ldl'],
     },
     {
       'target_name': 'process',

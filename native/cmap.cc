@@ -1,6 +1,9 @@
-// The addon cmap.node. One thread reads corosync's configuration and statistics on request.
+// The addon cmap.node. One thread reads corosync's configuration and statistics on request, and samples a few keys
+// in between.
 #include <corosync/cmap.h>
+#include <dlfcn.h>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 #include <optional>
@@ -11,10 +14,20 @@
 
 namespace {
 
+// cmap_map_t, which the headers of corosync 2 lack.
+enum MapId { kIcmap = 0, kStats = 1 };
+
 struct Request {
-  cmap_map_t map;
+  MapId map;
   // A name that ends with a dot is a prefix.
   std::vector<std::string> names;
+};
+
+// See Sampling in src/quorum/token-sample.ts.
+struct Sampling {
+  Request request;
+  double interval_ms;
+  double rest_ms;
 };
 
 using Value = std::variant<double, std::string>;
@@ -24,10 +37,27 @@ constexpr std::size_t kMaxValueBytes = 4096;
 constexpr int kAttempts = 10;
 constexpr double kTryAgainMs = 50;
 
+// corosync 2 has only one map. Its library lacks cmap_initialize_map, and its daemon does not know that request.
+std::optional<Failure> Initialize(cmap_handle_t* handle, MapId map) {
+  if (map == kIcmap) {
+    const cs_error_t code = cmap_initialize(handle);
+    if (code == CS_OK) return std::nullopt;
+    return Failure{"cmap_initialize", code};
+  }
+  const auto initialize_map =
+      reinterpret_cast<cs_error_t (*)(cmap_handle_t*, MapId)>(
+          dlsym(RTLD_DEFAULT, "cmap_initialize_map"));
+  const cs_error_t code = initialize_map == nullptr
+                              ? CS_ERR_NOT_SUPPORTED
+                              : initialize_map(handle, map);
+  if (code == CS_OK) return std::nullopt;
+  return Failure{"cmap_initialize_map", code};
+}
+
 // A connection to one of corosync's maps. All calls can block if corosync is frozen.
 class Map {
  public:
-  explicit Map(cmap_map_t map) : opened_(cmap_initialize_map(&handle_, map)) {
+  explicit Map(MapId map) : open_failure_(Initialize(&handle_, map)) {
     cmap_fd_get(handle_, &fd_);
   }
   // Also if opening failed, because libcmap can have connected before.
@@ -40,7 +70,7 @@ class Map {
   // Skips keys that do not exist.
   std::optional<Failure> Read(const std::vector<std::string>& names,
                               Values& values) {
-    if (opened_ != CS_OK) return Failure{"cmap_initialize_map", opened_};
+    if (open_failure_) return open_failure_;
     std::vector<std::string> keys;
     for (const std::string& name : names) {
       if (name.back() != '.') {
@@ -127,85 +157,181 @@ class Map {
   }
 
   cmap_handle_t handle_ = 0;
-  const cs_error_t opened_;
+  const std::optional<Failure> open_failure_;
   int fd_ = -1;
 };
 
-// The next request from JavaScript.
-struct Requests {
-  std::mutex mutex;
-  std::optional<Request> next;
-
-  std::optional<Request> Take() {
-    const std::lock_guard lock(mutex);
-    return std::exchange(next, std::nullopt);
+Napi::Object ToObject(Napi::Env env, const Values& values) {
+  auto object = Napi::Object::New(env);
+  for (const auto& entry : values) {
+    std::visit([&](const auto& value) { object[entry.first] = value; },
+               entry.second);
   }
+  return object;
+}
+
+// Reads a few keys at short intervals. Wakes JavaScript only while the first one stalls, when it moves again, and when
+// one of the others changes.
+class Sampler {
+ public:
+  void Configure(Sampling sampling) {
+    sampling_ = std::move(sampling);
+    must_report_ = true;
+  }
+
+  MapId map() const { return sampling_.request.map; }
+  double WaitMs() const { return std::max(0.0, due_ms_ - Now().monotonic_ms); }
+
+  std::optional<Event> Sample(Map& map) {
+    const auto& names = sampling_.request.names;
+    // A stall counts from after one read until before another, so that a slow read cannot lengthen it.
+    const double asked_ms = Now().monotonic_ms;
+    Values values;
+    const auto failure = map.Read(names, values);
+    const Instant at = Now();
+    due_ms_ = at.monotonic_ms + sampling_.interval_ms;
+    // The next regular read reports a failure.
+    if (failure || values.empty() || values.size() != names.size())
+      return std::nullopt;
+
+    const bool is_first = last_.size() != values.size();
+    const bool has_moved = is_first || values[0] != last_[0];
+    const bool have_others_changed =
+        is_first ||
+        !std::equal(values.begin() + 1, values.end(), last_.begin() + 1);
+    const Instant moved_at = is_first ? at : moved_at_;
+    const double still_ms = has_moved ? 0 : asked_ms - moved_at.monotonic_ms;
+    const bool is_stalled = still_ms > sampling_.rest_ms;
+    const bool is_reported = must_report_ || is_stalled || have_others_changed;
+    last_ = values;
+    if (has_moved) moved_at_ = at;
+    must_report_ = is_stalled;
+    if (!is_reported) return std::nullopt;
+    return Event{"sample", at, [=](Napi::Object& event) {
+                   event["values"] = ToObject(event.Env(), values);
+                   event["movedAt"] = InstantToObject(event.Env(), moved_at);
+                   event["stillMs"] = still_ms;
+                   event["isStalled"] = is_stalled;
+                 }};
+  }
+
+ private:
+  Sampling sampling_{};
+  double due_ms_ = 0;
+  Values last_;
+  Instant moved_at_{};
+  bool must_report_ = false;
 };
 
-void Run(Thread& thread, Requests& requests) {
+// Passes the latest value from JavaScript to the thread.
+template <typename Item>
+class Mailbox {
+ public:
+  void Put(Item item) {
+    const std::lock_guard lock(mutex_);
+    item_ = std::move(item);
+  }
+  std::optional<Item> Take() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(item_, std::nullopt);
+  }
+
+ private:
+  std::mutex mutex_;
+  std::optional<Item> item_;
+};
+
+struct Orders {
+  Mailbox<Request> read;
+  Mailbox<Sampling> sampling;
+};
+
+// Connects if necessary, and again while corosync asks to try again.
+std::optional<Failure> Read(Thread& thread, std::optional<Map>& map,
+                            const Request& request, Values& values) {
+  std::optional<Failure> failure;
+  for (int attempt = 0; attempt < kAttempts; attempt++) {
+    if (!map) map.emplace(request.map);
+    values.clear();
+    failure = map->Read(request.names, values);
+    if (!failure || failure->code != CS_ERR_TRY_AGAIN) break;
+    map.reset();
+    thread.Wait(-1, 0, kTryAgainMs);
+  }
+  return failure;
+}
+
+void Run(Thread& thread, Orders& orders) {
   std::array<std::optional<Map>, 2> maps;
-  const auto close = [&maps] {
+  // Only while its map is connected.
+  std::optional<Sampler> sampler;
+  const auto close = [&maps, &sampler] {
+    sampler.reset();
     const auto folders = ShmFolders("cmap");
     for (auto& map : maps) map.reset();
     RemoveShmFolders(folders);
   };
   while (!thread.IsStopping()) {
     // corosync sends nothing here, so any event means that it has ended.
-    const auto& icmap = maps[CMAP_MAP_ICMAP];
-    if (thread.Wait(icmap ? icmap->fd() : -1, 0, -1) != 0) close();
-    const auto request = requests.Take();
-    if (!request) continue;
+    const int fd = maps[kIcmap] ? maps[kIcmap]->fd() : -1;
+    if (thread.Wait(fd, 0, sampler ? sampler->WaitMs() : -1) != 0) close();
 
-    Values values;
-    std::optional<Failure> failure;
-    for (int attempt = 0; attempt < kAttempts; attempt++) {
-      auto& map = maps.at(request->map);
-      if (!map) map.emplace(request->map);
-      values.clear();
-      failure = map->Read(request->names, values);
-      if (!failure || failure->code != CS_ERR_TRY_AGAIN) break;
-      map.reset();
-      thread.Wait(-1, 0, kTryAgainMs);
+    const auto sampling = orders.sampling.Take();
+    if (sampling && maps.at(sampling->request.map)) {
+      if (!sampler) sampler.emplace();
+      sampler->Configure(*sampling);
     }
-    if (failure) {
+    if (sampler && sampler->WaitMs() == 0) {
+      if (auto event = sampler->Sample(*maps.at(sampler->map())))
+        thread.Push(*std::move(event));
+    }
+
+    const auto request = orders.read.Take();
+    if (!request) continue;
+    Values values;
+    if (const auto failure =
+            Read(thread, maps.at(request->map), *request, values)) {
       thread.Push(ToEvent("failed", *failure));
       close();
     } else {
       thread.Push(
-          {"read", Now(), [values](Napi::Object& event) {
-             auto object = Napi::Object::New(event.Env());
-             for (const auto& entry : values) {
-               std::visit(
-                   [&](const auto& value) { object[entry.first] = value; },
-                   entry.second);
-             }
-             event["values"] = object;
+          {"read", Now(), [values = std::move(values)](Napi::Object& event) {
+             event["values"] = ToObject(event.Env(), values);
            }});
     }
   }
 }
 
-// open(notify) returns { take(), stop(), isRunning(), read(map, names) }. Each read() is answered by one event, "read"
-// or "failed". Only one read() at a time.
+Request ToRequest(const Napi::Value& map, const Napi::Value& names) {
+  const bool is_stats = map.As<Napi::String>().Utf8Value() == "stats";
+  Request request{is_stats ? kStats : kIcmap, {}};
+  const auto array = names.As<Napi::Array>();
+  for (std::uint32_t i = 0; i < array.Length(); i++) {
+    request.names.push_back(array.Get(i).As<Napi::String>());
+  }
+  return request;
+}
+
+// open(notify) returns { take(), stop(), isRunning(), read(map, names), sample(sampling) }. Each read() is answered by
+// one event, "read" or "failed". Only one read() at a time.
 Napi::Value Open(const Napi::CallbackInfo& info) {
   const Napi::Env env = info.Env();
-  const auto requests = std::make_shared<Requests>();
+  const auto orders = std::make_shared<Orders>();
   const auto thread =
       Thread::Start(env, info[0].As<Napi::Function>(),
-                    [requests](Thread& self) { Run(self, *requests); });
+                    [orders](Thread& self) { Run(self, *orders); });
   auto object = Thread::ToObject(env, thread);
   object["read"] = Napi::Function::New(
-      env, [thread, requests](const Napi::CallbackInfo& call) {
-        const std::string map = call[0].As<Napi::String>();
-        const auto names = call[1].As<Napi::Array>();
-        Request request{map == "stats" ? CMAP_MAP_STATS : CMAP_MAP_ICMAP, {}};
-        for (std::uint32_t i = 0; i < names.Length(); i++) {
-          request.names.push_back(names.Get(i).As<Napi::String>());
-        }
-        {
-          const std::lock_guard lock(requests->mutex);
-          requests->next = std::move(request);
-        }
+      env, [thread, orders](const Napi::CallbackInfo& call) {
+        orders->read.Put(ToRequest(call[0], call[1]));
+        thread->Wake();
+      });
+  object["sample"] = Napi::Function::New(
+      env, [thread, orders](const Napi::CallbackInfo& call) {
+        const auto given = call[0].As<Napi::Object>();
+        orders->sampling.Put({ToRequest(given.Get("map"), given.Get("names")),
+                              given.Get("intervalMs").As<Napi::Number>(),
+                              given.Get("restMs").As<Napi::Number>()});
         thread->Wake();
       });
   return object;

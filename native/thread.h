@@ -50,14 +50,18 @@ struct Event {
   std::function<void(Napi::Object&)> fill;
 };
 
+inline Napi::Object InstantToObject(Napi::Env env, const Instant& instant) {
+  auto object = Napi::Object::New(env);
+  object["realtimeMs"] = instant.realtime_ms;
+  object["monotonicMs"] = instant.monotonic_ms;
+  return object;
+}
+
 // Returns { kind, at, ... }.
 inline Napi::Object EventToObject(Napi::Env env, const Event& event) {
-  auto at = Napi::Object::New(env);
-  at["realtimeMs"] = event.at.realtime_ms;
-  at["monotonicMs"] = event.at.monotonic_ms;
   auto object = Napi::Object::New(env);
   object["kind"] = event.kind;
-  object["at"] = at;
+  object["at"] = InstantToObject(env, event.at);
   event.fill(object);
   return object;
 }

@@ -9,9 +9,17 @@ import {
   isMember,
   type SeenNode,
 } from "../quorum/current.ts";
-import type { ClusterConfig } from "../quorum/cluster-config.ts";
+import { type ClusterConfig, totemSettings } from "../quorum/cluster-config.ts";
 import { DEAD, type Instant, LEAVING } from "../quorum/corosync-event.ts";
-import { causes, findings, missing, summary } from "../quorum/explain.ts";
+import {
+  type FindingCode,
+  findings,
+  missing,
+  summary,
+} from "../quorum/explain.ts";
+import { judgeLinks } from "../quorum/degradation.ts";
+import { type Finding, findingText } from "../quorum/finding.ts";
+import { HISTORY_MS, lossRatio } from "../quorum/link-quality.ts";
 import { type Flag, flagBits, hasFlag } from "../quorum/flags.ts";
 import { identity, nodeName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
@@ -21,6 +29,7 @@ import type {
   ReceiverStatus,
   StatusConfig,
   StatusDocument,
+  StatusLink,
   StatusListener,
   StatusNode,
   StatusQuorum,
@@ -54,6 +63,7 @@ export function statusDocument(
   const { version, state, isRestored, alertmanagers, problems } = sources;
   const quorum = current(state, now);
   const { clusterName, nodeName: ownName } = identity(state);
+  const found = quorum === undefined ? [] : allFindings(sources, quorum, now);
   return {
     version,
     time: new Date(now.realtimeMs).toISOString(),
@@ -61,15 +71,9 @@ export function statusDocument(
     nodeName: ownName || null,
     up: quorum !== undefined,
     summary: quorum === undefined ? whyUnknown(state) : summary(quorum),
-    quorum: quorum === undefined ? null : statusQuorum(sources, quorum, now),
+    quorum: quorum === undefined ? null : statusQuorum(state, quorum, found),
     config: state.config === undefined ? null : statusConfig(state.config),
-    links: (currentStats(state, now)?.links ?? []).map((link) => ({
-      nodeId: link.nodeId,
-      nodeName: nodeName(state.config, link.nodeId),
-      link: link.link,
-      connected: link.connected,
-      latencySeconds: link.latencySeconds ?? null,
-    })),
+    links: statusLinks(state, now),
     counters: isRestored
       ? {
           quorumLost: state.counters.quorumLost,
@@ -82,7 +86,7 @@ export function statusDocument(
     hostname: sources.hostname ?? "",
     listeners: sources.listeners ?? [],
     eventKinds: changeKinds,
-    findings: quorum === undefined ? [] : findings(state, quorum, now),
+    findings: found,
     receivers: sources.receivers ?? [],
   };
 }
@@ -101,12 +105,43 @@ export function whyUnknown({ connection }: State): string {
   }
 }
 
-function statusQuorum(
+function allFindings(
   { state, history }: StatusSources,
   quorum: Current,
   now: Instant,
+): readonly Finding<FindingCode>[] {
+  const aboutMissing = explainMissing(missing(quorum), state, history).map(
+    (message): Finding<FindingCode> => ({
+      code: "node-missing",
+      severity: "info",
+      message,
+      nextSteps: [],
+    }),
+  );
+  return [...aboutMissing, ...findings(state, quorum, now)];
+}
+
+function statusLinks(state: State, now: Instant): readonly StatusLink[] {
+  if (currentStats(state, now) === undefined) return [];
+  return judgeLinks(state, HISTORY_MS, now).map(
+    ({ link, loss, recentLatencySeconds = null }) => ({
+      nodeId: link.nodeId,
+      nodeName: nodeName(state.config, link.nodeId),
+      link: link.link,
+      connected: link.connected,
+      latencySeconds: link.latencySeconds ?? null,
+      lossRatio: lossRatio(loss) ?? null,
+      recentLatencySeconds: link.connected ? recentLatencySeconds : null,
+      mtuBytes: link.mtuBytes ?? null,
+    }),
+  );
+}
+
+function statusQuorum(
+  state: State,
+  quorum: Current,
+  found: readonly Finding[],
 ): StatusQuorum {
-  const absent = missing(quorum);
   const { qdevice, ringNodeId, flags } = quorum;
   return {
     quorate: quorum.quorate,
@@ -114,11 +149,8 @@ function statusQuorum(
     totalVotes: quorum.totalVotes,
     quorumVotes: quorum.neededVotes,
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-    missing: absent,
-    causes: [
-      ...explainMissing(absent, state, history),
-      ...causes(state, quorum, now),
-    ],
+    missing: missing(quorum),
+    causes: found.map(findingText),
     flags: (Object.keys(flagBits) as Flag[]).filter((flag) =>
       hasFlag(flags, flag),
     ),
@@ -130,6 +162,7 @@ function statusQuorum(
       ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
     syncInProgress: quorum.isSyncing,
     blockedSince: moment(quorum.blockedSince?.realtimeMs ?? 0),
+    token: quorum.token ?? null,
     nodes: quorum.nodes.map((node) => ({
       nodeId: node.nodeId,
       name: node.name,
@@ -146,17 +179,21 @@ function nodeState(node: SeenNode): StatusNode["state"] {
   return node.state === LEAVING ? "leaving" : "unknown";
 }
 
-function statusConfig({
-  configVersion,
-  nodes,
-  quorum,
-}: ClusterConfig): StatusConfig {
+function statusConfig(config: ClusterConfig): StatusConfig {
+  const { isAuthenticated = false, isReloaded, boundAddresses } = config;
+  const totem = totemSettings(config);
   return {
-    version: configVersion ?? null,
-    nodes: nodes.map(({ nodeId, name, addresses }) => {
-      return { nodeId, name, addresses };
-    }),
-    quorum,
+    version: config.configVersion ?? null,
+    nodes: config.nodes.map(({ nodeId, name, addresses }) => ({
+      nodeId,
+      name,
+      addresses,
+    })),
+    quorum: config.quorum,
+    totem:
+      totem === undefined ? null : { ...totem, authenticated: isAuthenticated },
+    ...(boundAddresses !== undefined && { boundAddresses }),
+    ...(isReloaded !== undefined && { reloaded: isReloaded }),
   };
 }
 

@@ -3,6 +3,8 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { CmapValues } from "../quorum/cluster-config.ts";
 import type { CorosyncEvent, Instant } from "../quorum/corosync-event.ts";
+import type { CmapName } from "../quorum/cmap-stats.ts";
+import type { Sample, Sampling } from "../quorum/token-sample.ts";
 
 /** A thread that is connected to corosync, and its queue of events. */
 export interface NativeThread<Event> {
@@ -13,9 +15,16 @@ export interface NativeThread<Event> {
   readonly isRunning: () => boolean;
 }
 
-export interface CmapThread extends NativeThread<CmapAnswer> {
+export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   /** Answered by one event. A name that ends with a dot is a prefix. */
-  readonly read: (map: "icmap" | "stats", names: readonly string[]) => void;
+  readonly read: (map: CmapName, names: readonly string[]) => void;
+  /** Samples a map that was just read, until its connection ends. The next sample is reported in any case. */
+  readonly sample: (sampling: Sampling) => void;
+}
+
+export interface CmapSample extends Sample {
+  readonly kind: "sample";
+  readonly at: Instant;
 }
 
 export type CmapAnswer =

@@ -1,10 +1,27 @@
-// Reads cmap on request: first the configuration with the names of the nodes, then the statistics.
+// Reads cmap on request: first the configuration with the names of the nodes, then the statistics. In between,
+// the native thread samples the token.
 import { inBackground } from "../background.ts";
 import type { Log } from "../log.ts";
 import type { CorosyncEvent, Instant } from "../quorum/corosync-event.ts";
-import { type CmapAnswer, type CmapThread, loadAddon } from "./addon.ts";
-import { clusterConfig, configNames } from "../quorum/cluster-config.ts";
-import { cmapStats, statsNames } from "../quorum/cmap-stats.ts";
+import {
+  type CmapAnswer,
+  type CmapSample,
+  type CmapThread,
+  loadAddon,
+} from "./addon.ts";
+import {
+  boundAddressesName,
+  clusterConfig,
+  type CmapValues,
+  configNames,
+} from "../quorum/cluster-config.ts";
+import {
+  type CmapName,
+  cmapStats,
+  statsNames,
+  statsSource,
+} from "../quorum/cmap-stats.ts";
+import { tokenSample, tokenSampling } from "../quorum/token-sample.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";
 
 export interface CorosyncDeps {
@@ -14,14 +31,23 @@ export interface CorosyncDeps {
   readonly now: () => Instant;
 }
 
+export interface CmapReader {
+  /** Starts a read, or another one after the current one. */
+  readonly read: () => void;
+  readonly stop: () => void;
+  readonly isRunning: () => boolean;
+}
+
 const TIMEOUT_MS = 2_000;
 
 export function createCmapReader(
   options: { readonly collectCmap: boolean; readonly addonDirectory: string },
   { apply, log, now }: CorosyncDeps,
-) {
+): CmapReader {
   let thread: CmapThread | undefined;
   let answer: (answer: CmapAnswer) => void = () => undefined;
+  /** The configuration for which the token is sampled. */
+  let sampled: CmapValues = {};
   const failures = createFailureLog(
     log,
     "Cannot read names and links from cmap",
@@ -37,16 +63,17 @@ export function createCmapReader(
   });
 
   async function read(): Promise<CorosyncEvent | undefined> {
-    const config = await ask("icmap", configNames);
+    const config = await readConfig();
     if (config.kind === "failed") {
       warn(config);
       return undefined;
     }
     const stats = options.collectCmap
-      ? await ask("stats", statsNames(config.values))
+      ? await ask(statsSource(config.values).map, statsNames(config.values))
       : undefined;
     if (stats?.kind === "failed") warn(stats);
     else failures.clear();
+    if (stats?.kind === "read") sampleToken(config.values);
     return {
       kind: "cmap",
       at: (stats ?? config).at,
@@ -58,14 +85,27 @@ export function createCmapReader(
     };
   }
 
+  async function readConfig(): Promise<CmapAnswer> {
+    const config = await ask("icmap", configNames);
+    if (config.kind === "failed") return config;
+    const bound = await ask("icmap", [boundAddressesName(config.values)]);
+    if (bound.kind === "failed") return bound;
+    return { ...bound, values: { ...config.values, ...bound.values } };
+  }
+
+  function sampleToken(config: CmapValues): void {
+    sampled = config;
+    const sampling = tokenSampling(config);
+    if (sampling !== undefined) thread?.sample(sampling);
+  }
+
   /** Does not settle while corosync is frozen. */
-  function ask(
-    map: "icmap" | "stats",
-    names: readonly string[],
-  ): Promise<CmapAnswer> {
+  function ask(map: CmapName, names: readonly string[]): Promise<CmapAnswer> {
     return new Promise((resolve) => {
       try {
-        thread ??= loadAddon(options.addonDirectory, "cmap").open(pump);
+        // As a microtask, for the same reason as in watch.ts.
+        const notify = () => queueMicrotask(pump);
+        thread ??= loadAddon(options.addonDirectory, "cmap").open(notify);
       } catch (error) {
         resolve({ kind: "failed", at: now(), ...loadFailure(error) });
         return;
@@ -76,7 +116,15 @@ export function createCmapReader(
   }
 
   function pump(): void {
-    thread?.take().forEach((event) => answer(event));
+    for (const event of thread?.take() ?? []) {
+      if (event.kind === "sample") applySample(event);
+      else answer(event);
+    }
+  }
+
+  function applySample(event: CmapSample): void {
+    const sample = tokenSample(sampled, event);
+    if (sample !== undefined) apply([{ kind: "token", at: event.at, sample }]);
   }
 
   function warn(failure: CmapAnswer & { readonly kind: "failed" }): void {

@@ -34,8 +34,13 @@ export function explainFailure(
   }
 }
 
+interface FailureLog {
+  readonly warn: (failure: Failure) => void;
+  readonly clear: () => void;
+}
+
 /** Logs each reason once, until `clear()`. */
-export function createFailureLog(log: Log, message: string) {
+export function createFailureLog(log: Log, message: string): FailureLog {
   let logged = "";
   return {
     warn({ call, code }: Failure): void {

@@ -18,12 +18,22 @@ export interface CorosyncOptions extends Pick<
   readonly bootId: string;
 }
 
+export interface CorosyncWatch {
+  /** Processes the queue of the native thread now. */
+  readonly pump: () => void;
+  /** Resolves when the threads have ended, but after 300 ms at the latest: corosync may block them. */
+  readonly close: () => Promise<void>;
+}
+
 const CLOSE_TIMEOUT_MS = 300;
 const LATE_ANSWER_MS = 100;
 /** How often to look for a missing library. */
 const LOAD_INTERVAL_MS = 10_000;
 
-export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps) {
+export function watchCorosync(
+  options: CorosyncOptions,
+  deps: CorosyncDeps,
+): CorosyncWatch {
   const { apply, log, now } = deps;
   const { pollIntervalMs, timeoutMs, bootId, addonDirectory } = options;
   const failures = createFailureLog(log, "Cannot monitor corosync");
@@ -95,9 +105,7 @@ export function watchCorosync(options: CorosyncOptions, deps: CorosyncDeps) {
   }
 
   return {
-    /** Processes the queue of the native thread now. */
     pump,
-    /** Resolves when the threads have ended, but after 300 ms at the latest: corosync may block them. */
     async close() {
       clearInterval(cmapTimer);
       clearTimeout(loadTimer);

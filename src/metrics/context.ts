@@ -5,41 +5,53 @@ import type { KnetLink } from "../quorum/cmap-stats.ts";
 import type { Current } from "../quorum/current.ts";
 import { hasFlag } from "../quorum/flags.ts";
 import { listedVotes } from "../quorum/margin.ts";
-import type { State } from "../quorum/state.ts";
 import { nodeName } from "../quorum/names.ts";
 import { peerLabelNames, peerLabels } from "./nodes.ts";
-import type { Metric, Metrics, Scrape, Section } from "./section.ts";
+import type { Metric, Metrics, Scrape, Section, Value } from "./section.ts";
 
 const links: Metrics = {
-  corosync_knet_link_connected: link(
+  corosync_knet_link_connected: linkMetric(
     "Whether a link to another node is connected (stats.knet.nodeN.linkM.connected).",
     ({ connected }) => connected,
   ),
-  corosync_knet_link_latency_seconds: link(
+  corosync_knet_link_latency_seconds: linkMetric(
     "Average latency of a connected link (stats.knet.nodeN.linkM.latency_ave).",
     ({ latencySeconds }) => latencySeconds,
   ),
-  corosync_knet_link_down_total: link(
+  corosync_knet_link_down_total: linkMetric(
     "How often a link went down since corosync started (stats.knet.nodeN.linkM.down_count).",
-    ({ downCount }, { areLinksCleared }) =>
-      Math.max(0, downCount - (areLinksCleared ? 0 : 1)),
+    ({ downCount }, { state }) =>
+      Math.max(0, downCount - (state.areLinksCleared ? 0 : 1)),
   ),
-  corosync_knet_link_up_total: link(
+  corosync_knet_link_up_total: linkMetric(
     "How often a link came up since corosync started (stats.knet.nodeN.linkM.up_count).",
     ({ upCount }) => upCount,
   ),
-  corosync_knet_link_received_bytes_total: link(
+  corosync_knet_link_received_bytes_total: linkMetric(
     "Bytes received over a link (stats.knet.nodeN.linkM.rx_total_bytes).",
     ({ rxBytes }) => rxBytes,
   ),
-  corosync_knet_link_transmitted_bytes_total: link(
+  corosync_knet_link_transmitted_bytes_total: linkMetric(
     "Bytes sent over a link (stats.knet.nodeN.linkM.tx_total_bytes).",
     ({ txBytes }) => txBytes,
   ),
-  corosync_knet_link_transmit_errors_total: link(
+  corosync_knet_link_transmit_errors_total: linkMetric(
     "Packets that could not be sent over a link (stats.knet.nodeN.linkM.tx_total_errors).",
     ({ txErrors }) => txErrors,
   ),
+  corosync_knet_link_mtu_bytes: linkMetric(
+    "Largest payload of a connected link, without headers and encryption (stats.knet.nodeN.linkM.mtu).",
+    ({ mtuBytes }) => mtuBytes,
+  ),
+  corosync_rrp_ring_faulty: {
+    help: "Whether a redundant ring of corosync 2 is marked as faulty (runtime.totem.pg.mrp.rrp.N.faulty).",
+    read: ({ stats }) =>
+      stats?.rings.map(({ ring, isFaulty }) => ({
+        labels: { ring: String(ring) },
+        value: isFaulty,
+      })),
+    labelNames: ["ring"],
+  },
 };
 
 const totem: Metrics = {
@@ -55,6 +67,10 @@ const totem: Metrics = {
     help: "Retransmitted messages (stats.srp.mcast_retx).",
     read: ({ stats }) => stats?.totem.retransmits,
   },
+  corosync_totem_messages_received_total: {
+    help: "Messages received, including retransmitted ones (stats.srp.mcast_rx).",
+    read: ({ stats }) => stats?.totem.messagesReceived,
+  },
   corosync_totem_firewall_enabled_or_nic_failure: {
     help: "Whether corosync could not agree with other nodes on the members for a long time, usually because of a firewall or a failed connection (stats.srp.firewall_enabled_or_nic_failure).",
     read: ({ stats }) => stats?.totem.firewallEnabledOrNicFailure,
@@ -63,12 +79,16 @@ const totem: Metrics = {
     help: "Token timeout (runtime.config.totem.token).",
     read: ({ config }) => config?.tokenTimeoutSeconds,
   },
+  corosync_totem_consensus_timeout_seconds: {
+    help: "Consensus timeout; a failed node is dropped after the token timeout plus this one (runtime.config.totem.consensus).",
+    read: ({ config }) => config?.consensusTimeoutSeconds,
+  },
 };
 
 const scheduling: Metrics = {
   corosync_scheduling_pauses_total: {
     help: "How often corosync got no CPU time for most of a token timeout, since the exporter started (stats.schedmiss).",
-    read: ({ stats, state }) => stats && state.pauseCount,
+    read: ({ stats, state }) => stats?.pauses && state.pauseCount,
   },
 };
 
@@ -98,24 +118,24 @@ const configuration: Metrics = {
 export const context: Section = {
   title: "Links, token, scheduling and configuration",
   absent:
-    "Absent while cmap cannot be read. With `--no-collector.cmap` only the configuration is available. Link metrics need the transport knet. Counters start anew when corosync restarts.",
+    "Absent while cmap cannot be read. With `--no-collector.cmap` only the configuration is available. Link metrics need the transport knet. corosync 2 reports no scheduling pauses, and has `stats.srp` under `runtime.totem.pg.mrp.srp`. Counters are reset when corosync restarts.",
   metrics: { ...links, ...totem, ...scheduling, ...configuration },
 };
 
 /** The label `link` is the link number of `corosync-cfgtool -s`. */
-function link(
+export function linkMetric(
   help: string,
-  value: (link: KnetLink, state: State) => number | boolean | undefined,
+  value: (link: KnetLink, scrape: Scrape) => Value,
 ): Metric {
   return {
     help,
-    read: ({ stats, state }) =>
-      stats?.links.map((each) => {
+    read: (scrape) =>
+      scrape.stats?.links.map((each) => {
         const { nodeId, link } = each;
-        const peer = peerLabels(nodeName(state.config, nodeId), nodeId);
+        const peer = peerLabels(nodeName(scrape.state.config, nodeId), nodeId);
         return {
           labels: { ...peer, link: String(link) },
-          value: value(each, state),
+          value: value(each, scrape),
         };
       }),
     labelNames: [...peerLabelNames, "link"],

@@ -7,6 +7,7 @@ import { createExposition } from "./exposition.ts";
 import { nodes } from "./nodes.ts";
 import { exporter } from "./process.ts";
 import { quorum } from "./quorum.ts";
+import { ring } from "./ring.ts";
 import type { MetricsSources, Scrape, Section } from "./section.ts";
 
 export const sections: readonly Section[] = [
@@ -14,6 +15,7 @@ export const sections: readonly Section[] = [
   nodes,
   counters,
   context,
+  ring,
   exporter,
 ];
 

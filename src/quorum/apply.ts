@@ -1,9 +1,10 @@
 // Applies an event to the state and returns the new state and what changed. Any event can occur in any state. Changes
 // are found by comparing states, because corosync repeats callbacks and does not send one for every change.
+import { isDeepStrictEqual } from "node:util";
 import type { Change } from "./change.ts";
 import { count } from "./counters.ts";
 import { isAnswering } from "./current.ts";
-import type { ClusterConfig } from "./cluster-config.ts";
+import { type ClusterConfig, totemSettings } from "./cluster-config.ts";
 import {
   CMAP_INTERVAL_MS,
   type CorosyncEvent,
@@ -14,13 +15,23 @@ import {
 } from "./corosync-event.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { applyStats, statsChanges } from "./links.ts";
-import { followChange } from "./member-change.ts";
+import { blockedSince, followChange, isChanging } from "./member-change.ts";
 import { nodeName } from "./names.ts";
+import { followRing } from "./ring.ts";
 import { nothingKnown, type State, type Transition } from "./state.ts";
+import { unseenToken } from "./token.ts";
+
+type EventOf<Kind> = Extract<CorosyncEvent, { readonly kind: Kind }>;
 
 export function apply(before: State, event: CorosyncEvent): Transition {
-  const after = applyEvent(before, event);
-  const changes = findChanges(before, after, event.at);
+  const ring = followRing(before, applyEvent(before, event), event);
+  const after = ring.state;
+  const changes = [
+    ...settingsChanges(before, after, event.at),
+    ...ring.changes,
+    ...findChanges(before, after, event.at),
+    ...observationChanges(before, after, event),
+  ];
   const counters = changes.reduce(count, after.counters);
   return { state: countTime(before, event, { ...after, counters }), changes };
 }
@@ -60,28 +71,8 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         calledBackAt: at,
         isGathering: false,
       };
-    case "poll": {
-      const [own] = event.nodes;
-      const members = state.known.members?.filter(
-        (nodeId) => !hasLeft(nodeId, state, event.nodes),
-      );
-      return {
-        ...state,
-        known: {
-          ...state.known,
-          ...(members && { members }),
-          quorate: hasFlag(own.flags, "quorate"),
-          expectedVotes: own.expectedVotes,
-          totalVotes: own.totalVotes,
-          isQdeviceVoting: isQdeviceVoting(own.flags),
-        },
-        connection: { kind: "answering" },
-        isLost: false,
-        polledAt: at,
-        infos: event.nodes,
-        sync: state.sync === "running" ? "running" : "none",
-      };
-    }
+    case "poll":
+      return applyPoll(state, event);
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
@@ -95,31 +86,65 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         isLost,
         // All links are down when corosync starts, which is no failure.
         stats: undefined,
+        token: unseenToken,
         connection: { kind: "disconnected", call, code: reason },
         connectionErrors: { ...errors, [code]: (errors[code] ?? 0) + 1 },
       };
     }
     case "cmap-timeout":
       return { ...state, isCmapSilent: true };
-    case "cmap": {
-      const { config, stats } = event;
-      // The node was removed from its cluster while running. Keep the last known names.
-      const isUnlisted =
-        isListed(state.config) &&
-        config.ownNodeId !== undefined &&
-        !isListed(config);
-      const next = isUnlisted ? state : { ...state, config, configAt: at };
-      const names: Record<number, string> = { ...state.names };
-      for (const { nodeId, name } of config.nodes) names[nodeId] = name;
-      return {
-        ...next,
-        ...(stats && applyStats(state, stats, at)),
-        names,
-        isUnlisted,
-        isCmapSilent: false,
-      };
-    }
+    case "cmap":
+      return applyCmap(state, event);
+    case "token":
+      return state;
   }
+}
+
+function applyPoll(state: State, { nodes, at }: EventOf<"poll">): State {
+  const [own] = nodes;
+  const { known } = state;
+  const members = known.members?.filter(
+    (nodeId) => !hasLeft(nodeId, state, nodes),
+  );
+  // During a sync, votequorum recalculates as the nodes report in: the flag can drop and return without corosync ever
+  // declaring it. So the quorum callback decides, unless membership is stuck and it may never come.
+  const isProvisional = isChanging(state) && blockedSince(state) === undefined;
+  const declared = isProvisional ? known.quorate : undefined;
+  return {
+    ...state,
+    known: {
+      ...(members && { members }),
+      quorate: declared ?? hasFlag(own.flags, "quorate"),
+      expectedVotes: own.expectedVotes,
+      totalVotes: own.totalVotes,
+      isQdeviceVoting: isQdeviceVoting(own.flags),
+    },
+    connection: { kind: "answering" },
+    isLost: false,
+    polledAt: at,
+    infos: nodes,
+    sync: state.sync === "running" ? "running" : "none",
+  };
+}
+
+function applyCmap(
+  state: State,
+  { config, stats, at }: EventOf<"cmap">,
+): State {
+  // The node was removed from its cluster while running. Keep the last known names.
+  const isUnlisted =
+    isListed(state.config) &&
+    config.ownNodeId !== undefined &&
+    !isListed(config);
+  const names: Record<number, string> = { ...state.names };
+  for (const { nodeId, name } of config.nodes) names[nodeId] = name;
+  return {
+    ...(stats === undefined ? state : applyStats(state, stats, at)),
+    ...(!isUnlisted && { config, configAt: at }),
+    names,
+    isUnlisted,
+    isCmapSilent: false,
+  };
 }
 
 /** Whether a node left without a callback: there is none while totem forms one membership after the other. */
@@ -196,6 +221,38 @@ function findChanges(
       .filter((nodeId) => !members.includes(nodeId))
       .map(node("node-joined")),
     ...statsChanges(before, after, at),
+  ];
+}
+
+/** Reported at the first read too, so that the journal has the settings for each of its incidents. */
+function settingsChanges(
+  before: State,
+  after: State,
+  at: Instant,
+): readonly Change[] {
+  if (after.configAt === before.configAt) return [];
+  const settings = totemSettings(after.config);
+  const reported = before.configAt && totemSettings(before.config);
+  if (settings === undefined || isDeepStrictEqual(settings, reported))
+    return [];
+  return [{ kind: "totem-configured", at, ...settings }];
+}
+
+function observationChanges(
+  before: State,
+  { known }: State,
+  { kind, at }: CorosyncEvent,
+): readonly Change[] {
+  if (kind !== "poll" || isAnswering(before, at)) return [];
+  const { quorate = false, members = [] } = known;
+  return [
+    {
+      kind: "observation-started",
+      at,
+      since: before.countedUntil,
+      quorate,
+      members,
+    },
   ];
 }
 

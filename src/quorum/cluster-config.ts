@@ -1,4 +1,5 @@
 // The running configuration of corosync, from cmap.
+import type { TotemSettings } from "./change.ts";
 
 /** Without keys that do not exist. */
 export type CmapValues = Readonly<Record<string, string | number>>;
@@ -39,6 +40,15 @@ export interface ConfiguredNode {
   readonly addresses: readonly string[];
 }
 
+export interface Timers {
+  readonly tokenMs: number;
+  readonly consensusMs: number;
+}
+
+const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
+/** Only corosync 2 has this key, from its start on. */
+const COROSYNC_2_KEY = "runtime.totem.pg.mrp.srp.mtt_rx_token";
+
 /** Not all: the commands of `quorum.device.heuristics` can contain secrets. */
 const quorumNames: readonly string[] = [
   "provider",
@@ -65,11 +75,17 @@ const quorumNames: readonly string[] = [
 export const configNames: readonly string[] = [
   "totem.cluster_name",
   "totem.config_version",
+  "totem.transport",
+  "totem.secauth",
+  "totem.crypto_hash",
   "nodelist.node.",
   ...quorumNames,
   "runtime.config.totem.token",
   "runtime.config.totem.consensus",
+  "runtime.config.totem.hold",
   "runtime.votequorum.",
+  COROSYNC_2_KEY,
+  "config.reload_in_progress",
   "config.reload_status",
   "config.reload_error_message",
   "config.totemconfig_reload_in_progress",
@@ -83,6 +99,11 @@ export function clusterConfig(values: CmapValues): ClusterConfig {
     configVersion: number(values, "totem.config_version"),
     tokenTimeoutSeconds: seconds(values, "runtime.config.totem.token"),
     consensusTimeoutSeconds: seconds(values, "runtime.config.totem.consensus"),
+    transport: transport(values),
+    links: linkNumbers(values),
+    isAuthenticated: isAuthenticated(values),
+    boundAddresses: boundAddresses(values),
+    isReloaded: "config.reload_in_progress" in values,
     ownNodeId: ownNodeId(values),
     nodes: configuredNodes(values),
     hasQdevice: text(values, "quorum.device.model") !== undefined,
@@ -96,6 +117,54 @@ export function clusterConfig(values: CmapValues): ClusterConfig {
   };
 }
 
+export function totemTimers(
+  config: ClusterConfig | undefined,
+): Timers | undefined {
+  const { tokenTimeoutSeconds: token, consensusTimeoutSeconds: consensus } =
+    config ?? {};
+  if (token === undefined || consensus === undefined) return undefined;
+  return {
+    tokenMs: Math.round(token * 1e3),
+    consensusMs: Math.round(consensus * 1e3),
+  };
+}
+
+export function totemSettings(
+  config: ClusterConfig | undefined,
+): TotemSettings | undefined {
+  if (config?.transport === undefined) return undefined;
+  const { tokenTimeoutSeconds, consensusTimeoutSeconds, links = [] } = config;
+  if (
+    tokenTimeoutSeconds === undefined ||
+    consensusTimeoutSeconds === undefined
+  )
+    return undefined;
+  return {
+    tokenTimeoutSeconds,
+    consensusTimeoutSeconds,
+    transport: config.transport,
+    links,
+  };
+}
+
+export function isCorosync2(values: CmapValues): boolean {
+  return COROSYNC_2_KEY in values;
+}
+
+export function transport(values: CmapValues): string {
+  return (
+    text(values, "totem.transport") ?? (isCorosync2(values) ? "udp" : "knet")
+  );
+}
+
+/** The key with the addresses that this node uses. Its name depends on the values of `configNames`. */
+export function boundAddressesName(values: CmapValues): string {
+  const members = isCorosync2(values)
+    ? "runtime.totem.pg.mrp.srp.members"
+    : "runtime.members";
+  return `${members}.${ownNodeId(values) ?? 0}.ip`;
+}
+
 /** `nodelist.local_node_pos` is missing after a failed reload. */
 export function ownNodeId(values: CmapValues): number | undefined {
   return number(values, "runtime.votequorum.this_node_id");
@@ -106,7 +175,7 @@ function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
     .flatMap(([key, nodeId]) => {
       const [, node] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];
       if (node === undefined || typeof nodeId === "string") return [];
-      const addresses = [0, 1, 2, 3, 4, 5, 6, 7].flatMap(
+      const addresses = LINK_NUMBERS.flatMap(
         (ring) => text(values, `${node}.ring${ring}_addr`) ?? [],
       );
       return [
@@ -119,6 +188,27 @@ function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
       ];
     })
     .sort((a, b) => a.nodeId - b.nodeId);
+}
+
+/** All nodes have the same links. */
+function linkNumbers(values: CmapValues): readonly number[] {
+  return LINK_NUMBERS.filter(
+    (link) => `nodelist.node.0.ring${link}_addr` in values,
+  );
+}
+
+function isAuthenticated(values: CmapValues): boolean {
+  const hash = text(values, "totem.crypto_hash");
+  if (hash !== undefined) return hash !== "none";
+  const secauth = text(values, "totem.secauth");
+  return isCorosync2(values) ? secauth !== "off" : secauth === "on";
+}
+
+/** From "r(0) ip(10.0.0.1) r(1) ip(10.0.1.1) ". */
+function boundAddresses(values: CmapValues): readonly string[] {
+  return (
+    text(values, boundAddressesName(values))?.match(/(?<=ip\()[^)]+/g) ?? []
+  );
 }
 
 function isReloadFailed(values: CmapValues): boolean {

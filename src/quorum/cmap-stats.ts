@@ -1,104 +1,237 @@
-// Statistics that explain a quorum loss, from cmap. corosync counts them since it started.
-import { type CmapValues, flag, number, ownNodeId } from "./cluster-config.ts";
+// Statistics that explain a quorum loss, from cmap. corosync counts them from its start, or since they were cleared.
+import {
+  type CmapValues,
+  flag,
+  isCorosync2,
+  number,
+  ownNodeId,
+  transport,
+} from "./cluster-config.ts";
 
-export type CmapStats = Readonly<ReturnType<typeof cmapStats>>;
-export type KnetLink = CmapStats["links"][number];
+/** A value is undefined if this version of corosync lacks it. */
+export interface CmapStats {
+  /** Only the transport knet has statistics for each link. */
+  readonly links: readonly KnetLink[];
+  /** Only corosync 2 has redundant rings. */
+  readonly rings: readonly RedundantRing[];
+  readonly totem: TotemStats;
+  /** Newest first: the last ten times that corosync got no CPU time for most of a token timeout. */
+  readonly pauses: readonly SchedulingPause[] | undefined;
+  /** How far the counters may lag behind. */
+  readonly lagMs: number;
+}
+
+export interface LinkId {
+  readonly nodeId: number;
+  readonly link: number;
+}
+
+export interface KnetLink extends LinkId {
+  readonly connected: boolean;
+  /** knet's long-term average. undefined while disconnected, when knet keeps the last value, and before the first answer. */
+  readonly latencySeconds: number | undefined;
+  /** Starts at 1, because every link is down when corosync starts. */
+  readonly downCount: number;
+  readonly upCount: number;
+  readonly rxBytes: number | undefined;
+  readonly txBytes: number | undefined;
+  readonly txErrors: number | undefined;
+  /** undefined while disconnected, and until knet has probed it. */
+  readonly mtuBytes: number | undefined;
+  /** The divisor of the average latency. */
+  readonly latencySamples: number | undefined;
+  readonly pings: Pings | undefined;
+}
+
+export interface Pings {
+  readonly sent: number;
+  readonly answered: number;
+}
+
+interface RedundantRing {
+  readonly ring: number;
+  readonly isFaulty: boolean;
+}
+
+interface TotemStats {
+  /** In operation. Each loss starts a membership change. */
+  readonly tokenLost: number | undefined;
+  readonly consensusTimeouts: number | undefined;
+  /** How often totem began to gather members. */
+  readonly gathers: number | undefined;
+  /** Messages that this node resent for other nodes. */
+  readonly retransmits: number | undefined;
+  readonly messagesReceived: number | undefined;
+  readonly firewallEnabledOrNicFailure: boolean | undefined;
+}
+
+export interface SchedulingPause {
+  readonly realtimeMs: number;
+  readonly delaySeconds: number;
+}
+
+export type CmapName = "icmap" | "stats";
+
+/** Where a version of corosync keeps its statistics. */
+export interface StatsSource {
+  readonly map: CmapName;
+  /** The prefix of totem's counters. */
+  readonly totem: string;
+  readonly lagMs: number;
+}
+
+const COROSYNC_3: StatsSource = { map: "stats", totem: "stats.srp", lagMs: 0 };
+/** It copies its counters to cmap every 1.5 s. The rest is for a late timer. */
+const COROSYNC_2: StatsSource = {
+  map: "icmap",
+  totem: "runtime.totem.pg.mrp.srp",
+  lagMs: 2_000,
+};
+
+const LINK_KEYS = [
+  "connected",
+  "latency_ave",
+  "latency_samples",
+  "tx_ping_packets",
+  "rx_pong_packets",
+  "mtu",
+  "down_count",
+  "up_count",
+  "rx_total_bytes",
+  "tx_total_bytes",
+  "tx_total_errors",
+] as const;
+
+const TOTEM_KEYS = [
+  "operational_token_lost",
+  "consensus_timeouts",
+  "gather_entered",
+  "mcast_retx",
+  "mcast_rx",
+  "firewall_enabled_or_nic_failure",
+] as const;
+
+const RINGS = "runtime.totem.pg.mrp.rrp.";
+const PAUSES = "stats.schedmiss.";
+/** Until knet has probed a link, it assumes the smallest MTU of IPv4. */
+const UNPROBED_MTU_BYTES = 576;
+
+export function statsSource(config: CmapValues): StatsSource {
+  return isCorosync2(config) ? COROSYNC_2 : COROSYNC_3;
+}
 
 /**
- * Keys and prefixes of the map STATS. The links are read by name, because iterating over `stats.knet.` costs corosync as
+ * Keys and prefixes of the statistics. The links are read by name, because iterating over `stats.knet.` costs corosync as
  * much as reading forty links.
  */
 export function statsNames(config: CmapValues): readonly string[] {
+  const { totem } = statsSource(config);
   return [
-    ...links(config).flatMap(({ prefix }) => [
-      `${prefix}.connected`,
-      `${prefix}.latency_ave`,
-      `${prefix}.down_count`,
-      `${prefix}.up_count`,
-      `${prefix}.rx_total_bytes`,
-      `${prefix}.tx_total_bytes`,
-      `${prefix}.tx_total_errors`,
-    ]),
-    "stats.srp.operational_token_lost",
-    "stats.srp.consensus_timeouts",
-    "stats.srp.gather_entered",
-    "stats.srp.mcast_retx",
-    "stats.srp.firewall_enabled_or_nic_failure",
-    "stats.schedmiss.",
+    ...knetLinks(config).flatMap((link) =>
+      LINK_KEYS.map((key) => `${linkPrefix(link)}.${key}`),
+    ),
+    ...TOTEM_KEYS.map((key) => `${totem}.${key}`),
+    isCorosync2(config) ? RINGS : PAUSES,
   ];
 }
 
 /** @param stats the values of `statsNames(config)` */
-export function cmapStats(config: CmapValues, stats: CmapValues) {
+export function cmapStats(config: CmapValues, stats: CmapValues): CmapStats {
+  const source = statsSource(config);
   return {
-    links: links(config).flatMap((link) => knetLink(link, stats) ?? []),
-    totem: totemStats(stats),
-    pauses: schedulingPauses(stats),
+    links: knetLinks(config).flatMap((link) => knetLink(link, stats) ?? []),
+    rings: redundantRings(stats),
+    totem: totemStats(source, stats),
+    pauses: isCorosync2(config) ? undefined : schedulingPauses(stats),
+    lagMs: source.lagMs,
   };
 }
 
-/** The links of the configuration. Only the transport knet has statistics of them. */
-function links(config: CmapValues) {
+export function findLink<Link extends LinkId>(
+  links: readonly Link[] | undefined,
+  { nodeId, link }: LinkId,
+): Link | undefined {
+  return links?.find((each) => each.nodeId === nodeId && each.link === link);
+}
+
+/** The configured links to other nodes. */
+function knetLinks(config: CmapValues): readonly LinkId[] {
+  if (transport(config) !== "knet") return [];
   return Object.keys(config)
     .flatMap((key) => {
       const match = /^nodelist\.node\.(\d+)\.ring(\d)_addr$/.exec(key);
-      const [, position, link] = match ?? [];
+      if (match === null) return [];
+      const [, position, link] = match;
       const nodeId = number(config, `nodelist.node.${position}.nodeid`);
       if (nodeId === undefined || nodeId === ownNodeId(config)) return [];
-      /** Of its cmap keys. */
-      const prefix = `stats.knet.node${nodeId}.link${link}`;
-      return [{ nodeId, link: Number(link), prefix }];
+      return [{ nodeId, link: Number(link) }];
     })
     .sort((a, b) => a.nodeId - b.nodeId || a.link - b.link);
 }
 
+function linkPrefix({ nodeId, link }: LinkId): string {
+  return `stats.knet.node${nodeId}.link${link}`;
+}
+
 /** Returns undefined if knet has no such link. */
-function knetLink(
-  { nodeId, link, prefix }: ReturnType<typeof links>[number],
-  stats: CmapValues,
-) {
+function knetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
+  const prefix = linkPrefix(id);
   const connected = flag(stats, `${prefix}.connected`);
   if (connected === undefined) return undefined;
-  const count = (name: string) => number(stats, `${prefix}.${name}`) ?? 0;
-  const latencyMicroseconds = count("latency_ave");
+  const value = (key: (typeof LINK_KEYS)[number]) =>
+    number(stats, `${prefix}.${key}`);
+  const latencyMicroseconds = value("latency_ave") ?? 0;
+  const mtuBytes = value("mtu") ?? 0;
+  const sent = value("tx_ping_packets");
+  const answered = value("rx_pong_packets");
   return {
-    nodeId,
-    link,
+    nodeId: id.nodeId,
+    link: id.link,
     connected,
-    /** undefined while disconnected, when knet keeps the last value, and before the first ping reply. */
     latencySeconds:
       connected && latencyMicroseconds > 0
         ? latencyMicroseconds / 1e6
         : undefined,
-    /** Starts at 1, because every link is down when corosync starts. */
-    downCount: count("down_count"),
-    upCount: count("up_count"),
-    rxBytes: count("rx_total_bytes"),
-    txBytes: count("tx_total_bytes"),
-    txErrors: count("tx_total_errors"),
+    downCount: value("down_count") ?? 0,
+    upCount: value("up_count") ?? 0,
+    rxBytes: value("rx_total_bytes"),
+    txBytes: value("tx_total_bytes"),
+    txErrors: value("tx_total_errors"),
+    mtuBytes: connected && mtuBytes > UNPROBED_MTU_BYTES ? mtuBytes : undefined,
+    latencySamples: value("latency_samples"),
+    pings:
+      sent === undefined || answered === undefined
+        ? undefined
+        : { sent, answered },
   };
 }
 
-function totemStats(stats: CmapValues) {
+function redundantRings(stats: CmapValues): readonly RedundantRing[] {
+  return [0, 1].flatMap((ring) => {
+    const isFaulty = flag(stats, `${RINGS}${ring}.faulty`);
+    return isFaulty === undefined ? [] : [{ ring, isFaulty }];
+  });
+}
+
+function totemStats({ totem }: StatsSource, stats: CmapValues): TotemStats {
+  const key = (name: (typeof TOTEM_KEYS)[number]) => `${totem}.${name}`;
   return {
-    /** In operation. Each loss starts a new membership. */
-    tokenLost: number(stats, "stats.srp.operational_token_lost"),
-    consensusTimeouts: number(stats, "stats.srp.consensus_timeouts"),
-    /** How often totem began to gather members. */
-    gathers: number(stats, "stats.srp.gather_entered"),
-    retransmits: number(stats, "stats.srp.mcast_retx"),
+    tokenLost: number(stats, key("operational_token_lost")),
+    consensusTimeouts: number(stats, key("consensus_timeouts")),
+    gathers: number(stats, key("gather_entered")),
+    retransmits: number(stats, key("mcast_retx")),
+    messagesReceived: number(stats, key("mcast_rx")),
     firewallEnabledOrNicFailure: flag(
       stats,
-      "stats.srp.firewall_enabled_or_nic_failure",
+      key("firewall_enabled_or_nic_failure"),
     ),
   };
 }
 
-/** Newest first: the last ten times that corosync got no CPU time for most of a token timeout. */
-function schedulingPauses(stats: CmapValues) {
+function schedulingPauses(stats: CmapValues): readonly SchedulingPause[] {
   return [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((index) => {
-    const realtimeMs = number(stats, `stats.schedmiss.${index}.timestamp`);
-    const delayMs = number(stats, `stats.schedmiss.${index}.delay`);
+    const realtimeMs = number(stats, `${PAUSES}${index}.timestamp`);
+    const delayMs = number(stats, `${PAUSES}${index}.delay`);
     if (realtimeMs === undefined || delayMs === undefined) return [];
     return [{ realtimeMs, delaySeconds: delayMs / 1e3 }];
   });

@@ -1,6 +1,7 @@
 // Events of corosync: callbacks, answers to polls, and data from cmap.
 import type { ClusterConfig } from "./cluster-config.ts";
 import type { CmapStats } from "./cmap-stats.ts";
+import type { TokenSample } from "./token-sample.ts";
 
 /** A time on two clocks: CLOCK_REALTIME for people, CLOCK_MONOTONIC for durations. */
 export interface Instant {
@@ -12,6 +13,13 @@ export interface Instant {
 export function instantAt(realtimeMs: number, now: Instant): Instant {
   const monotonicMs = now.monotonicMs - (now.realtimeMs - realtimeMs);
   return { realtimeMs, monotonicMs };
+}
+
+export function earlier(
+  { realtimeMs, monotonicMs }: Instant,
+  ms: number,
+): Instant {
+  return { realtimeMs: realtimeMs - ms, monotonicMs: monotonicMs - ms };
 }
 
 /** How often to read cmap. */
@@ -60,6 +68,8 @@ export type CorosyncEvent = { readonly at: Instant } &
     | { readonly kind: "timeout" }
     /** Connecting failed, or the connection has ended. */
     | ({ readonly kind: "disconnected" } & Failure)
+    /** The token is late or has just come back, or totem's state has changed. */
+    | { readonly kind: "token"; readonly sample: TokenSample }
     /** cmap has not answered for a while. During a sync corosync only serves votequorum. */
     | { readonly kind: "cmap-timeout" }
     | {

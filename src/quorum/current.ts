@@ -1,5 +1,5 @@
 // The current state. Metrics, status page and API all read it here, so they agree.
-import type { ClusterConfig } from "./cluster-config.ts";
+import { type ClusterConfig, totemTimers } from "./cluster-config.ts";
 import type { CmapStats } from "./cmap-stats.ts";
 import {
   CMAP_INTERVAL_MS,
@@ -10,8 +10,9 @@ import {
 import { hasFlag } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
 import { blockedSince, isChanging } from "./member-change.ts";
-import { nodeName } from "./names.ts";
+import { displayName, nodeName } from "./names.ts";
 import type { State } from "./state.ts";
+import { type CurrentToken, describeToken } from "./token.ts";
 
 export interface Current {
   readonly quorate: boolean;
@@ -35,6 +36,10 @@ export interface Current {
   readonly isSyncing: boolean;
   /** Since when membership has been stuck. undefined while a membership change takes no longer than normal. */
   readonly blockedSince: Instant | undefined;
+  /** undefined while it cannot be observed. */
+  readonly token: CurrentToken | undefined;
+  /** Names of the members to which all links are down. */
+  readonly unreachable: readonly string[];
   /** Configured nodes and other members, including this node; sorted by node ID. */
   readonly nodes: readonly SeenNode[];
 }
@@ -79,6 +84,8 @@ export function current(state: State, now: Instant): Current | undefined {
     ringNodeId: state.ringNodeId,
     isSyncing: isChanging(state),
     blockedSince: blockedSince(state),
+    token: currentToken(state, now),
+    unreachable: unreachableMembers(state, now),
     nodes: nodes(state),
   };
 }
@@ -109,6 +116,31 @@ export function unobservedMs(state: State, now: Instant): number {
   const gapMs = now.monotonicMs - state.countedUntil.monotonicMs;
   const { unobservedMs } = state.counters;
   return isAnswering(state, now) ? unobservedMs : unobservedMs + gapMs;
+}
+
+function currentToken(state: State, now: Instant): CurrentToken | undefined {
+  const { token, config, isCmapSilent } = state;
+  const timers = totemTimers(config);
+  const isSampled =
+    token.sample !== undefined &&
+    !isCmapSilent &&
+    currentStats(state, now) !== undefined;
+  return isSampled && timers !== undefined
+    ? describeToken(token, timers, now)
+    : undefined;
+}
+
+function unreachableMembers(state: State, now: Instant): readonly string[] {
+  const { known, config, statsAt, calledBackAt } = state;
+  // The links to a node that has just joined were down at the read before.
+  if ((statsAt?.monotonicMs ?? 0) < calledBackAt.monotonicMs) return [];
+  const links = currentStats(state, now)?.links ?? [];
+  const unreachable = new Set(links.map(({ nodeId }) => nodeId));
+  for (const { nodeId, connected } of links)
+    if (connected) unreachable.delete(nodeId);
+  return (known.members ?? [])
+    .filter((nodeId) => unreachable.has(nodeId))
+    .map((nodeId) => displayName(config, nodeId));
 }
 
 function nodes(state: State): readonly SeenNode[] {

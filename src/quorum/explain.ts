@@ -10,23 +10,13 @@ import {
 import { type Finding, findingText } from "./finding.ts";
 import { distinctName } from "./names.ts";
 import { type QuorumFindingCode, quorumFindings } from "./quorum-findings.ts";
+import { type RingFindingCode, ringFindings } from "./ring-findings.ts";
 import type { State } from "./state.ts";
 
 export { RELOAD_REFUSED } from "./quorum-findings.ts";
 
 /** The codes in `findings` of the status document. They are part of the API. */
-export type FindingCode =
-  | QuorumFindingCode
-  | "node-missing"
-  | "token-lost"
-  | "token-overdue"
-  | "member-unreachable"
-  | "token-late"
-  | "link-loss"
-  | "link-slow"
-  | "retransmits"
-  | "mtu-differs"
-  | "ring-faulty";
+export type FindingCode = QuorumFindingCode | RingFindingCode | "node-missing";
 
 /** "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed" */
 export function summary(quorum: Current): string {
@@ -36,6 +26,12 @@ export function summary(quorum: Current): string {
   if (quorum.blockedSince !== undefined) {
     return "quorate, but services are blocked: cluster membership is stuck";
   }
+  if (quorum.token?.state === "lost")
+    return "quorate, but services are blocked: the token is lost";
+  if (quorum.unreachable.length > 0)
+    return `quorate, but all links to ${quorum.unreachable.join(", ")} are down`;
+  if (quorum.token?.state === "overdue")
+    return "quorate, but the token is overdue";
   const failures = quorum.nodeFailuresTolerated;
   const margin = `${failures || "no"} ${failures > 1 ? "failures" : "failure"}`;
   return `quorate, ${votes}, tolerates ${margin}`;
@@ -56,7 +52,10 @@ export function findings(
 ): readonly Finding<FindingCode>[] {
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);
-  return quorumFindings({ state, quorum, config, stats });
+  return [
+    ...quorumFindings({ state, quorum, config, stats }),
+    ...ringFindings(state, quorum, now),
+  ];
 }
 
 /** The findings about quorum as text. Without those about the ring, whose figures would change an alert every second. */

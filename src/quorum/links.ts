@@ -1,20 +1,29 @@
 // Links that went down or up, and pauses of corosync, from the statistics in cmap.
 import type { Change } from "./change.ts";
-import type { CmapStats, KnetLink } from "./cmap-stats.ts";
-import { type Instant, instantAt } from "./corosync-event.ts";
+import {
+  type CmapStats,
+  findLink,
+  type KnetLink,
+  type SchedulingPause,
+} from "./cmap-stats.ts";
+import { CMAP_INTERVAL_MS, type Instant, instantAt } from "./corosync-event.ts";
+import { followTraffic } from "./degradation.ts";
+import { followLink, type LinkQuality } from "./link-quality.ts";
 import { isGathering } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import type { State } from "./state.ts";
 
-export function applyStats(state: State, stats: CmapStats, at: Instant) {
+export function applyStats(state: State, stats: CmapStats, at: Instant): State {
   const pauses = newPauses(state, stats);
-  const isCleared = stats.links.some((link) => {
-    const { upCount, downCount } = findLink(state, link) ?? link;
-    return link.upCount + link.downCount < upCount + downCount;
-  });
+  const isCleared = stats.links.some((link) =>
+    wasCleared(findLink(state.stats?.links, link) ?? link, link),
+  );
   return {
+    ...state,
     stats,
     statsAt: at,
+    linkQualities: stats.links.map((link) => linkQuality(state, link, at)),
+    traffic: followTraffic(state, stats, at),
     areLinksCleared: state.areLinksCleared || isCleared,
     isGathering: isGathering(state, stats),
     pauseCount: state.pauseCount + pauses.length,
@@ -40,14 +49,30 @@ export function statsChanges(
   ];
 }
 
-function newPauses({ newestPauseMs }: State, { pauses }: CmapStats) {
+function newPauses(
+  { newestPauseMs }: State,
+  { pauses = [] }: CmapStats,
+): readonly SchedulingPause[] {
   return pauses.filter(({ realtimeMs }) => realtimeMs > newestPauseMs);
 }
 
-function findLink({ stats }: State, link: KnetLink): KnetLink | undefined {
-  return stats?.links.find(
-    (each) => each.nodeId === link.nodeId && each.link === link.link,
-  );
+function wasCleared(before: KnetLink, link: KnetLink): boolean {
+  return link.upCount + link.downCount < before.upCount + before.downCount;
+}
+
+function linkQuality(state: State, link: KnetLink, at: Instant): LinkQuality {
+  const previous = findLink(state.stats?.links, link);
+  // If reads were missed, the peer may have been away in between.
+  const isContinued =
+    previous !== undefined &&
+    !wasCleared(previous, link) &&
+    at.monotonicMs - (state.statsAt?.monotonicMs ?? 0) < 2 * CMAP_INTERVAL_MS;
+  return followLink(findLink(state.linkQualities, link), {
+    previous: isContinued ? previous : undefined,
+    link,
+    isMember: state.known.members?.includes(link.nodeId) === true,
+    at,
+  });
 }
 
 function linkChanges(
@@ -55,7 +80,7 @@ function linkChanges(
   link: KnetLink,
   at: Instant,
 ): readonly Change[] {
-  const before = findLink(state, link);
+  const before = findLink(state.stats?.links, link);
   if (before === undefined) return [];
   const change = (isUp: boolean): Change => ({
     kind: isUp ? "link-up" : "link-down",

@@ -1,4 +1,4 @@
-// How long a change of members has been running. It begins when totem gathers members, and ends with the quorum
+// How long a membership change has been running. It begins when totem gathers members, and ends with the quorum
 // callback. Until then corosync delivers no messages, so that services hang, although it reports the old quorum state.
 // votequorum calls back late or not at all. So it also counts that totem gathers members again and again, and that cmap
 // does not answer: during a sync corosync only serves votequorum.
@@ -19,8 +19,10 @@ export function isGathering(
   next: CmapStats,
 ): boolean {
   const before = stats?.totem.gathers;
-  if (before === undefined || before === next.totem.gathers) return isGathering;
-  return calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0);
+  // The counter falls when the statistics are cleared.
+  if (before === undefined || (next.totem.gathers ?? 0) <= before)
+    return isGathering;
+  return calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0) - next.lagMs;
 }
 
 /** Adds the time until `at`, for which `before` was the state. */
@@ -47,7 +49,7 @@ export function followChange(
   return isOver ? begun : { ...change, settledMs };
 }
 
-/** Since when no change of members has ended, if that takes longer than failures or a quorum device explain. */
+/** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */
 export function blockedSince(state: State): Instant | undefined {
   const { memberChange, sync, calledBackAt, countedUntil, config } = state;
   const { "quorum.device.sync_timeout": timeoutMs = QDEVICE_SYNC_TIMEOUT_MS } =

@@ -191,7 +191,7 @@ function quorumRaised({ quorum }: Facts): Found {
 
 function corosyncPaused({ state, quorum, stats }: Facts): Found {
   const { lastQuorumLossMs } = state.counters;
-  const pause = stats?.pauses.find(
+  const pause = stats?.pauses?.find(
     ({ realtimeMs }) =>
       Math.abs(realtimeMs - lastQuorumLossMs) < PAUSE_WINDOW_MS,
   );

@@ -9,6 +9,10 @@ import {
   instantAt,
   type NodeInfo,
 } from "./corosync-event.ts";
+import type { Traffic } from "./degradation.ts";
+import type { LinkQuality } from "./link-quality.ts";
+import { noTokenGaps, type TokenGaps } from "./token-gaps.ts";
+import { type Token, unseenToken } from "./token.ts";
 
 /** The state is current only while `answering`. */
 export type Connection =
@@ -48,6 +52,8 @@ interface LifeState {
   readonly statsAt: Instant | undefined;
   /** Whether `corosync-cmapctl -C` has cleared the link counters, including the initial "down". */
   readonly areLinksCleared: boolean;
+  /** The last minute, oldest first. */
+  readonly traffic: readonly Traffic[];
 }
 
 export interface StateOptions {
@@ -82,6 +88,9 @@ export interface State extends LifeState, StateOptions {
   readonly pauseCount: number;
   /** CLOCK_REALTIME of the newest pause that is counted. */
   readonly newestPauseMs: number;
+  readonly token: Token;
+  readonly tokenGaps: TokenGaps;
+  readonly linkQualities: readonly LinkQuality[];
 
   readonly counters: Counters;
   /** Up to when `inquorateMs` and `unobservedMs` are added up. */
@@ -107,6 +116,7 @@ export const nothingKnown: LifeState = {
   stats: undefined,
   statsAt: undefined,
   areLinksCleared: false,
+  traffic: [],
 };
 
 export function initialState(now: Instant, options: StateOptions): State {
@@ -125,6 +135,9 @@ export function initialState(now: Instant, options: StateOptions): State {
     isUnlisted: false,
     pauseCount: 0,
     newestPauseMs: now.realtimeMs,
+    token: unseenToken,
+    tokenGaps: noTokenGaps,
+    linkQualities: [],
     counters: noCounts,
     countedUntil: now,
     connectionErrors: {},

@@ -165,6 +165,12 @@ cs_error_t votequorum_dispatch(votequorum_handle_t handle,
   }
 }
 
+cs_error_t cmap_initialize(cmap_handle_t* handle) {
+  const cs_error_t code = Call("cmap_initialize");
+  if (code == CS_OK) *handle = AddClient({});
+  return code;
+}
+
 cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
   const cs_error_t code = Call("cmap_initialize_map " + std::to_string(map));
   if (code == CS_OK) *handle = AddClient({});

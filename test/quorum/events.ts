@@ -115,6 +115,9 @@ export function cmap(
         rxBytes: 0,
         txBytes: 0,
         txErrors: 0,
+        mtuBytes: 1446,
+        latencySamples: 2048,
+        pings: { sent: 0, answered: 0 },
         ...link,
       },
     ],
@@ -123,9 +126,12 @@ export function cmap(
       consensusTimeouts: 0,
       gathers: 1,
       retransmits: 0,
+      messagesReceived: 0,
       firewallEnabledOrNicFailure: false,
     },
+    rings: [],
     pauses: [],
+    lagMs: 0,
   };
   return { kind: "cmap", at: at(ms), config: config([1, 2, 3]), stats };
 }

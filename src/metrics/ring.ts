@@ -1,0 +1,62 @@
+// Early signs of a quorum loss, which the exporter measures itself. docs/early-warnings.md has the method.
+import { findLink, type KnetLink } from "../quorum/cmap-stats.ts";
+import {
+  type LinkQuality,
+  recentLatencySeconds,
+} from "../quorum/link-quality.ts";
+import { longestGapMs, type TokenGaps } from "../quorum/token-gaps.ts";
+import { linkMetric } from "./context.ts";
+import type { Scrape, Section } from "./section.ts";
+
+export const ring: Section = {
+  title: "Early warnings",
+  absent:
+    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the transport knet. Counters start at 0 with the exporter. [Early warnings](early-warnings.md) explains how they are measured.",
+  metrics: {
+    corosync_totem_token_gaps_total: {
+      help: "How often the token was away for more than this share of its timeout, and the same members went on (stats.srp.orf_token_rx).",
+      read: (scrape) =>
+        measuredGaps(scrape)?.counts.map(({ share, count }) => ({
+          labels: { over: String(share) },
+          value: count,
+        })),
+      labelNames: ["over"],
+    },
+    corosync_totem_token_longest_gap_seconds: {
+      help: "Longest time without the token in the last 5 minutes after which the same members went on; 0 up to a quarter of the timeout (stats.srp.orf_token_rx).",
+      read(scrape) {
+        const gaps = measuredGaps(scrape);
+        return gaps && Math.round(longestGapMs(gaps, scrape.at)) / 1e3;
+      },
+    },
+    corosync_knet_link_pings_sent_total: linkMetric(
+      "Pings sent to a member, without those during outages of the link (stats.knet.nodeN.linkM.tx_ping_packets).",
+      (link, scrape) => measuredQuality(link, scrape)?.pings.sent,
+    ),
+    corosync_knet_link_pings_answered_total: linkMetric(
+      "Pings that a member answered (stats.knet.nodeN.linkM.rx_pong_packets).",
+      (link, scrape) => measuredQuality(link, scrape)?.pings.answered,
+    ),
+    corosync_knet_link_recent_latency_seconds: linkMetric(
+      "Mean round trip of a connected link in the last minute, to within 2 ms (computed from stats.knet.nodeN.linkM.latency_ave).",
+      (link, scrape) => {
+        const quality = measuredQuality(link, scrape);
+        if (quality === undefined || !link.connected) return undefined;
+        return recentLatencySeconds(quality, link, scrape.at);
+      },
+    ),
+  },
+};
+
+/** Counters that lag behind hide short gaps. */
+function measuredGaps({ state, stats }: Scrape): TokenGaps | undefined {
+  const isMeasured = stats !== undefined && state.token.sample?.lagMs === 0;
+  return isMeasured ? state.tokenGaps : undefined;
+}
+
+function measuredQuality(
+  link: KnetLink,
+  { state }: Scrape,
+): LinkQuality | undefined {
+  return link.pings && findLink(state.linkQualities, link);
+}

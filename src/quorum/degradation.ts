@@ -1,0 +1,172 @@
+// Judges the network: which links lose pings, are slow or have a small MTU, and whether messages must be resent.
+import type { Change, DegradationSign } from "./change.ts";
+import { type CmapStats, findLink, type KnetLink } from "./cmap-stats.ts";
+import { earlier, type Instant } from "./corosync-event.ts";
+import {
+  type LinkQuality,
+  type Loss,
+  lossRatio,
+  lossWithin,
+  RECENT_MS,
+  recentLatencySeconds,
+  sustainedLatencySeconds,
+} from "./link-quality.ts";
+import { nodeName } from "./names.ts";
+import type { State } from "./state.ts";
+
+/** Messages between two reads of the statistics. */
+export interface Traffic {
+  readonly at: Instant;
+  readonly received: number;
+  readonly retransmits: number;
+}
+
+export interface JudgedLink {
+  readonly link: KnetLink;
+  readonly loss: Loss;
+  readonly recentLatencySeconds: number | undefined;
+  /** The MTU that links with this number have, or had. */
+  readonly usualMtuBytes: number;
+  readonly signs: readonly DegradationSign[];
+}
+
+/** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
+const LOSS_RATIO = 0.01;
+/** One short outage shows in up to two reads. */
+const SEPARATE_READS = 3;
+/** Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster is not slow. */
+const SLOW_SECONDS = 0.005;
+/** A busy ring resends a message now and then. */
+const FEW_RETRANSMITS = 10;
+/** A message that never gets through is resent with every token. */
+const RETRANSMIT_STORM = 100;
+/** Besides the regular reads, there is one for each membership change. */
+const MAX_TRAFFIC_READS = 100;
+const MAX_REPORTED_LINKS = 4;
+
+/** Keeps the last minute. */
+export function followTraffic(
+  { traffic, stats: previous, statsAt }: State,
+  { totem }: CmapStats,
+  at: Instant,
+): readonly Traffic[] {
+  const kept = recentTraffic(traffic, at);
+  const received = increase(
+    previous?.totem.messagesReceived,
+    totem.messagesReceived,
+  );
+  const retransmits = increase(previous?.totem.retransmits, totem.retransmits);
+  const isRecent =
+    statsAt !== undefined && at.monotonicMs - statsAt.monotonicMs <= RECENT_MS;
+  if (!isRecent || received === undefined || retransmits === undefined)
+    return kept;
+  return [...kept, { at, received, retransmits }].slice(-MAX_TRAFFIC_READS);
+}
+
+/** The retransmits of the last minute, or 0 if they are normal. */
+export function constantRetransmits({ traffic }: State, now: Instant): number {
+  const reads = recentTraffic(traffic, now);
+  const retransmits = reads.reduce((sum, read) => sum + read.retransmits, 0);
+  const received = reads.reduce((sum, read) => sum + read.received, 0);
+  const affectedReads = reads.filter((read) => read.retransmits > 0).length;
+  const limit =
+    affectedReads >= SEPARATE_READS ? FEW_RETRANSMITS : RETRANSMIT_STORM;
+  return retransmits >= Math.max(limit, LOSS_RATIO * received)
+    ? retransmits
+    : 0;
+}
+
+/** @param lossWindowMs how far back lost pings count */
+export function judgeLinks(
+  { stats, linkQualities }: State,
+  lossWindowMs: number,
+  now: Instant,
+): readonly JudgedLink[] {
+  return (stats?.links ?? []).flatMap((link) => {
+    const quality = findLink(linkQualities, link);
+    if (quality === undefined) return [];
+    const loss = lossWithin(quality, lossWindowMs, now);
+    const usualMtuBytes = usualMtu(linkQualities, link);
+    const signs: DegradationSign[] = [];
+    if (isLossy(loss)) signs.push("loss");
+    if (isSlow(quality, now)) signs.push("latency");
+    if ((link.mtuBytes ?? Infinity) < usualMtuBytes) signs.push("mtu");
+    return [
+      {
+        link,
+        loss,
+        recentLatencySeconds: recentLatencySeconds(quality, link, now),
+        usualMtuBytes,
+        signs,
+      },
+    ];
+  });
+}
+
+/** What was wrong in the minute before an incident. Nothing, if a cable was simply cut. */
+export function degradationBefore(
+  state: State,
+  at: Instant,
+): readonly Change[] {
+  const retransmits = constantRetransmits(state, at);
+  const degraded = judgeLinks(state, RECENT_MS, at).filter(
+    ({ signs }) => signs.length > 0,
+  );
+  const signs = new Set(degraded.flatMap((each) => each.signs));
+  if (retransmits > 0) signs.add("retransmits");
+  if (signs.size === 0) return [];
+  const links = degraded
+    .sort((a, b) => b.loss.lost - a.loss.lost)
+    .slice(0, MAX_REPORTED_LINKS)
+    .map(({ link, loss, recentLatencySeconds: latency }) => ({
+      nodeId: link.nodeId,
+      nodeName: nodeName(state.config, link.nodeId),
+      link: link.link,
+      lossRatio: lossRatio(loss) ?? null,
+      recentLatencySeconds: latency ?? null,
+      mtuBytes: link.mtuBytes ?? null,
+    }));
+  const since = earlier(at, RECENT_MS);
+  return [
+    { kind: "ring-degraded", at, since, signs: [...signs], retransmits, links },
+  ];
+}
+
+function isLossy(loss: Loss): boolean {
+  return (
+    loss.lossyReads >= SEPARATE_READS && (lossRatio(loss) ?? 0) >= LOSS_RATIO
+  );
+}
+
+function isSlow(quality: LinkQuality, now: Instant): boolean {
+  const limitSeconds = 2 * quality.lowestLatencySeconds + SLOW_SECONDS;
+  return (sustainedLatencySeconds(quality, now) ?? 0) > limitSeconds;
+}
+
+/** Links with other numbers are other networks, which may have other MTUs on purpose. */
+function usualMtu(
+  qualities: readonly LinkQuality[],
+  { link }: KnetLink,
+): number {
+  const sameNetwork = qualities.filter((each) => each.link === link);
+  return Math.max(...sameNetwork.map((each) => each.highestMtuBytes));
+}
+
+function recentTraffic(
+  traffic: readonly Traffic[],
+  now: Instant,
+): readonly Traffic[] {
+  return traffic.filter(
+    ({ at }) => now.monotonicMs - at.monotonicMs <= RECENT_MS,
+  );
+}
+
+/** undefined if the counter is unknown or was cleared. */
+function increase(
+  from: number | undefined,
+  to: number | undefined,
+): number | undefined {
+  return from === undefined || to === undefined || to < from
+    ? undefined
+    : to - from;
+}

@@ -1,0 +1,192 @@
+// What this node can tell about the token and the network: failures that votequorum has not noticed yet, and early signs.
+import type { DegradationSign } from "./change.ts";
+import type { CmapStats } from "./cmap-stats.ts";
+import type { Instant } from "./corosync-event.ts";
+import { type Current, currentStats } from "./current.ts";
+import {
+  constantRetransmits,
+  type JudgedLink,
+  judgeLinks,
+} from "./degradation.ts";
+import type { Finding } from "./finding.ts";
+import { HISTORY_MS, lossRatio } from "./link-quality.ts";
+import { displayName } from "./names.ts";
+import type { State } from "./state.ts";
+import { lateInLastHour } from "./token-gaps.ts";
+
+export type RingFindingCode =
+  | "token-lost"
+  | "token-overdue"
+  | "member-unreachable"
+  | "ring-faulty"
+  | "token-late"
+  | "link-loss"
+  | "link-slow"
+  | "retransmits"
+  | "mtu-differs";
+
+type Found = Finding<RingFindingCode> | undefined;
+
+/** As in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
+const LATE_TOKENS_TO_WARN = 3;
+/** A fault on this node affects all its links. */
+const MAX_NAMED_LINKS = 3;
+
+export function ringFindings(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): readonly Finding<RingFindingCode>[] {
+  const stats = currentStats(state, now);
+  const links = stats === undefined ? [] : judgeLinks(state, HISTORY_MS, now);
+  const showing = (sign: DegradationSign) =>
+    links.filter(({ signs }) => signs.includes(sign));
+  return [
+    tokenLost(quorum),
+    tokenOverdue(quorum),
+    memberUnreachable(quorum),
+    ringFaulty(stats),
+    tokenLate(state, now),
+    linkLoss(state, showing("loss")),
+    linkSlow(state, showing("latency")),
+    retransmits(state, now),
+    mtuDiffers(state, showing("mtu")),
+  ].filter((finding) => finding !== undefined);
+}
+
+function tokenLost({ token }: Current): Found {
+  if (token?.state !== "lost") return undefined;
+  return {
+    code: "token-lost",
+    severity: "critical",
+    message: `The token was last seen ${token.ageSeconds.toFixed(0)} s ago. Until corosync has formed a new membership, it delivers no messages and reports the old votes.`,
+    nextSteps: [],
+  };
+}
+
+function tokenOverdue({ token }: Current): Found {
+  if (token?.state !== "overdue") return undefined;
+  return {
+    code: "token-overdue",
+    severity: "warning",
+    message: `The token has not arrived for ${token.ageSeconds.toFixed(1)} s; its timeout is ${token.timeoutSeconds.toFixed(1)} s. A node or the network may just have failed.`,
+    nextSteps: [],
+  };
+}
+
+function memberUnreachable({ unreachable }: Current): Found {
+  if (unreachable.length === 0) return undefined;
+  return {
+    code: "member-unreachable",
+    severity: "warning",
+    message: `All links to ${unreachable.join(", ")} are down. corosync still counts the votes of an unreachable member until the token and consensus timeouts have passed.`,
+    nextSteps: [],
+  };
+}
+
+function ringFaulty(stats: CmapStats | undefined): Found {
+  const faulty = stats?.rings.filter(({ isFaulty }) => isFaulty) ?? [];
+  if (faulty.length === 0) return undefined;
+  return {
+    code: "ring-faulty",
+    severity: "warning",
+    message: faulty.map(({ ring }) => `Ring ${ring} is faulty.`).join(" "),
+    nextSteps: ["Check its network on all nodes."],
+  };
+}
+
+function tokenLate({ tokenGaps }: State, now: Instant): Found {
+  const late = lateInLastHour(tokenGaps, now);
+  if (late === undefined) return undefined;
+  const { gapMs, timeoutMs } = late.longest;
+  const figures = `${(gapMs / 1e3).toFixed(1)} of ${(timeoutMs / 1e3).toFixed(1)} s`;
+  const howOften =
+    late.count === 1
+      ? `once in the last hour: ${figures}`
+      : `${late.count} times in the last hour, at worst ${figures}`;
+  const hasTimedOut = gapMs >= timeoutMs;
+  const outcome = hasTimedOut ? " It timed out, but no node was dropped." : "";
+  return {
+    code: "token-late",
+    severity:
+      hasTimedOut || late.count >= LATE_TOKENS_TO_WARN ? "warning" : "info",
+    message: `The token was late ${howOften}.${outcome}`,
+    nextSteps: [
+      "Look for backups or migrations on the cluster network, and for overloaded or paused nodes.",
+    ],
+  };
+}
+
+function linkLoss(state: State, links: readonly JudgedLink[]): Found {
+  if (links.length === 0) return undefined;
+  const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
+  return {
+    code: "link-loss",
+    severity: "warning",
+    message: describeLinks(
+      state,
+      worstFirst,
+      ({ loss }) =>
+        `loses ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its pings`,
+    ),
+    nextSteps: ["Check cables, switch ports and the load on that network."],
+  };
+}
+
+function linkSlow(state: State, links: readonly JudgedLink[]): Found {
+  if (links.length === 0) return undefined;
+  return {
+    code: "link-slow",
+    severity: "warning",
+    message: describeLinks(
+      state,
+      links,
+      ({ recentLatencySeconds = 0 }) =>
+        `has slowed to a round trip of ${Math.round(recentLatencySeconds * 1e3)} ms`,
+    ),
+    nextSteps: ["Look for other traffic on that network."],
+  };
+}
+
+function retransmits(state: State, now: Instant): Found {
+  const count = constantRetransmits(state, now);
+  if (count === 0) return undefined;
+  return {
+    code: "retransmits",
+    severity: "warning",
+    message: `This node retransmitted ${count} messages in the last minute, because another node did not receive them.`,
+    nextSteps: [
+      "Check the cluster network for packet loss, and that all nodes and switches use the same MTU.",
+    ],
+  };
+}
+
+function mtuDiffers(state: State, links: readonly JudgedLink[]): Found {
+  if (links.length === 0) return undefined;
+  return {
+    code: "mtu-differs",
+    severity: "warning",
+    message: describeLinks(
+      state,
+      links,
+      ({ link, usualMtuBytes }) =>
+        `has an MTU of ${link.mtuBytes} instead of ${usualMtuBytes} bytes`,
+    ),
+    nextSteps: ["Compare the MTU of the interfaces and switch ports."],
+  };
+}
+
+/** One sentence for each of the first links. */
+function describeLinks(
+  { config }: State,
+  links: readonly JudgedLink[],
+  predicate: (link: JudgedLink) => string,
+): string {
+  const sentences = links.slice(0, MAX_NAMED_LINKS).map((each) => {
+    const { link, nodeId } = each.link;
+    return `Link ${link} to ${displayName(config, nodeId)} ${predicate(each)}.`;
+  });
+  if (links.length > MAX_NAMED_LINKS)
+    sentences.push(`In all, ${links.length} links are affected.`);
+  return sentences.join(" ");
+}
