@@ -162,6 +162,7 @@ function statusQuorum(
       ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
     syncInProgress: quorum.isSyncing,
     blockedSince: moment(quorum.blockedSince?.realtimeMs ?? 0),
+    observedSeconds: Math.floor(quorum.observedSeconds),
     token: quorum.token ?? null,
     nodes: quorum.nodes.map((node) => ({
       nodeId: node.nodeId,

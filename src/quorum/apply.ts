@@ -1,6 +1,5 @@
 // Applies an event to the state and returns the new state and what changed. Any event can occur in any state. Changes
 // are found by comparing states, because corosync repeats callbacks and does not send one for every change.
-import { isDeepStrictEqual } from "node:util";
 import type { Change } from "./change.ts";
 import { count } from "./counters.ts";
 import { isAnswering } from "./current.ts";
@@ -50,6 +49,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
           known: state.known.quorate === false ? { quorate: false } : {},
         }),
         life: event.life,
+        connectedAt: at,
         connection: { kind: "connected" },
         sync: "none",
       };
@@ -233,7 +233,8 @@ function settingsChanges(
   if (after.configAt === before.configAt) return [];
   const settings = totemSettings(after.config);
   const reported = before.configAt && totemSettings(before.config);
-  if (settings === undefined || isDeepStrictEqual(settings, reported))
+  const isReported = JSON.stringify(settings) === JSON.stringify(reported);
+  if (settings === undefined || isReported)
     return [];
   return [{ kind: "totem-configured", at, ...settings }];
 }

@@ -36,6 +36,8 @@ export interface Current {
   readonly isSyncing: boolean;
   /** Since when membership has been stuck. undefined while a membership change takes no longer than normal. */
   readonly blockedSince: Instant | undefined;
+  /** How long the exporter has been connected to this corosync process. */
+  readonly observedSeconds: number;
   /** undefined while it cannot be observed. */
   readonly token: CurrentToken | undefined;
   /** Names of the members to which all links are down. */
@@ -84,6 +86,7 @@ export function current(state: State, now: Instant): Current | undefined {
     ringNodeId: state.ringNodeId,
     isSyncing: isChanging(state),
     blockedSince: blockedSince(state),
+    observedSeconds: Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
     token: currentToken(state, now),
     unreachable: unreachableMembers(state, now),
     nodes: nodes(state),

@@ -69,6 +69,8 @@ export interface State extends LifeState, StateOptions {
   readonly isLost: boolean;
   /** Identifies the corosync process. */
   readonly life: string | undefined;
+  /** When the last connection to corosync was made. */
+  readonly connectedAt: Instant;
   /** Time of the last answer to a poll. */
   readonly polledAt: Instant | undefined;
   /** A sync runs from the node list callback to the quorum callback. The next poll has the new votes. */
@@ -126,6 +128,7 @@ export function initialState(now: Instant, options: StateOptions): State {
     connection: { kind: "connecting" },
     isLost: false,
     life: undefined,
+    connectedAt: now,
     polledAt: undefined,
     sync: "none",
     calledBackAt: now,

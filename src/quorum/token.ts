@@ -158,7 +158,7 @@ function gatheringAfter(
   sample: TokenSample,
   at: Instant,
 ): Gathering | undefined {
-  if (previous === undefined || sample.memberships !== previous.memberships)
+  if (sample.memberships !== previous?.memberships)
     return undefined;
   if (gathering !== undefined) {
     const lastedMs =

@@ -178,8 +178,7 @@ test("names are valid Unicode, available without statistics, and the node ID if 
     "nodelist.node.1.ring0_addr": [CMAP_STRING, Buffer.from("san-slave")],
   };
   Object.assign(standin.answers, {
-    cmap_initialize_map: (map: string) =>
-      map === "0" ? CS_OK : CS_ERR_NOT_EXIST,
+    cmap_initialize_map: () => CS_ERR_NOT_EXIST,
     cmap_iter_init: (prefix: string) =>
       [
         CS_OK,
