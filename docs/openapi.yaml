@@ -535,6 +535,11 @@ components:
               - state
               - votes
               - expectedVotes
+        observedSeconds:
+          type: number
+          minimum: 0
+          maximum: 10000000000
+          description: How long the exporter has been connected to this corosync process
         token:
           anyOf:
             - type: object

@@ -36,6 +36,7 @@ test("changes are reported once, after the journal was read", () => {
     "node-left",
     "quorum-lost",
     "total-votes-changed",
+    "observation-started",
   ]);
   store.apply([poll(6100, [1])]);
   store.restore(saved(healthy));

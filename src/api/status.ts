@@ -84,7 +84,12 @@ export const quorumSchema = v.looseObject({
     null,
   ),
   nodes: v.array(nodeSchema),
-  observedSeconds: v.exactOptional(described("How long the exporter has been connected to this corosync process", amount)),
+  observedSeconds: v.exactOptional(
+    described(
+      "How long the exporter has been connected to this corosync process",
+      amount,
+    ),
+  ),
   token: v.exactOptional(v.nullable(tokenSchema)),
 });
 

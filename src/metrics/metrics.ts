@@ -7,6 +7,7 @@ import { createExposition } from "./exposition.ts";
 import { nodes } from "./nodes.ts";
 import { exporter } from "./process.ts";
 import { quorum } from "./quorum.ts";
+import { receivers } from "./receivers.ts";
 import { ring } from "./ring.ts";
 import type { MetricsSources, Scrape, Section } from "./section.ts";
 
@@ -17,6 +18,7 @@ export const sections: readonly Section[] = [
   context,
   ring,
   exporter,
+  receivers,
 ];
 
 export interface ExporterMetrics {

@@ -234,8 +234,7 @@ function settingsChanges(
   const settings = totemSettings(after.config);
   const reported = before.configAt && totemSettings(before.config);
   const isReported = JSON.stringify(settings) === JSON.stringify(reported);
-  if (settings === undefined || isReported)
-    return [];
+  if (settings === undefined || isReported) return [];
   return [{ kind: "totem-configured", at, ...settings }];
 }
 

@@ -86,7 +86,8 @@ export function current(state: State, now: Instant): Current | undefined {
     ringNodeId: state.ringNodeId,
     isSyncing: isChanging(state),
     blockedSince: blockedSince(state),
-    observedSeconds: Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
+    observedSeconds:
+      Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
     token: currentToken(state, now),
     unreachable: unreachableMembers(state, now),
     nodes: nodes(state),

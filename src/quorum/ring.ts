@@ -44,11 +44,12 @@ function followToken(
     return tokenAfterMembership(token, haveMembersChanged, event.at);
   }
   const timers = totemTimers(after.config);
-  if (timers === undefined || after.connection.kind === "disconnected") { return { token, changes: [] }; }
+  if (timers === undefined || after.connection.kind === "disconnected") {
+    return { token, changes: [] };
+  }
   if (event.kind === "token")
     return tokenAfterSample(token, event.sample, timers, event.at);
-  if (event.kind === "poll")
-    return tokenAfterPoll(token, timers, event.at);
+  if (event.kind === "poll") return tokenAfterPoll(token, timers, event.at);
   return { token, changes: [] };
 }
 

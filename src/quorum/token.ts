@@ -158,8 +158,7 @@ function gatheringAfter(
   sample: TokenSample,
   at: Instant,
 ): Gathering | undefined {
-  if (sample.memberships !== previous?.memberships)
-    return undefined;
+  if (sample.memberships !== previous?.memberships) return undefined;
   if (gathering !== undefined) {
     const lastedMs =
       at.monotonicMs - gathering.since.monotonicMs - sample.lagMs;

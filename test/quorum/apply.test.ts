@@ -33,6 +33,7 @@ test("booting is not a quorum loss, but its time without quorum is counted", () 
     ...membership(2500, [1, 2]),
   ]);
   assert.deepEqual(kinds(changes), [
+    "observation-started",
     "node-joined",
     "quorum-gained",
     "total-votes-changed",
@@ -175,7 +176,11 @@ test("an outage of corosync is reported once, and so is its end", () => {
     ],
     healthy,
   );
-  assert.deepEqual(kinds(changes), ["corosync-lost", "corosync-back"]);
+  assert.deepEqual(kinds(changes), [
+    "corosync-lost",
+    "corosync-back",
+    "observation-started",
+  ]);
   assert.deepEqual(state.connectionErrors, { CS_ERR_LIBRARY: 2 });
   assert.equal(state.counters.unobservedMs, 1000 + 6000);
 });
@@ -271,7 +276,10 @@ test("a loss of quorum ends with a gain, also if a reset came between them", () 
     [connected(61_000, "next/1"), poll(61_100, [1, 2, 3])],
     state,
   );
-  assert.deepEqual(kinds(back.changes), ["quorum-gained"]);
+  assert.deepEqual(kinds(back.changes), [
+    "quorum-gained",
+    "observation-started",
+  ]);
 });
 
 test("a pause of corosync is recorded once, with its own time", () => {
