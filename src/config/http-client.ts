@@ -105,9 +105,16 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
     bearer_token ?? credentials,
     bearer_token_file ?? credentials_file,
   );
-  if (token) return `${textOf(type).trim() || "Bearer"} ${token}`;
+  if (token) return oneLine(first, `${textOf(type).trim() || "Bearer"} ${token}`);
   const accepted = basic_auth ? "username and password" : "credentials";
   throw refusal(first, `${accepted}, each as text or as file`);
+}
+
+/** A header cannot have line breaks. One at the end comes from YAML's `|`. */
+function oneLine(item: Item, text: string): string {
+  const line = text.replace(/\n+$/, "");
+  if (/^[\t\x20-\x7e\x80-\xff]*$/.test(line)) return line;
+  throw refusal(item, "credentials in one line");
 }
 
 /** The header `Authorization` for USER:PASSWORD@ in a URL. */

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { readAlertmanagerFile } from "../../src/config/alertmanager-config.ts";
-import { connectTo, type Request } from "../../src/net/connection.ts";
+import { createClient, type HttpResponse } from "../../src/net/client.ts";
 import { folderOf, makeCertificate } from "../http/serve.ts";
 
 async function listen(t: TestContext, server: Server): Promise<number> {
@@ -19,6 +19,8 @@ async function listen(t: TestContext, server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
+type Request = () => Promise<HttpResponse>;
+
 /** @param settings of an Alertmanager */
 async function clientOf(folder: string, settings: object): Promise<Request> {
   const path = join(folder, "alertmanagers.yml");
@@ -26,7 +28,8 @@ async function clientOf(folder: string, settings: object): Promise<Request> {
   writeFileSync(path, JSON.stringify({ alertmanagers: [settings] }));
   const { alertmanagers } = await readAlertmanagerFile(path, {});
   const [config = assert.fail()] = alertmanagers;
-  return connectTo(config);
+  const url = `${config.url}/api/v2/alerts`;
+return () => createClient(config)({ method: "POST", url, body: "[]" });
 }
 
 const echo: RequestListener = (request, response) => {
@@ -43,7 +46,7 @@ interface Echo {
 }
 
 async function post(request: Promise<Request>): Promise<Echo> {
-  const { text } = await (await request)("POST", "/api/v2/alerts", "[]");
+  const { text } = await (await request)();
   return JSON.parse(text) as Echo;
 }
 
@@ -90,7 +93,8 @@ test("redirects 307 and 308 are followed with body and login, unless follow_redi
   const other = clientOf(folderOf(t), { url: `${url}/c`, bearer_token });
   assert.equal((await post(other)).headers.authorization, undefined);
   const settings = { url, follow_redirects: false };
-  await assert.rejects(post(clientOf(folderOf(t), settings)), /answered 308/);
+  const request = await clientOf(folderOf(t), settings);
+assert.equal((await request()).status, 308);
 });
 
 test("proxy_url is used for http and https, with its own login", async (t) => {
