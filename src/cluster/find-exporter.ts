@@ -20,9 +20,6 @@ import {
 import type { Failure } from "./failure.ts";
 import { type Access, LOCALHOST, portTarget, type Target } from "./target.ts";
 
-/** The flags that `findExporter` reads. */
-export const connectionFlags = ["url", "http.config.file"] as const;
-
 export interface FirstExporter extends Exporter {
   /** Whether it was found without `--url`. */
   readonly isLocal: boolean;

@@ -2,7 +2,17 @@
 import { findNodes, type NamedNode } from "../api/node-names.ts";
 import type { StatusDocument } from "../api/status.ts";
 import { listNames, memberIds } from "./members.ts";
-import { couldBeQuorate, countRemainingVotes, hasNode, mayHoldLastVote, type Partition, sumVotes, type View, type VoteCount, type Voter } from "./stop-votes.ts";
+import {
+  couldBeQuorate,
+  countRemainingVotes,
+  hasNode,
+  mayHoldLastVote,
+  type Partition,
+  sumVotes,
+  type View,
+  type VoteCount,
+  type Voter,
+} from "./stop-votes.ts";
 
 export type StopAnswer = "yes" | "no" | "unknown";
 
@@ -37,32 +47,53 @@ export interface NodeReport extends NamedNode {
 const ASK_AGAIN = "Ask again soon.";
 
 /** @param asked names, IDs or host names */
-export function okToStop(reports: readonly NodeReport[], asked: readonly string[]): Verdict {
+export function okToStop(
+  reports: readonly NodeReport[],
+  asked: readonly string[],
+): Verdict {
   const views = reports.flatMap(({ nodeId, name, status }) =>
     status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
   );
   const partition = findPartition(reports, views);
   if (partition === undefined) {
     const reason = "no exporter reports quorum and its settings.";
-    return { code: "no-state", reason, advice: 'Run "votequorum-exporter doctor".' };
+    return {
+      code: "no-state",
+      reason,
+      advice: 'Run "votequorum-exporter doctor".',
+    };
   }
   const matches = asked.map((word) => findNodes(partition.nodes, word));
   if (matches.some(({ length }) => length === 0)) {
     const names = partition.nodes.map(({ name }) => name).join(", ");
-    return { code: "no-such-node", reason: "no such node.", advice: `Nodes: ${names}.` };
+    return {
+      code: "no-such-node",
+      reason: "no such node.",
+      advice: `Nodes: ${names}.`,
+    };
   }
-  const stopping = partition.nodes.filter((node) => matches.flat().includes(node));
-  const obstacle = agreeOnMembership(views, partition) ?? requireQuorum(reports, partition, stopping);
+  const stopping = partition.nodes.filter((node) =>
+    matches.flat().includes(node),
+  );
+  const obstacle =
+    agreeOnMembership(views, partition) ??
+    requireQuorum(reports, partition, stopping);
   if (obstacle) return obstacle;
 
   const leaving = stopping.filter(({ isMember }) => isMember);
-  const verdict = leaving.length > 0 ? judgeVotes(reports, partition, leaving) : judgeNonMembers(views, partition, stopping);
+  const verdict =
+    leaving.length > 0
+      ? judgeVotes(reports, partition, leaving)
+      : judgeNonMembers(views, partition, stopping);
   // A further failure cannot turn a NO into a YES.
   if (stopAnswers[verdict.code] === "no") return verdict;
   return requireLinks(partition) ?? requireToken(partition) ?? verdict;
 }
 
-function findPartition(reports: readonly NodeReport[], all: readonly View[]): Partition | undefined {
+function findPartition(
+  reports: readonly NodeReport[],
+  all: readonly View[],
+): Partition | undefined {
   const views = all
     .filter(({ quorum }) => quorum.quorate)
     .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
@@ -72,37 +103,71 @@ function findPartition(reports: readonly NodeReport[], all: readonly View[]): Pa
     .map(({ status }) => status?.config?.quorum ?? {})
     .find((each) => Object.keys(each).length > 0);
   if (quorum === undefined || settings === undefined) return undefined;
-  const nodes = quorum.nodes.map(({ nodeId, name: label, state, votes }): Voter => {
-    const { name = label, aliases = [] } = reports.find((node) => node.nodeId === nodeId) ?? {};
-    return { nodeId, name, label, aliases, votes: votes ?? 1, isMember: state === "member" };
-  });
+  const nodes = quorum.nodes.map(
+    ({ nodeId, name: label, state, votes }): Voter => {
+      const { name = label, aliases = [] } =
+        reports.find((node) => node.nodeId === nodeId) ?? {};
+      return {
+        nodeId,
+        name,
+        label,
+        aliases,
+        votes: votes ?? 1,
+        isMember: state === "member",
+      };
+    },
+  );
   return { nodes, quorum, views, settings };
 }
 
 /** Votes mean nothing until all nodes with quorum see the same members. */
-function agreeOnMembership(all: readonly View[], { views }: Partition): Verdict | undefined {
-  const changing: Verdict = { code: "membership-changing", reason: "nodes are joining or leaving.", advice: ASK_AGAIN };
-  const split: Verdict = { code: "split-brain", reason: "the cluster is split, and two partitions have quorum." };
+function agreeOnMembership(
+  all: readonly View[],
+  { views }: Partition,
+): Verdict | undefined {
+  const changing: Verdict = {
+    code: "membership-changing",
+    reason: "nodes are joining or leaving.",
+    advice: ASK_AGAIN,
+  };
+  const split: Verdict = {
+    code: "split-brain",
+    reason: "the cluster is split, and two partitions have quorum.",
+  };
   // A node that is cut off can be stuck for good, without any effect on those with quorum.
   const relevant = views.length > 0 ? views : all;
   if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
     const advice = `${ASK_AGAIN} If it lasts, run "votequorum-exporter why".`;
     return { ...changing, reason: "cluster membership is stuck.", advice };
   }
-  if (all.some(({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null)) return changing;
+  if (
+    all.some(
+      ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
+    )
+  )
+    return changing;
 
   const memberships = views.map(({ quorum }) => memberIds(quorum));
-  const overlap = (a: readonly number[], b: readonly number[]) => a.some((id) => b.includes(id));
+  const overlap = (a: readonly number[], b: readonly number[]) =>
+    a.some((id) => b.includes(id));
   if (new Set(memberships.map(String)).size > 1) {
     // An exporter can be a moment behind, also after corosync has stopped on its node.
-    const allOverlap = memberships.every((a) => memberships.every((b) => overlap(a, b)));
+    const allOverlap = memberships.every((a) =>
+      memberships.every((b) => overlap(a, b)),
+    );
     return allOverlap ? changing : split;
   }
-  const rings = new Set(views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []));
+  const rings = new Set(
+    views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []),
+  );
   return rings.size > 1 ? split : undefined;
 }
 
-function requireQuorum(reports: readonly NodeReport[], partition: Partition, stopping: readonly Voter[]): Verdict | undefined {
+function requireQuorum(
+  reports: readonly NodeReport[],
+  partition: Partition,
+  stopping: readonly Voter[],
+): Verdict | undefined {
   if (partition.quorum.quorate) return undefined;
   const answering = reports.filter(({ status }) => status !== null);
   const missing = partition.nodes.filter(({ isMember }) => !isMember);
@@ -112,7 +177,8 @@ function requireQuorum(reports: readonly NodeReport[], partition: Partition, sto
     const reason = `no quorum here, and no answer from ${listNames(silent)}.`;
     return { code: "maybe-quorum-elsewhere", reason };
   }
-  const where = silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
+  const where =
+    silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
   const reason = `there is no quorum${where}. Missing: ${listNames(missing) || "no node"}.`;
   return { code: "no-quorum", reason };
 }
@@ -120,30 +186,51 @@ function requireQuorum(reports: readonly NodeReport[], partition: Partition, sto
 /** corosync counts a failed member for token + consensus. Its links go down earlier. */
 function requireLinks({ nodes, views }: Partition): Verdict | undefined {
   for (const view of views) {
-    const lost = nodes.filter((node) => node.isMember && linkState(view, [node]) === "down");
+    const lost = nodes.filter(
+      (node) => node.isMember && linkState(view, [node]) === "down",
+    );
     if (lost.length === 0) continue;
     const reason = `all links from ${view.name} to ${listNames(lost)} are down.`;
-    return { code: "ring-failing", reason, advice: `A node may be about to leave. ${ASK_AGAIN}` };
+    return {
+      code: "ring-failing",
+      reason,
+      advice: `A node may be about to leave. ${ASK_AGAIN}`,
+    };
   }
   return undefined;
 }
 
 /** At first, only the node behind the fault in the ring misses the token. */
 function requireToken({ views }: Partition): Verdict | undefined {
-  const waiting = views.filter(({ quorum: { token } }) => token && token.state !== "circulating");
+  const waiting = views.filter(
+    ({ quorum: { token } }) => token && token.state !== "circulating",
+  );
   if (waiting.length === 0) return undefined;
   const reason = `the token is overdue on ${listNames(waiting)}.`;
-  return { code: "ring-failing", reason, advice: `A node may have failed. ${ASK_AGAIN}` };
+  return {
+    code: "ring-failing",
+    reason,
+    advice: `A node may have failed. ${ASK_AGAIN}`,
+  };
 }
 
 /** "up" if any link to any of these nodes is. Only knet reports links. */
-function linkState(from: View, to: readonly Voter[]): "up" | "down" | "unknown" {
-  const links = from.status.links.filter((link) => link.nodeId !== from.nodeId && hasNode(to, link));
+function linkState(
+  from: View,
+  to: readonly Voter[],
+): "up" | "down" | "unknown" {
+  const links = from.status.links.filter(
+    (link) => link.nodeId !== from.nodeId && hasNode(to, link),
+  );
   if (links.length === 0) return "unknown";
   return links.some(({ connected }) => connected) ? "up" : "down";
 }
 
-function judgeNonMembers(views: readonly View[], { nodes }: Partition, stopping: readonly Voter[]): Verdict {
+function judgeNonMembers(
+  views: readonly View[],
+  { nodes }: Partition,
+  stopping: readonly Voter[],
+): Verdict {
   const members = nodes.filter(({ isMember }) => isMember);
   const running = views.filter((view) => hasNode(stopping, view));
   const joining = running.filter((view) => mayBeJoining(view, members));
@@ -168,42 +255,80 @@ function mayBeJoining(view: View, members: readonly Voter[]): boolean {
   return links === "up" || observedSeconds < joinSeconds;
 }
 
-function judgeVotes(reports: readonly NodeReport[], partition: Partition, leaving: readonly Voter[]): Verdict {
+function judgeVotes(
+  reports: readonly NodeReport[],
+  partition: Partition,
+  leaving: readonly Voter[],
+): Verdict {
   const count = countRemainingVotes(partition, leaving);
-  const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } = count;
-  const range = (low: number, high: number) => (low === high ? `${low}` : `${low} to ${high}`);
+  const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } =
+    count;
+  const range = (low: number, high: number) =>
+    low === high ? `${low}` : `${low} to ${high}`;
   const remain = `${range(confirmedVotes, possibleVotes)} of ${partition.quorum.expectedVotes} votes would remain`;
   const needed = `${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
   const reason = `without ${listNames(leaving)}, ${remain}, and ${needed}.`;
   if (possibleVotes < leastNeededVotes) {
-    return { code: "too-few-votes", reason, advice: adviseOnNo(partition, leaving, count) };
+    return {
+      code: "too-few-votes",
+      reason,
+      advice: adviseOnNo(partition, leaving, count),
+    };
   }
   if (confirmedVotes < neededVotes) {
-    return { code: "unconfirmed-votes", reason, advice: explainDoubt(reports, partition, count) };
+    return {
+      code: "unconfirmed-votes",
+      reason,
+      advice: explainDoubt(reports, partition, count),
+    };
   }
-  if (confirmedVotes - count.largestVote >= neededVotes) return { code: "quorum-kept", reason };
-  return { code: "quorum-kept", reason, advice: "The next failure can then stop the cluster." };
+  if (confirmedVotes - count.largestVote >= neededVotes)
+    return { code: "quorum-kept", reason };
+  return {
+    code: "quorum-kept",
+    reason,
+    advice: "The next failure can then stop the cluster.",
+  };
 }
 
-function adviseOnNo({ nodes, views }: Partition, leaving: readonly Voter[], { possibleVotes, neededVotes }: VoteCount): string {
+function adviseOnNo(
+  { nodes, views }: Partition,
+  leaving: readonly Voter[],
+  { possibleVotes, neededVotes }: VoteCount,
+): string {
   const missing = nodes.filter(({ isMember }) => !isMember);
   if (sumVotes(missing) > 0) {
-    const enough = missing.filter(({ votes }) => possibleVotes + votes >= neededVotes);
+    const enough = missing.filter(
+      ({ votes }) => possibleVotes + votes >= neededVotes,
+    );
     return `First bring back ${listNames(enough, "or") || listNames(missing)}.`;
   }
-  const withoutDevice = views.filter(({ quorum }) => quorum.qdevice?.voting === false);
+  const withoutDevice = views.filter(
+    ({ quorum }) => quorum.qdevice?.voting === false,
+  );
   if (withoutDevice.length > 0) {
     return `The quorum device does not vote on ${listNames(withoutDevice)}.`;
   }
-  return leaving.length > 1 ? "Ask about fewer nodes at once." : "Plan a downtime, or add nodes or a quorum device.";
+  return leaving.length > 1
+    ? "Ask about fewer nodes at once."
+    : "Plan a downtime, or add nodes or a quorum device.";
 }
 
-function explainDoubt(reports: readonly NodeReport[], partition: Partition, count: VoteCount): string {
+function explainDoubt(
+  reports: readonly NodeReport[],
+  partition: Partition,
+  count: VoteCount,
+): string {
   if (count.unconfirmed.length > 0) {
     const states = reports
       .filter((node) => hasNode(count.unconfirmed, node))
-      .flatMap(({ name, status }) => (status ? `${name} reports: ${status.summary}.` : []));
-    return [`The votes of ${listNames(count.unconfirmed)} cannot be confirmed.`, ...states].join(" ");
+      .flatMap(({ name, status }) =>
+        status ? `${name} reports: ${status.summary}.` : [],
+      );
+    return [
+      `The votes of ${listNames(count.unconfirmed)} cannot be confirmed.`,
+      ...states,
+    ].join(" ");
   }
   if (count.leastNeededVotes < count.neededVotes) {
     return "It depends on the auto_tie_breaker_node that corosync was started with, which cannot be read after a reload or from an older exporter.";

@@ -35,12 +35,20 @@ export const command: Command = {
   },
 };
 
-async function decide({ exporter, failures }: Found, words: readonly string[]): Promise<Result> {
+async function decide(
+  { exporter, failures }: Found,
+  words: readonly string[],
+): Promise<Result> {
   if (exporter === undefined) {
-    return { code: "no-exporter", reason: "no exporter answers.", notes: failures.map(failureText) };
+    return {
+      code: "no-exporter",
+      reason: "no exporter answers.",
+      notes: failures.map(failureText),
+    };
   }
   const nodes = await askNodes(exporter);
   // By ID, because two nodes can have the same name.
-  const asked = words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
+  const asked =
+    words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   return { ...okToStop(nodes, asked), notes: explainFailures(nodes) };
 }

@@ -105,7 +105,8 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
     bearer_token ?? credentials,
     bearer_token_file ?? credentials_file,
   );
-  if (token) return oneLine(first, `${textOf(type).trim() || "Bearer"} ${token}`);
+  if (token)
+    return oneLine(first, `${textOf(type).trim() || "Bearer"} ${token}`);
   const accepted = basic_auth ? "username and password" : "credentials";
   throw refusal(first, `${accepted}, each as text or as file`);
 }

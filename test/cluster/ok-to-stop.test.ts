@@ -6,16 +6,26 @@ import { namedNodes } from "../../src/api/node-names.ts";
 import { okToStop, stopAnswers } from "../../src/cluster/ok-to-stop.ts";
 import { type Seen, statusOf } from "./statuses.ts";
 
-const noCorosync: Seen = { status: { up: false, quorum: null, summary: "corosync is not running" } };
+const noCorosync: Seen = {
+  status: { up: false, quorum: null, summary: "corosync is not running" },
+};
 
 /**
  * @param common what all nodes report
  * @param others by node ID, what differs; null for no answer
  */
-function ask(asked: string, common: Seen, others: Readonly<Record<number, Seen | null>> = {}): string {
+function ask(
+  asked: string,
+  common: Seen,
+  others: Readonly<Record<number, Seen | null>> = {},
+): string {
   const reports = namedNodes(statusOf(1, common)).map((node) => {
     const own = others[node.nodeId];
-    return { ...node, status: own === null ? null : statusOf(node.nodeId, { ...common, ...own }) };
+    return {
+      ...node,
+      status:
+        own === null ? null : statusOf(node.nodeId, { ...common, ...own }),
+    };
   });
   const { code, reason, advice = "" } = okToStop(reports, asked.split(" "));
   return `${stopAnswers[code]}: ${reason} ${advice}`;
@@ -36,7 +46,8 @@ test("older exporters, which do not report the settings of quorum, are no reason
 });
 
 test("a node that may be joining gets no yes, so that a script does not go on; one that is cut off does", () => {
-  const answer = (seen: Seen) => ask("3", { members: [1, 2] }, { 3: { members: [3], ...seen } });
+  const answer = (seen: Seen) =>
+    ask("3", { members: [1, 2] }, { 3: { members: [3], ...seen } });
   const joining = /^unknown: #3 may be joining/;
   const cutOff = /^yes: the cluster runs without #3 already.* cut off/;
   const linksUp = { links: statusOf(3).links };
@@ -47,7 +58,10 @@ test("a node that may be joining gets no yes, so that a script does not go on; o
   assert.match(answer({ quorum, status: linksUp }), joining);
   assert.match(answer({ quorum }), cutOff);
   assert.match(answer({ quorum, status: udpu }), cutOff);
-  assert.match(answer({ quorum: { ...quorum, blockedSince: statusOf(3).time } }), cutOff);
+  assert.match(
+    answer({ quorum: { ...quorum, blockedSince: statusOf(3).time } }),
+    cutOff,
+  );
   // Version 0.1.0
   assert.match(answer({}), cutOff);
   assert.match(answer({ status: linksUp }), joining);
@@ -57,10 +71,19 @@ test("a node that may be joining gets no yes, so that a script does not go on; o
 test("while the cluster is split or its members change, the answer is not yes", () => {
   const answer = (seen: Seen) => ask("1", { size: 5 }, { 5: seen });
   assert.match(answer({}), /^yes:/);
-  assert.match(answer({ quorum: { ringRepresentative: "#5" } }), /^no: .*split/);
-  assert.match(answer({ members: [2, 3, 4, 5] }), /^unknown: .*joining or leaving/);
+  assert.match(
+    answer({ quorum: { ringRepresentative: "#5" } }),
+    /^no: .*split/,
+  );
+  assert.match(
+    answer({ members: [2, 3, 4, 5] }),
+    /^unknown: .*joining or leaving/,
+  );
   assert.match(answer({ quorum: { syncInProgress: true } }), /^unknown:/);
-  assert.match(answer({ quorum: { blockedSince: statusOf(5).time } }), /^unknown: .*stuck/);
+  assert.match(
+    answer({ quorum: { blockedSince: statusOf(5).time } }),
+    /^unknown: .*stuck/,
+  );
   const alone = { size: 2, members: [1], quorum: { quorate: true } };
   assert.match(ask("1", alone, { 2: { members: [2] } }), /^no: .*split/);
 });
@@ -68,28 +91,48 @@ test("while the cluster is split or its members change, the answer is not yes", 
 test("a member whose links are all down rules out a yes, whichever node sees it; one of two links does not", () => {
   const down = statusOf(2, { members: [1, 2] }).links;
   const second = statusOf(2).links.map((link) => ({ ...link, link: 1 }));
-  assert.match(ask("1", {}, { 2: { status: { links: down } } }), /^unknown: all links from #2 to #3 are down/);
-  assert.match(ask("1", {}, { 2: { status: { links: [...down, ...second] } } }), /^yes:/);
+  assert.match(
+    ask("1", {}, { 2: { status: { links: down } } }),
+    /^unknown: all links from #2 to #3 are down/,
+  );
+  assert.match(
+    ask("1", {}, { 2: { status: { links: [...down, ...second] } } }),
+    /^yes:/,
+  );
 });
 
 test("an overdue token on any node rules out a yes, and leaves a no", () => {
   for (const state of ["overdue", "lost"] as const) {
-    const late = { 2: { quorum: { token: { state, ageSeconds: 2, timeoutSeconds: 3 } } } };
+    const late = {
+      2: { quorum: { token: { state, ageSeconds: 2, timeoutSeconds: 3 } } },
+    };
     assert.match(ask("1", {}, late), /^unknown: the token is overdue on #2/);
-    assert.match(ask("3", { members: [1, 2] }, { ...late, 3: null }), /^unknown: the token/);
+    assert.match(
+      ask("3", { members: [1, 2] }, { ...late, 3: null }),
+      /^unknown: the token/,
+    );
     assert.match(ask("1", { size: 2 }, late), /^no:/);
   }
 });
 
 test("what this node alone knows to be a no is a no, whoever is unreachable", () => {
-  const device = (voting: boolean) => ({ size: 2, quorum: { qdevice: { votes: 1, voting } } });
-  assert.match(ask("1", device(false), { 2: null }), /^no: .*does not vote on #1/);
+  const device = (voting: boolean) => ({
+    size: 2,
+    quorum: { qdevice: { votes: 1, voting } },
+  });
+  assert.match(
+    ask("1", device(false), { 2: null }),
+    /^no: .*does not vote on #1/,
+  );
   assert.match(ask("1", device(true), { 2: null }), /^unknown:/);
   assert.match(ask("1", device(false), { 2: device(true) }), /^yes:/);
   assert.match(ask("1", { members: [1, 2] }, { 2: null, 3: null }), /^no:/);
   // Without quorum here, it depends on whether the others can have it.
   assert.match(ask("1", { size: 2, members: [1] }, { 2: null }), /^no:/);
-  assert.match(ask("1", { size: 4, members: [1, 2] }, { 2: null, 3: null, 4: null }), /^no:/);
+  assert.match(
+    ask("1", { size: 4, members: [1, 2] }, { 2: null, 3: null, 4: null }),
+    /^no:/,
+  );
   assert.match(ask("2", { members: [1] }, { 2: null, 3: null }), /^no:/);
   assert.match(ask("1", { members: [1] }, { 2: null, 3: null }), /^unknown:/);
 });
@@ -114,7 +157,13 @@ test("a quorum device without an algorithm is ffsplit, which does not vote for o
 test("the list of auto_tie_breaker_node decides a tie only until corosync reloads", () => {
   const seen = (type: number, reloaded: boolean): Seen => ({
     size: 4,
-    config: { reloaded, quorum: { "runtime.votequorum.atb_type": type, "quorum.auto_tie_breaker_node": "3 2" } },
+    config: {
+      reloaded,
+      quorum: {
+        "runtime.votequorum.atb_type": type,
+        "quorum.auto_tie_breaker_node": "3 2",
+      },
+    },
   });
   assert.match(ask("1 2", seen(3, false)), /^yes:/);
   assert.match(ask("3 4", seen(3, false)), /^no:/);

@@ -20,9 +20,17 @@ const LOGIN = `Basic ${btoa("bob:s3cret")}`;
 const basic_auth = { username: "bob", password: "s3cret" };
 const second = statusOf(2, { size: 2 });
 
-const answers = (json: unknown): RequestListener => (_, response) => response.end(JSON.stringify(json));
+const answers =
+  (json: unknown): RequestListener =>
+  (_, response) =>
+    response.end(JSON.stringify(json));
 
-async function listen(t: TestContext, server: Server, host = "127.0.0.2", port = 0): Promise<number> {
+async function listen(
+  t: TestContext,
+  server: Server,
+  host = "127.0.0.2",
+  port = 0,
+): Promise<number> {
   await once(server.listen(port, host), "listening");
   t.after(() => server.close());
   return (server.address() as AddressInfo).port;
@@ -32,7 +40,8 @@ async function listen(t: TestContext, server: Server, host = "127.0.0.2", port =
 function guarded(received: string[] = []): RequestListener {
   return (request, response) => {
     received.push(...request.rawHeaders);
-    if (request.headers.authorization === LOGIN) answers(second)(request, response);
+    if (request.headers.authorization === LOGIN)
+      answers(second)(request, response);
     else response.writeHead(401).end();
   };
 }
@@ -52,22 +61,37 @@ async function find(t: TestContext, host: Host) {
   const file = join(folder, "client.yml");
   writeFileSync(file, JSON.stringify({ timeout: "9s", ...client }));
   const listeners = [{ scheme, host: null, port: 10064 }];
-  const own = http.createServer(answers({ ...statusOf(1, { size: 2, ...host }), listeners }));
+  const own = http.createServer(
+    answers({ ...statusOf(1, { size: 2, ...host }), listeners }),
+  );
   await once(own.listen(join(folder, "control.sock")), "listening");
   t.after(() => own.close());
   const argv = [`--http.config.file=${file}`, ...(url ? [`--url=${url}`] : [])];
-  return findExporter(readCommandLine(argv, flagTable.status), { RUNTIME_DIRECTORY: folder, HOME: folder });
+  return findExporter(readCommandLine(argv, flagTable.status), {
+    RUNTIME_DIRECTORY: folder,
+    HOME: folder,
+  });
 }
 
-async function askAll(t: TestContext, host: Host): Promise<readonly NodeAnswer[]> {
+async function askAll(
+  t: TestContext,
+  host: Host,
+): Promise<readonly NodeAnswer[]> {
   const { exporter } = await find(t, host);
   return askNodes(exporter ?? assert.fail("no exporter answers"));
 }
 
 /** The answer of node 2, which is `server`. */
-async function askPeer(t: TestContext, server: Server, host: Host = {}): Promise<NodeAnswer> {
+async function askPeer(
+  t: TestContext,
+  server: Server,
+  host: Host = {},
+): Promise<NodeAnswer> {
   const peers = { 2: `127.0.0.2:${await listen(t, server)}` };
-  const [, peer] = await askAll(t, { ...host, client: { peers, ...host.client } });
+  const [, peer] = await askAll(t, {
+    ...host,
+    client: { peers, ...host.client },
+  });
   return peer ?? assert.fail();
 }
 
@@ -79,20 +103,44 @@ function certify(t: TestContext, altName: string) {
 }
 
 test("a damaged, foreign or oversized answer makes that peer unknown, with the reason and a fix", async (t) => {
-  const text = (body: string): RequestListener => (_, response) => response.end(body);
+  const text =
+    (body: string): RequestListener =>
+    (_, response) =>
+      response.end(body);
   const nested = `{"new":${"[".repeat(50_000)}${"]".repeat(50_000)},${JSON.stringify(second).slice(1)}`;
   const cases: readonly { peer: RequestListener; reason: RegExp }[] = [
-    { peer: answers({ ...second, quorum: { ...second.quorum, nodes: undefined } }), reason: /quorum.nodes is missing/ },
+    {
+      peer: answers({
+        ...second,
+        quorum: { ...second.quorum, nodes: undefined },
+      }),
+      reason: /quorum.nodes is missing/,
+    },
     { peer: answers({ ...second, time: "soon" }), reason: /time is invalid/ },
     { peer: answers(null), reason: /not from votequorum-exporter/ },
-    { peer: answers({ status: "success" }), reason: /not from votequorum-exporter/ },
+    {
+      peer: answers({ status: "success" }),
+      reason: /not from votequorum-exporter/,
+    },
     { peer: text("<html>"), reason: /not from votequorum-exporter/ },
     { peer: text(nested), reason: /not from votequorum-exporter/ },
-    { peer: text(" ".repeat(4 * 2 ** 20) + JSON.stringify(second)), reason: /larger than 4 MiB/ },
-    { peer: answers({ ...second, clusterName: "mail" }), reason: /another cluster \(mail\)/ },
+    {
+      peer: text(" ".repeat(4 * 2 ** 20) + JSON.stringify(second)),
+      reason: /larger than 4 MiB/,
+    },
+    {
+      peer: answers({ ...second, clusterName: "mail" }),
+      reason: /another cluster \(mail\)/,
+    },
     { peer: answers(statusOf(1)), reason: /is #1, which runs with ID 1/ },
-    { peer: (_, response) => response.writeHead(500).end(), reason: /HTTP status 500/ },
-    { peer: (_, response) => response.writeHead(429).end(), reason: /too many requests/ },
+    {
+      peer: (_, response) => response.writeHead(500).end(),
+      reason: /HTTP status 500/,
+    },
+    {
+      peer: (_, response) => response.writeHead(429).end(),
+      reason: /too many requests/,
+    },
     { peer: ({ socket }) => socket.end("SSH-2.0\r\n"), reason: /not HTTP/ },
     { peer: ({ socket }) => socket.destroy(), reason: /^connection closed/ },
   ];
@@ -104,13 +152,23 @@ test("a damaged, foreign or oversized answer makes that peer unknown, with the r
 });
 
 test("a cluster of the same name with other ring addresses is another cluster", async (t) => {
-  const nodes = [1, 2].map((nodeId) => ({ nodeId, name: `#${nodeId}`, addresses: [`127.0.1.${nodeId}`] }));
-  const { failure } = await askPeer(t, http.createServer(answers(second)), { config: { nodes } });
+  const nodes = [1, 2].map((nodeId) => ({
+    nodeId,
+    name: `#${nodeId}`,
+    addresses: [`127.0.1.${nodeId}`],
+  }));
+  const { failure } = await askPeer(t, http.createServer(answers(second)), {
+    config: { nodes },
+  });
   assert.equal(failure?.code, "other-cluster");
 });
 
 test("a peer that never answers is reported with its port", async (t) => {
-  const peer = await askPeer(t, net.createServer((socket) => socket.resume()), { client: { timeout: "50ms" } });
+  const peer = await askPeer(
+    t,
+    net.createServer((socket) => socket.resume()),
+    { client: { timeout: "50ms" } },
+  );
   assert.match(
     explainFailures([peer, { ...peer, name: "#3" }]).join("\n"),
     /^Cannot query #2 and #3: no answer in time on port \d+\. .*firewall.*$/,
@@ -119,7 +177,10 @@ test("a peer that never answers is reported with its port", async (t) => {
 
 test("the answer of a newer version is kept whole, with the offset of its clock", async (t) => {
   const server = http.createServer((request, response) => {
-    answers({ ...second, time: new Date(Date.now() + 90_000), colour: "red" })(request, response);
+    answers({ ...second, time: new Date(Date.now() + 90_000), colour: "red" })(
+      request,
+      response,
+    );
   });
   const { json, clock } = (await askPeer(t, server)).exporter ?? assert.fail();
   assert.match(JSON.stringify(json), /"colour":"red"/);
@@ -128,12 +189,16 @@ test("the answer of a newer version is kept whole, with the offset of its clock"
 });
 
 test("the login comes from the client file, or else from ~/.netrc", async (t) => {
-  const failureWith = async (host: Host) => (await askPeer(t, http.createServer(guarded()), host)).failure;
+  const failureWith = async (host: Host) =>
+    (await askPeer(t, http.createServer(guarded()), host)).failure;
   const wrong = "machine example.com login eve password wrong\n";
   const required = await failureWith({ netrc: wrong });
   assert.equal(required?.reason, "a login is required");
   assert.match(required.fix, /^Set basic_auth in \S+client.yml\.$/);
-  assert.equal(await failureWith({ netrc: `${wrong}default login bob password s3cret` }), null);
+  assert.equal(
+    await failureWith({ netrc: `${wrong}default login bob password s3cret` }),
+    null,
+  );
   const netrc = "machine 127.0.0.2 login bob password old";
   assert.equal((await failureWith({ netrc }))?.code, "login-refused");
   assert.equal(await failureWith({ netrc, client: { basic_auth } }), null);
@@ -148,7 +213,11 @@ test("when the local exporter uses TLS, no password or secret header is sent wit
     { netrc: "default login bob password s3cret" },
   ]) {
     const host = { ...secrets, scheme: "https" } as const;
-    const { failure } = await askPeer(t, http.createServer(guarded(received)), host);
+    const { failure } = await askPeer(
+      t,
+      http.createServer(guarded(received)),
+      host,
+    );
     assert.equal(failure?.code, "login-needs-tls");
     const { failures } = await find(t, { ...host, url });
     assert.equal(failures?.[0]?.code, "login-needs-tls");
@@ -157,18 +226,27 @@ test("when the local exporter uses TLS, no password or secret header is sent wit
 });
 
 test("a peer without TLS is accepted on a cluster with TLS only as long as the client file has no tls_config", async (t) => {
-  const ask = (client: object) => askPeer(t, http.createServer(answers(second)), { scheme: "https", client });
+  const ask = (client: object) =>
+    askPeer(t, http.createServer(answers(second)), { scheme: "https", client });
   assert.equal((await ask({})).failure, null);
-  assert.equal((await ask({ tls_config: { min_version: "TLS12" } })).failure?.code, "not-tls");
+  assert.equal(
+    (await ask({ tls_config: { min_version: "TLS12" } })).failure?.code,
+    "not-tls",
+  );
 });
 
 test("--url keeps its login and path, and switches to TLS if the port requires it", async (t) => {
   const tls = certify(t, "IP:127.0.0.2");
   const paths: unknown[] = [];
-  const server = https.createServer(tls, guarded()).on("request", ({ url }) => paths.push(url));
+  const server = https
+    .createServer(tls, guarded())
+    .on("request", ({ url }) => paths.push(url));
   const port = await listen(t, server);
   const url = `http://bob:s3cret@127.0.0.2:${port}/quorum/`;
-  const { exporter } = await find(t, { url, client: { tls_config: { ca: tls.cert } } });
+  const { exporter } = await find(t, {
+    url,
+    client: { tls_config: { ca: tls.cert } },
+  });
   assert.equal(exporter?.target.name, `https://127.0.0.2:${port}`);
   assert.deepEqual(paths, ["/quorum/api/v1/status"]);
 });
@@ -178,26 +256,54 @@ test("of several addresses, the failure that got furthest is reported", async (t
   const nodes = [
     { nodeId: 1, name: "#1", addresses: [] },
     // Nothing listens at the first, and the certificate is not for the second.
-    { nodeId: 2, name: "#2", addresses: ["127.0.0.4", "127.0.0.2", "127.0.0.3"] },
+    {
+      nodeId: 2,
+      name: "#2",
+      addresses: ["127.0.0.4", "127.0.0.2", "127.0.0.3"],
+    },
   ];
-  const port = await listen(t, http.createServer(answers(statusOf(1, { config: { nodes } }))), "127.0.0.1");
-  for (const host of ["127.0.0.2", "127.0.0.3"]) await listen(t, https.createServer(tls, guarded()), host, port);
-  const codeWith = async (client: object) => (await askAll(t, { url: `http://127.0.0.1:${port}`, client }))[1]?.failure?.code;
+  const port = await listen(
+    t,
+    http.createServer(answers(statusOf(1, { config: { nodes } }))),
+    "127.0.0.1",
+  );
+  for (const host of ["127.0.0.2", "127.0.0.3"])
+    await listen(t, https.createServer(tls, guarded()), host, port);
+  const codeWith = async (client: object) =>
+    (await askAll(t, { url: `http://127.0.0.1:${port}`, client }))[1]?.failure
+      ?.code;
   assert.equal(await codeWith({}), "unknown-ca");
-  assert.equal(await codeWith({ tls_config: { ca: tls.cert } }), "login-required");
+  assert.equal(
+    await codeWith({ tls_config: { ca: tls.cert } }),
+    "login-required",
+  );
 });
 
 test("an exporter that does not know which node it is does not answer for the others", async (t) => {
-  const status = statusOf(1, { size: 2, status: { nodeId: null, nodeName: null, quorum: null } });
+  const status = statusOf(1, {
+    size: 2,
+    status: { nodeId: null, nodeName: null, quorum: null },
+  });
   const port = await listen(t, http.createServer(answers(status)), "127.0.0.1");
   const nodes = await askAll(t, { url: `http://127.0.0.1:${port}` });
-  assert.deepEqual(nodes.map(({ failure }) => failure?.reason), [undefined, "connection refused"]);
+  assert.deepEqual(
+    nodes.map(({ failure }) => failure?.reason),
+    [undefined, "connection refused"],
+  );
 });
 
 test("nodes of the same name are told apart by ID", async (t) => {
-  const nodes = [1, 2].map((nodeId) => ({ nodeId, name: "pve", addresses: [`127.0.0.${nodeId}`] }));
+  const nodes = [1, 2].map((nodeId) => ({
+    nodeId,
+    name: "pve",
+    addresses: [`127.0.0.${nodeId}`],
+  }));
   const seen = { config: { nodes }, status: { nodeName: "pve" } };
-  const { name, status } = await askPeer(t, http.createServer(answers(statusOf(2, seen))), seen);
+  const { name, status } = await askPeer(
+    t,
+    http.createServer(answers(statusOf(2, seen))),
+    seen,
+  );
   assert.deepEqual([name, status?.nodeId], ["pve (ID 2)", 2]);
 });
 
@@ -206,12 +312,19 @@ test("a node without a name is shown and accepted by its host name, and keeps it
     { address: "lb2.example", hostname: "other" },
     { address: "127.0.0.2", hostname: "lb2.example" },
   ]) {
-    const nodes = [{ nodeId: 1, name: "1", addresses: [] }, { nodeId: 2, name: "2", addresses: [address] }];
+    const nodes = [
+      { nodeId: 1, name: "1", addresses: [] },
+      { nodeId: 2, name: "2", addresses: [address] },
+    ];
     const status = statusOf(2, { config: { nodes }, status: { hostname } });
-    const peer = await askPeer(t, http.createServer(answers(status)), { config: { nodes } });
+    const peer = await askPeer(t, http.createServer(answers(status)), {
+      config: { nodes },
+    });
     assert.deepEqual([peer.name, peer.label], ["lb2.example", "2"]);
     const words = ["2", "lb2.example", "LB2", address];
-    const accepted = [...words, "lb", "127", ""].filter((word) => findNodes([peer], word).length > 0);
+    const accepted = [...words, "lb", "127", ""].filter(
+      (word) => findNodes([peer], word).length > 0,
+    );
     assert.deepEqual(accepted, words);
   }
 });

@@ -29,7 +29,7 @@ async function clientOf(folder: string, settings: object): Promise<Request> {
   const { alertmanagers } = await readAlertmanagerFile(path, {});
   const [config = assert.fail()] = alertmanagers;
   const url = `${config.url}/api/v2/alerts`;
-return () => createClient(config)({ method: "POST", url, body: "[]" });
+  return () => createClient(config)({ method: "POST", url, body: "[]" });
 }
 
 const echo: RequestListener = (request, response) => {
@@ -94,7 +94,7 @@ test("redirects 307 and 308 are followed with body and login, unless follow_redi
   assert.equal((await post(other)).headers.authorization, undefined);
   const settings = { url, follow_redirects: false };
   const request = await clientOf(folderOf(t), settings);
-assert.equal((await request()).status, 308);
+  assert.equal((await request()).status, 308);
 });
 
 test("proxy_url is used for http and https, with its own login", async (t) => {

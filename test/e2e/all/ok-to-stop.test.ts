@@ -8,13 +8,11 @@ import {
   type ClusterOptions,
   startCluster,
 } from "../../../lab/cluster.ts";
-import {
-  type Exporter,
-  program,
-  startExporters,
-} from "../../../lab/exporter.ts";
+import { type Exporter, startExporters } from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
-import type { StatusDocument } from "../../../src/api/status-document.ts";
+import type { StatusDocument } from "../../../src/api/status.ts";
+import { assertExample } from "../../docs/example.ts";
 
 interface Lab {
   readonly cluster: Cluster;
@@ -40,6 +38,14 @@ const modes: readonly Mode[] = [
   [
     "five nodes",
     { nodes: 5 },
+    async ({ cluster }) => {
+      const node = cluster.node(1);
+      assertExample(
+        "ok-to-stop",
+        await ask(node, "", false),
+        await ask(node, "node3 node4 node5", false),
+      );
+    },
     ["node5", "YES"],
     // It is off already.
     ["node5", "YES"],
@@ -112,6 +118,34 @@ const modes: readonly Mode[] = [
     ["node3", "NO"],
   ],
   [
+    "auto_tie_breaker_node changed by a reload",
+    { nodes: 2, quorum: { auto_tie_breaker: 1, auto_tie_breaker_node: 2 } },
+    async ({ cluster, exporters }) => {
+      for (const node of cluster.nodes)
+        await node.run(
+          "sed -i 's/breaker_node: 2/breaker_node: 1/' /etc/corosync/corosync.conf",
+        );
+      await cluster.node(1).run("corosync-cfgtool -R");
+      await until("cmap has the new list", async () => {
+        const { config } = await statusOf(exporters[0]);
+        return config?.quorum["quorum.auto_tie_breaker_node"] === "1";
+      });
+    },
+    ["node2", "UNKNOWN"],
+  ],
+  [
+    "lms, wait_for_all, qnetd dead",
+    { nodes: 2, qdevice: "lms", quorum: { wait_for_all: 1 } },
+    ({ cluster }) => cluster.qnetd.kill(),
+    ["node2", "UNKNOWN"],
+  ],
+  [
+    "udpu, node3 cut off but reachable",
+    { nodes: 3, resolveNames: true, totem: { transport: "udpu" } },
+    cutOff(3),
+    ["node3", "YES", 3],
+  ],
+  [
     "allow_downscale",
     { nodes: 4, quorum: { allow_downscale: 1 } },
     ["node4", "YES"],
@@ -151,7 +185,6 @@ const modes: readonly Mode[] = [
       await node.reset();
       await node.heal();
       await node.corosync.start();
-      await node.run("install --directory --mode=777 /run/votequorum-exporter");
       await exporters[0]?.service.start();
       await until("both see each other", async () => {
         const all = await Promise.all(cluster.nodes.map((n) => n.quorumtool()));
@@ -186,7 +219,7 @@ const modes: readonly Mode[] = [
   [
     BUSY,
     { nodes: 3, qdevice: "ffsplit", start: false },
-    // corosync waits for its quorum device before it ends the change of members.
+    // corosync waits for its quorum device before it completes the membership change.
     async ({ cluster, exporters }) => {
       for (const { configFile } of cluster.nodes) {
         const conf = await readFile(configFile, "utf8");
@@ -318,6 +351,29 @@ describe("the answer of ok-to-stop is what happens", { concurrency: 2 }, () => {
   }
 });
 
+test("there is no YES while corosync still counts a member whose ring cable is pulled", async () => {
+  // The membership does not change before the test ends.
+  const totem = { token: 3_000, consensus: 300_000 };
+  await using cluster = await startCluster({
+    nodes: 3,
+    resolveNames: true,
+    totem,
+  });
+  const exporters = await startExporters(cluster);
+  await settle({ cluster, exporters });
+  const node = cluster.node(1);
+  assert.match(await ask(node, "", false), /^YES/);
+  await cluster.node(3).cut();
+  await until("the link is down", async () => {
+    const { links } = await statusOf(exporters[0]);
+    return links.some(({ connected }) => !connected);
+  });
+  assert.match(
+    await ask(node, "", true),
+    /^UNKNOWN: all links from node1 to node3 are down/,
+  );
+});
+
 function isOn({ corosync }: ClusterNode): boolean {
   return corosync.pid !== undefined;
 }
@@ -328,9 +384,9 @@ async function ask(
   asked: string,
   isBusy: boolean,
 ): Promise<string> {
-  const command = [process.execPath, ...program, "ok-to-stop", asked].join(" ");
   return until("an answer", async () => {
-    const answer = await node.run(`${command} || true`);
+    const words = asked.match(/\S+/g) ?? [];
+    const { stdout: answer } = await runCommand(node, ["ok-to-stop", ...words]);
     const isFinal = isBusy || !answer.includes("Ask again");
     return isFinal && answer.trim().replaceAll("\n", " ");
   });
@@ -344,7 +400,7 @@ async function statusOf(
   return (await response.json()) as StatusDocument;
 }
 
-/** Resolves when no change of members runs, and the exporters know what corosync-quorumtool prints. */
+/** Resolves when the membership is stable, and the exporters know what corosync-quorumtool prints. */
 async function settle({ cluster, exporters }: Lab): Promise<void> {
   for (const [index, node] of cluster.nodes.entries()) {
     const exporter = exporters[index];
@@ -373,7 +429,7 @@ async function settle({ cluster, exporters }: Lab): Promise<void> {
   }
 }
 
-/** Stops corosync in order. Resolves with whether the others kept their quorum all the time. */
+/** Stops corosync cleanly. Resolves with whether the others kept their quorum all the time. */
 async function stop(lab: Lab, asked: readonly string[]): Promise<boolean> {
   const { cluster, exporters } = lab;
   const isAsked = ({ name }: { readonly name: string }) => asked.includes(name);

@@ -1,4 +1,4 @@
-// The script of docs/maintenance.md, on a real cluster. Only `ssh`, `apt-get`, `systemctl` and `sleep` are replaced.
+// The script of docs/maintenance.md, on a real cluster. Only `ssh`, `apt-get`, `systemctl`, `sleep` and `date` are replaced.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -8,11 +8,12 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { startCluster } from "../../../lab/cluster.ts";
-import { program, startExporters } from "../../../lab/exporter.ts";
+import { startExporters } from "../../../lab/exporter.ts";
+import { launchCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 
 const [, script = ""] =
-  /```sh\n(set -e\nfor node in node1 node2 node3.*?)```/s.exec(
+  /```sh\n(set -e\n.*?)```/s.exec(
     readFileSync("docs/maintenance.md", "utf8"),
   ) ?? [];
 
@@ -25,10 +26,11 @@ test("the script for a rolling upgrade reboots one node after the other without 
   const commands = {
     ssh: `pid=$(cat ${folder}/$(echo $1 | cut -d@ -f2)); shift
       exec nsenter --target=$pid --net --mount --uts sh -c "$*"`,
-    "votequorum-exporter": `exec ${process.execPath} ${program.join(" ")} "$@"`,
+    "votequorum-exporter": `exec ${launchCommand().join(" ")} "$@"`,
     "apt-get": "true",
     systemctl: `touch ${folder}/$1-$(hostname)`,
-    sleep: "exec /bin/sleep 1",
+    sleep: `touch ${folder}/waiting; exec /bin/sleep 1`,
+    date: `cat ${folder}/seconds`,
   };
   for (const [name, text] of Object.entries(commands)) {
     const mode = 0o755;
@@ -37,9 +39,10 @@ test("the script for a rolling upgrade reboots one node after the other without 
   for (const { name, pid } of cluster.nodes) {
     await writeFile(join(folder, name), String(pid));
   }
-  const run = () => {
+  await writeFile(join(folder, "seconds"), "0");
+  const run = (text = script) => {
     const env = { ...process.env, PATH: `${folder}:${process.env["PATH"]}` };
-    return promisify(execFile)("sh", ["-c", script], { env });
+    return promisify(execFile)("sh", ["-c", text], { env });
   };
 
   const running = run();
@@ -51,18 +54,38 @@ test("the script for a rolling upgrade reboots one node after the other without 
     for (const other of others) assert.ok((await other.quorumtool()).quorate);
     await node.powerOff();
     await node.boot();
-    await node.run("install --directory --mode=777 /run/votequorum-exporter");
     await exporters[index]?.service.start();
   }
   await running;
 
-  await cluster.node(3).corosync.stop();
+  // node1 comes back, but corosync does not start at boot.
+  for (const { name } of cluster.nodes) rmSync(join(folder, `reboot-${name}`));
+  const givesUp = assert.rejects(run(), {
+    code: 1,
+    stderr:
+      /^Giving up: node1 is not a healthy member after 15 minutes.*not-a-member/,
+  });
+  const appears = (name: string) =>
+    Promise.race([givesUp, until(name, () => existsSync(join(folder, name)))]);
+  await appears("reboot-node1");
+  await cluster.node(1).corosync.stop();
   // Until all know it, the answer is UNKNOWN.
   for (const exporter of exporters) {
-    await exporter.shows("that node3 has left", (scrape) => {
+    await exporter.shows("that node1 has left", (scrape) => {
       const votes = scrape.value("votequorum_total_votes");
-      return votes === (exporter === exporters[2] ? undefined : 2);
+      return votes === (exporter === exporters[0] ? undefined : 2);
     });
   }
-  await assert.rejects(run(), { code: 1, stdout: /^NO: without node1/ });
+  await cluster.node(1).run("rm /run/rebooting");
+  rmSync(join(folder, "waiting"), { force: true });
+  await appears("waiting");
+  await writeFile(join(folder, "seconds"), String(15 * 60));
+  await givesUp;
+  assert.ok(!existsSync(join(folder, "reboot-node2")));
+
+  const withoutNode1 = script.replace("in node1 ", "in ");
+  await assert.rejects(run(withoutNode1), {
+    code: 1,
+    stdout: /^NO: without node2/,
+  });
 });
