@@ -17,7 +17,7 @@ export async function readBytes(
   throw new Error(`it is larger than ${maxKib} KiB`);
 }
 
-/** Why a file cannot be read, without its name, which can be a password at the wrong place. */
+/** Why a file cannot be read, without its name, which can be a password in the wrong place. */
 export function readFailure(error: unknown): string {
   return errorText(error).replace(/, \w+(?: '.*')?$/s, "");
 }

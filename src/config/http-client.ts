@@ -1,4 +1,4 @@
-// The client settings of Prometheus' configuration (`http_config`). The program has only HTTP/1.1.
+// The client settings of Prometheus' configuration (`http_config`). Only HTTP/1.1 is supported.
 import type { OutgoingHttpHeaders } from "node:http";
 import { unescape } from "node:querystring";
 import type { ConnectionOptions } from "node:tls";
@@ -63,6 +63,7 @@ export async function readHttpClient(
   map: ClientItems,
   defaults: Pick<HttpClient, "timeoutMs" | "followRedirects"> = defaultClient,
 ): Promise<HttpClient> {
+  // Checked, but without effect.
   isOn(map.enable_http2, true);
   const timeoutMs = durationOf(map.timeout) || defaults.timeoutMs;
   const authorization = await readLogin(map);

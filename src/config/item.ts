@@ -1,5 +1,5 @@
 // Values of a configuration file. Errors are one line with file, line, key and what is accepted. They never quote the file,
-// which can have secrets at the wrong place.
+// which can have secrets in the wrong place.
 import { dirname, resolve } from "node:path";
 import { nearest } from "./command-line.ts";
 import { parseDuration } from "./duration.ts";
@@ -29,33 +29,23 @@ export function refusal(
   return new UsageError(`${place}${what}expected ${accepted}`);
 }
 
-type Words<Text> = Text extends `${infer First} ${infer Rest}`
-  ? First | Words<Rest>
-  : Text;
+export type Items<Key extends string> = Readonly<Partial<Record<Key, Item>>>;
 
-export type Items<List> = Readonly<Partial<Record<Words<List> & string, Item>>>;
-
-/**
- * The values of a map with these keys only. Keys without a value are left out.
- * @param lists of keys, separated by spaces
- */
-export function keysOf<const List extends string>(
-  item: Item | undefined,
-  ...lists: readonly (List | readonly List[])[]
-): Items<List> {
-  const names = lists.flat().join(" ").split(" ");
+/** The values of a map with these keys only. Keys without a value are left out. */
+export function keysOf<const Key extends string>(item: Item | undefined, names: readonly Key[]): Items<Key> {
   const accepted = names.join(", ");
-  const found: [string, Item][] = [];
+  const found: Partial<Record<Key, Item>> = {};
   for (const [key, value] of entriesOf(item, `a map with ${accepted}`)) {
-    if (!names.includes(key)) {
+    const name = names.find((each) => each === key);
+    if (name === undefined) {
       // Without a value, it can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
       const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
       const meant = isKey ? nearest(key, names) : undefined;
       throw refusal(value, meant ?? `only ${accepted}`, isKey ? key : "");
     }
-    if (value.value !== undefined) found.push([key, { ...value, name: key }]);
+    if (value.value !== undefined) found[name] = { ...value, name };
   }
-  return Object.fromEntries(found) as Items<List>;
+  return found;
 }
 
 /** The values of a map with any keys. */

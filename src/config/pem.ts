@@ -28,12 +28,12 @@ function certificateOf(item: Item, text: string): X509Certificate {
   }
 }
 
-/** Before versions 20.18 and 22.9, Node.js trusts only authorities that signed themselves, unlike Go. */
+/** Before versions 20.18 and 22.9, Node.js trusts only root CAs, unlike Go. */
 const trustsOnlyRoots = /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(
   process.versions.node,
 );
 
-/** Certificates of authorities. @param isNeeded whether others are refused */
+/** CA certificates. @param isNeeded whether certificates are verified against them */
 export async function readAuthorities(
   inline: Item | undefined,
   file: Item | undefined,

@@ -1,4 +1,4 @@
-// The certificate authorities that the system trusts, and so does Prometheus. By itself, only Debian's Node.js uses them.
+// The certificate authorities of the system, which Prometheus trusts too. By itself, only Debian's Node.js uses them.
 import { readBytes } from "./files.ts";
 
 const bundles = [

@@ -1,4 +1,4 @@
-// YAML files. A value stays text as it was written, and who reads it decides what it means: `00123` can be a user, and
+// YAML files. A value stays text as it was written, and the caller decides what it means: `00123` can be a user, and
 // `True` a password.
 import type { Node, Pair } from "yaml";
 import { decode, readBytes, readFailure } from "./files.ts";
@@ -48,7 +48,7 @@ export async function readYaml(path: string): Promise<Item> {
     return { ...item, value };
   }
 
-  function mapOf(pairs: readonly Pair<Node, Node | null>[]) {
+  function mapOf(pairs: readonly Pair<Node, Node | null>[]): Map<string, Item> {
     const map = new Map<string, Item>();
     const sources: Item[] = [];
     for (const pair of pairs) {
