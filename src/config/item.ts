@@ -32,7 +32,10 @@ export function refusal(
 export type Items<Key extends string> = Readonly<Partial<Record<Key, Item>>>;
 
 /** The values of a map with these keys only. Keys without a value are left out. */
-export function keysOf<const Key extends string>(item: Item | undefined, names: readonly Key[]): Items<Key> {
+export function keysOf<const Key extends string>(
+  item: Item | undefined,
+  names: readonly Key[],
+): Items<Key> {
   const accepted = names.join(", ");
   const found: Partial<Record<Key, Item>> = {};
   for (const [key, value] of entriesOf(item, `a map with ${accepted}`)) {
