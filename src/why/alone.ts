@@ -1,50 +1,128 @@
-// What a node can say without the others: the same rules, as if no other exporter answered.
-import { identity } from "../quorum/names.ts";
+// What a node can say by itself: the same rules, as if no other exporter answered. This runs in the service, so it reads
+// only the newest events.
+import type { Cause } from "../api/incidents.ts";
+import { totemSettings } from "../quorum/cluster-config.ts";
 import type { State } from "../quorum/state.ts";
-import type { Fault } from "./faults.ts";
+import type { Fault } from "./fault.ts";
+import { findFaults } from "./faults.ts";
 import { findIncidents } from "./incidents.ts";
-import type { Journal } from "./periods.ts";
-import { explain } from "./text.ts";
+import { sortByStart } from "./periods.ts";
+import {
+  type ClusterRecords,
+  type CurrentView,
+  isTwoNode,
+  type Journal,
+  type NameOf,
+  nodeNames,
+} from "./records.ts";
+import {
+  type ExplainedIncident,
+  explainFault,
+  explainIncident,
+} from "./text.ts";
+import { buildTimeline } from "./timeline.ts";
 
-/** This runs when quorum is lost, so it must not read everything. */
-const MAX_CHANGES = 300;
+const MAX_EVENTS_FOR_ALERTS = 300;
+const MAX_EVENTS_FOR_PAGE = 1000;
 
-/** Why these nodes are missing, as far as `changes` of this node tell. */
+/** One node cannot conclude more than this about another. */
+const causesSeenFromOutside: readonly Cause[] = [
+  "vanished",
+  "seems-stopped",
+  "seems-hung",
+  "link",
+];
+
+/** Why the nodes with these names are missing. */
 export function explainMissing(
   missing: readonly string[],
   state: State,
   changes: Journal,
 ): readonly string[] {
-  // Links, which decide, are read just after a node has left. Until then, the alert must not wait for this.
-  const left = changes.findLast(({ kind }) => kind === "node-left");
-  const isRead =
-    Date.parse(left?.time ?? "") <= Number(state.statsAt?.realtimeMs);
-  const faults =
-    missing.length > 0 && isRead ? faultsSeenBy(state, changes) : [];
-  // One node cannot decide more than that.
-  const isOpen = ({ cause, nodes }: Fault) =>
+  if (missing.length === 0 || !areLinksRead(state, changes)) return [];
+  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
-    (/^(vanished|seems-|link)/.test(cause) &&
-      nodes.some((node) => missing.includes(node)));
-  return faults
-    .filter((fault) => fault.endMs === Infinity && isOpen(fault))
-    .map((fault) => explain(fault)[0]);
+    (causesSeenFromOutside.includes(cause) &&
+      nodes.some((node) => missing.includes(nameOf(node))));
+  return faultsIn(cluster)
+    .filter((fault) => fault.endMs === Infinity && isRelevant(fault))
+    .map((fault) => explainFault(fault, nameOf).message);
 }
 
-/** What happened before the newest reset of this host. */
+/** What happened before the latest reset of this host. */
 export function explainReset(state: State, changes: Journal): string {
-  // Only its own resets are in its journal.
-  const fault = faultsSeenBy(state, changes).findLast(
+  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  // A journal has only the resets of its own host.
+  const fault = faultsIn(cluster).findLast(
     ({ cause, reset }) => cause === "reset" || reset.length > 0,
   );
-  return fault ? explain(fault)[0] : "";
+  return fault ? explainFault(fault, nameOf).message : "";
 }
 
-function faultsSeenBy(state: State, changes: Journal): readonly Fault[] {
-  const journals = new Map([
-    ...(state.config?.nodes ?? []).map(({ name }) => [name, null] as const),
-    [identity(state).nodeName, changes.slice(-MAX_CHANGES)] as const,
-  ]);
-  const hasLinks = state.stats?.links.length !== 0;
-  return findIncidents(journals, hasLinks).flatMap(({ faults }) => faults);
+/** The incidents in the newest of `changes`, oldest first. */
+export function ownIncidents(
+  state: State,
+  changes: Journal,
+): readonly ExplainedIncident[] {
+  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_PAGE);
+  return findIncidents(cluster).map((incident) =>
+    explainIncident(incident, nameOf),
+  );
+}
+
+/** The links are read just after a node has left. An alert does not wait for that. */
+function areLinksRead({ statsAt }: State, changes: Journal): boolean {
+  const left = changes.findLast(({ kind }) => kind === "node-left");
+  return (
+    left !== undefined &&
+    statsAt !== undefined &&
+    Date.parse(left.time) <= statsAt.realtimeMs
+  );
+}
+
+function faultsIn(cluster: ClusterRecords): readonly Fault[] {
+  return sortByStart(findFaults(buildTimeline(cluster)));
+}
+
+interface OwnRecords {
+  readonly cluster: ClusterRecords;
+  readonly nameOf: NameOf;
+}
+
+function ownRecords(state: State, changes: Journal, limit: number): OwnRecords {
+  const { config, infos } = state;
+  const nodes = config?.nodes ?? [];
+  const ownId = infos[0]?.nodeId ?? config?.ownNodeId ?? 0;
+  const record = {
+    journal: changes.slice(-limit),
+    isTruncated: changes.length > limit,
+    clockOffsetMs: 0,
+    view: currentView(state),
+  };
+  const cluster = {
+    nodeIds: nodes.map(({ nodeId }) => nodeId),
+    records: new Map([[ownId, record]]),
+    totem: totemSettings(config),
+    nowMs: state.countedUntil.realtimeMs,
+    isTwoNode: isTwoNode(config?.quorum ?? {}),
+  };
+  const self = { nodeId: ownId, name: "This node" };
+  return { cluster, nameOf: nodeNames([self, ...nodes], cluster) };
+}
+
+function currentView({
+  connection,
+  known,
+  config,
+  stats,
+}: State): CurrentView | undefined {
+  if (connection.kind !== "answering") return undefined;
+  return {
+    isQuorate: known.quorate === true,
+    lacksQdeviceVote:
+      config?.hasQdevice === true && known.isQdeviceVoting !== true,
+    members: known.members ?? [],
+    links: stats?.links ?? [],
+  };
 }

@@ -1,45 +1,229 @@
-// Faults at about the same time, and what they did to quorum.
-import { findFaults, groupByTime, nodesOf, SIGNS_MS } from "./faults.ts";
-import { type Journals, readPeriods } from "./periods.ts";
+// Incidents: faults at about the same time, and what they did to the cluster. The entry point of this folder.
+import {
+  faultBehindOutage,
+  faultBehindQuorumChange,
+  faultBehindStall,
+  type Known,
+} from "./consequences.ts";
+import type { Fault } from "./fault.ts";
+import { findFaults } from "./faults.ts";
+import {
+  findBlackouts,
+  findQuorumMoves,
+  findSplitBrains,
+  hadQuorum,
+  type QuorumMove,
+  type SplitBrain,
+} from "./impact.ts";
+import { isReported, isReportedBy } from "./losses.ts";
+import {
+  firstStart,
+  type Group,
+  groupBy,
+  groupByTime,
+  indexPeriods,
+  lastEnd,
+  lengthOf,
+  maxOf,
+  nodesOf,
+  type Period,
+} from "./periods.ts";
+import type { ClusterRecords, NodeId } from "./records.ts";
+import { buildTimeline, isBoot, type Timeline } from "./timeline.ts";
+import { JITTER_MS, LAST_SIGN_MS, TOLERANCE_MS } from "./timers.ts";
 
-export type Incident = ReturnType<typeof findIncidents>[number];
+export interface Incident {
+  /** When quorum was lost, or else when the first fault began. */
+  readonly startMs: number;
+  /** Infinity while it is ongoing. */
+  readonly endMs: number;
+  readonly faults: Group<Fault>;
+  readonly impact: Impact;
+  readonly quorumLost: readonly NodeId[];
+  /** The longest loss of quorum. Infinity if no end is recorded. */
+  readonly lostMs: number;
+  /** Whether some node is known to have kept quorum. */
+  readonly isKept: boolean;
+  /** The longest known time without a token. Infinity if it is still lost. */
+  readonly blockedMs: number;
+}
 
-/** What begins less than a minute after another is the same incident. */
-const INCIDENT_MS = 60_000;
+/** The worst that happened to the cluster. */
+export type Impact =
+  | {
+      readonly kind: "split-brain";
+      readonly nodes: readonly NodeId[];
+      readonly lengthMs: number;
+      /** The nodes whose reset ended it. */
+      readonly reset: readonly NodeId[];
+    }
+  | { readonly kind: "all-down" }
+  | {
+      readonly kind: "quorum-moved";
+      readonly from: readonly NodeId[];
+      readonly to: readonly NodeId[];
+    }
+  | { readonly kind: "quorum-lost"; readonly isEverywhere: boolean }
+  | { readonly kind: "quorum-kept" }
+  /** No node is known to have lost or kept quorum. `down` lists the nodes that answer, if all of them were down. */
+  | { readonly kind: "unknown"; readonly down: readonly NodeId[] };
 
-/** Oldest first. @param hasLinks false with the transports udp and udpu, which have no links to read */
-export function findIncidents(journals: Journals, hasLinks: boolean) {
-  const periods = readPeriods(journals, hasLinks);
-  const lacks = periods.filter(({ subject }) => subject === "quorum");
-  const absences = periods.filter(({ subject }) =>
-    /^(reset|shut-down|hung|ended|paused|unknown|exporter)$/.test(subject),
+/** What the faults of one incident led to. */
+interface Effects {
+  readonly quorumLosses: readonly Period[];
+  readonly stalls: readonly Period[];
+  readonly splitBrains: readonly SplitBrain[];
+  readonly moves: readonly QuorumMove[];
+  readonly blackouts: readonly Period[];
+}
+
+/** Faults less than a minute apart are one incident. So are faults that the cluster notices together. */
+const INCIDENT_GAP_MS = 60_000;
+
+/** Oldest first. */
+export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
+  const timeline = buildTimeline(cluster);
+  const known = { faults: indexPeriods(findFaults(timeline)), timeline };
+  const quorumLosses = byFault(
+    timeline.quorumLosses.all.filter(isReported),
+    faultBehindQuorumChange,
+    known,
   );
-  const groups = groupByTime(findFaults(periods, journals), INCIDENT_MS);
-  return groups.map((faults, index) => {
-    const nextMs = groups[index + 1]?.[0].startMs ?? Infinity;
-    const losses = lacks.filter(
-      ({ startMs }) =>
-        startMs >= faults[0].startMs - SIGNS_MS && startMs < nextMs - SIGNS_MS,
+  const stalls = byFault(timeline.stalls.all, faultBehindStall, known);
+  const splitBrains = byFault(
+    findSplitBrains(timeline),
+    faultBehindQuorumChange,
+    known,
+  );
+  const moves = byFault(
+    findQuorumMoves(timeline),
+    faultBehindQuorumChange,
+    known,
+  );
+  const blackouts = byFault(findBlackouts(timeline), faultBehindOutage, known);
+  const gapAt = (atMs: number) =>
+    Math.max(
+      INCIDENT_GAP_MS,
+      timeline.timersAt(atMs).detectionMs + TOLERANCE_MS,
     );
-    const startMs = losses[0]?.startMs ?? faults[0].startMs;
-    const lastMs = losses.at(-1)?.startMs ?? startMs;
-    // A node that has just booted has not joined yet.
-    const absent = absences.filter((each) => {
-      const joinMs = /^(reset|shut)/.test(each.subject) ? INCIDENT_MS : 0;
-      return each.startMs < lastMs + SIGNS_MS && each.endMs + joinMs > startMs;
-    });
-    const without = nodesOf([...losses, ...absent]);
-    return {
-      /** When quorum was lost, or else when the first fault began. */
-      startMs,
-      faults,
-      quorumLost: nodesOf(losses),
-      /** The longest loss. Infinity if no end was recorded. */
-      lostMs: Math.max(0, ...losses.map((each) => each.endMs - each.startMs)),
-      /** Whether other nodes ran on with quorum. */
-      isKept: [...journals].some(
-        ([node, changes]) => changes && !without.includes(node),
-      ),
+  return groupByTime(known.faults.all, gapAt).map((faults) => {
+    const effects = {
+      quorumLosses: faults.flatMap(quorumLosses),
+      stalls: faults.flatMap(stalls),
+      splitBrains: faults.flatMap(splitBrains),
+      moves: faults.flatMap(moves),
+      blackouts: faults.flatMap(blackouts),
     };
+    return createIncident(faults, effects, timeline);
   });
+}
+
+function byFault<Effect>(
+  effects: readonly Effect[],
+  faultBehind: (effect: Effect, known: Known) => Fault | undefined,
+  known: Known,
+): (fault: Fault) => readonly Effect[] {
+  const groups = groupBy(effects, (effect) => faultBehind(effect, known));
+  return (fault) => groups.get(fault) ?? [];
+}
+
+function createIncident(
+  faults: Group<Fault>,
+  effects: Effects,
+  timeline: Timeline,
+): Incident {
+  const { quorumLosses, stalls } = effects;
+  const isKept = wasQuorumKept(faults, effects, timeline);
+  return {
+    startMs: firstStart(quorumLosses.length > 0 ? quorumLosses : faults),
+    endMs: Math.max(
+      lastEnd(quorumLosses),
+      maxOf(faults, (fault) => endOf(fault, timeline)),
+    ),
+    faults,
+    impact: worstImpact(effects, isKept, timeline),
+    quorumLost: nodesOf(quorumLosses),
+    lostMs: Math.max(0, maxOf(quorumLosses, lengthOf)),
+    isKept,
+    blockedMs: Math.max(
+      maxOf(stalls, lengthOf),
+      maxOf(faults, ({ blockedMs }) => blockedMs),
+    ),
+  };
+}
+
+/** Nodes and links that are no longer configured will never come back. */
+function endOf(fault: Fault, { nodeIds, timersAt }: Timeline): number {
+  if (fault.endMs < Infinity) return fault.endMs;
+  const isConfigured =
+    fault.nodes.some((node) => nodeIds.includes(node)) &&
+    fault.links.every((link) => timersAt(Infinity).links.includes(link));
+  return isConfigured ? Infinity : fault.lastNoticedMs;
+}
+
+function wasQuorumKept(
+  faults: Group<Fault>,
+  { quorumLosses, blackouts }: Effects,
+  timeline: Timeline,
+): boolean {
+  if (blackouts.length > 0) return false;
+  if (quorumLosses.length === 0) {
+    // In a rolling restart, it is another node each time.
+    return faults.every(({ noticedMs }) =>
+      timeline.answering.some((node) =>
+        hadQuorum(node, noticedMs, noticedMs + JITTER_MS, timeline),
+      ),
+    );
+  }
+  const fromMs = firstStart(quorumLosses);
+  const untilMs = maxOf(quorumLosses, ({ startMs }) => startMs) + LAST_SIGN_MS;
+  // A node that has just booted may not have joined yet.
+  const hasJustBooted = (node: NodeId) =>
+    timeline.outages.of(node, fromMs - INCIDENT_GAP_MS, fromMs).some(isBoot);
+  // A node that all others dropped, and that noticed nothing, only holds on to its old state.
+  const isLeftBehind = (node: NodeId) => {
+    const unnoticed = timeline.separations
+      .of(node, fromMs, untilMs)
+      .filter((each) => !isReportedBy(each, node));
+    return nodesOf(unnoticed).length >= timeline.nodeIds.length;
+  };
+  return timeline.answering.some(
+    (node) =>
+      hadQuorum(node, fromMs, untilMs, timeline) &&
+      !hasJustBooted(node) &&
+      !isLeftBehind(node),
+  );
+}
+
+function worstImpact(
+  effects: Effects,
+  isKept: boolean,
+  { nodeIds, answering }: Timeline,
+): Impact {
+  const { splitBrains, blackouts, moves, quorumLosses } = effects;
+  const areAll = (nodes: readonly NodeId[]) =>
+    nodeIds.every((node) => nodes.includes(node));
+  const isAllDown = blackouts.length > 0 && areAll(answering);
+  // Two nodes that fence each other have a split brain only for a moment.
+  if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
+    return {
+      kind: "split-brain",
+      nodes: nodesOf(splitBrains),
+      lengthMs: maxOf(splitBrains, lengthOf),
+      reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
+    };
+  }
+  if (isAllDown) return { kind: "all-down" };
+  if (moves[0]) {
+    const { from } = moves[0];
+    return {
+      kind: "quorum-moved",
+      from,
+      to: nodesOf(moves).filter((node) => !from.includes(node)),
+    };
+  }
+  if (quorumLosses.length > 0)
+    return { kind: "quorum-lost", isEverywhere: areAll(nodesOf(quorumLosses)) };
+  if (isKept) return { kind: "quorum-kept" };
+  return { kind: "unknown", down: blackouts.length > 0 ? answering : [] };
 }

@@ -1,101 +1,174 @@
-// What the journals tell, as periods: of one node, or of two nodes that lost each other or a link.
-import type { RecordedChange } from "../quorum/change.ts";
-
-/** What a node recorded, oldest first. */
-export type Journal = readonly RecordedChange[];
-
-/** By node. `null`: its exporter does not answer. */
-export type Journals = ReadonlyMap<string, Journal | null>;
-
-export type Periods = readonly Period[];
+// Periods of time that concern some nodes, and how to find and group them in about linear time.
+import type { NodeId } from "./records.ts";
 
 export interface Period {
-  readonly subject: string;
-  readonly nodes: readonly string[];
-  /** Who recorded that it began, in this order. Several times if it flaps. */
-  readonly by: string[];
+  readonly nodes: readonly NodeId[];
   readonly startMs: number;
-  /** Infinity if no end was recorded. */
-  endMs: number;
-  /** When the last link between two nodes was read as down, and before that as up. Infinity if one stayed up. */
-  readonly downMs: number;
-  readonly upMs: number;
+  /** Infinity if no end is recorded. */
+  readonly endMs: number;
 }
 
-/** What begins again so soon after its end is the same. By then, the links to a node that is gone have failed as well. */
-const QUIET_MS = 20_000;
-/** So long after the end, the other node may still notice the beginning. */
-const LATE_MS = 3_000;
+type Dated = Pick<Period, "startMs">;
 
-/** By their start. @param hasLinks false with the transports udp and udpu, which have no links to read */
-export function readPeriods(journals: Journals, hasLinks: boolean): Periods {
-  const changes = [...journals].flatMap(([on, all]) =>
-    (all ?? []).map((change) => ({ on, change, ms: Date.parse(change.time) })),
-  );
-  const links = new Set(
-    changes.flatMap(({ change }) => ("link" in change ? change.link : [])),
-  );
-  const unread = { downMs: Infinity, upMs: hasLinks ? Infinity : 0 };
-  /** By pair of nodes: its links that are down, the last one at the end. */
-  const failures = new Map<string, Map<string, typeof unread>>();
-  const latest = new Map<string, Period>();
-  const periods = new Set<Period>();
-  for (const { on, change, ms } of changes.sort((a, b) => a.ms - b.ms)) {
-    const { kind, since } = change;
-    // A node that stood still or whose exporter starts learns late that others left, or left it out.
-    const stop = latest.get(`corosync ${on}`);
-    const wasStill = stop?.subject === "hung" || stop?.subject === "paused";
-    const isLate = wasStill && ms < 2 * stop.endMs - stop.startMs;
-    if (kind === "node-left" && (isLate || since)) continue;
+export type Group<Item> = readonly [Item, ...Item[]];
 
-    const nodes = "nodeName" in change ? [on, change.nodeName].sort() : [on];
-    const link = "link" in change ? ` ${change.link}` : "";
-    const pair = nodes.join(" ");
-    const failed = failures.get(pair) ?? new Map<string, typeof unread>();
-    failures.set(pair, failed);
-    const key = `${kind.replace(/-.*/, "")} ${pair}${link}`;
-    const last = latest.get(key);
-    const quietMs = last?.by.includes(on) ? QUIET_MS : LATE_MS;
-    const isSame = last && ms < last.endMs + (nodes[1] ? quietMs : 0);
-    if (/-(joined|up|back|gained)$/.test(kind)) {
-      if (isSame) last.endMs = ms;
-      failed.delete(link);
-      continue;
+/** All results are sorted by their start. */
+export interface PeriodIndex<Item extends Period> {
+  readonly all: readonly Item[];
+  /** Those that overlap a time. */
+  readonly during: Search<Item>;
+  /** Those of one node that overlap a time. */
+  readonly of: (
+    node: NodeId,
+    fromMs: number,
+    untilMs: number,
+  ) => readonly Item[];
+}
+
+type Search<Item> = (fromMs: number, untilMs: number) => readonly Item[];
+
+export function indexPeriods<Item extends Period>(
+  periods: readonly Item[],
+): PeriodIndex<Item> {
+  const all = sortByStart(periods);
+  const byNode = new Map<NodeId, Search<Item>>();
+  return {
+    all,
+    during: createSearch(all),
+    of(node, fromMs, untilMs) {
+      const search =
+        byNode.get(node) ?? createSearch(all.filter(concerns(node)));
+      byNode.set(node, search);
+      return search(fromMs, untilMs);
+    },
+  };
+}
+
+interface Chained<Item> {
+  readonly period: Item;
+  readonly previous: Chained<Item> | undefined;
+  /** The nearest earlier one that ends later. A search that finds this one too old can skip all in between. */
+  readonly outlasting: Chained<Item> | undefined;
+}
+
+function createSearch<Item extends Period>(
+  sorted: readonly Item[],
+): Search<Item> {
+  const chain: Chained<Item>[] = [];
+  for (const period of sorted) {
+    const previous = chain.at(-1);
+    let outlasting = previous;
+    while (outlasting && outlasting.period.endMs <= period.endMs) {
+      outlasting = outlasting.outlasting;
     }
-    // A boot and the first start of an exporter end a time of which nothing is known.
-    const isStart = /booted|started/.test(kind);
-    const fromMs = isStart ? Date.parse(since ?? "1970") : ms;
-    const startMs = fromMs - ("seconds" in change ? change.seconds * 1000 : 0);
-    const subject = subjectOf(change);
-    const period = isSame
-      ? last
-      : { subject, nodes, by: [], startMs, endMs: ms, ...unread };
-    period.by.push(on);
-    if (/-(lost|left|down)$/.test(kind)) period.endMs = Infinity;
-    periods.add(period);
-    latest.set(key, period);
-
-    // Version 0.1.0 did not record `since`, but read the links at once when a node left.
-    const upMs = Date.parse(since ?? "") || ms - 700;
-    if (kind === "link-down") failed.set(link, { downMs: ms, upMs });
-    const loss = latest.get(`node ${pair}`);
-    const isFirst = loss?.downMs === Infinity && ms < loss.startMs + QUIET_MS;
-    if (isFirst && failed.size === links.size)
-      Object.assign(loss, [...failed.values()].at(-1));
+    chain.push({ period, previous, outlasting });
   }
+  return (fromMs, untilMs) => {
+    const found: Item[] = [];
+    let next = chain[countStarted(sorted, untilMs) - 1];
+    while (next) {
+      const overlaps = next.period.endMs >= fromMs;
+      if (overlaps) found.push(next.period);
+      next = overlaps ? next.previous : next.outlasting;
+    }
+    return found.reverse();
+  };
+}
+
+/** How many have started by `atMs`. */
+export function countStarted(sorted: readonly Dated[], atMs: number): number {
+  let low = 0;
+  let high = sorted.length;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if ((sorted[middle]?.startMs ?? Infinity) <= atMs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function sortByStart<Item extends Dated>(
+  periods: readonly Item[],
+): readonly Item[] {
   return [...periods].sort((a, b) => a.startMs - b.startMs);
 }
 
-function subjectOf(change: RecordedChange): string {
-  const { kind } = change;
-  if ("wasStopped" in change) return change.wasStopped ? "shut-down" : "reset";
-  if ("seconds" in change) return "paused";
-  if ("link" in change) return `link ${change.link}`;
-  if (kind === "corosync-lost") {
-    // An exporter that starts finds no corosync.
-    if (change.call === "votequorum_initialize") return "unknown";
-    return change.code === "TIMEOUT" ? "hung" : "ended";
+/** Groups what starts less than a gap after the previous one. A group spans at most three gaps: a link can flap for days. */
+export function groupByTime<Item extends Dated>(
+  periods: readonly Item[],
+  gapAt: (atMs: number) => number,
+): readonly Group<Item>[] {
+  const groups: [Item, ...Item[]][] = [];
+  let previousMs = -Infinity;
+  for (const period of sortByStart(periods)) {
+    const { startMs } = period;
+    const gapMs = gapAt(startMs);
+    const group = groups.at(-1);
+    const hasRoom =
+      group !== undefined && startMs < group[0].startMs + 3 * gapMs;
+    if (hasRoom && startMs < previousMs + gapMs) group.push(period);
+    else groups.push([period]);
+    previousMs = startMs;
   }
-  const isFewer = kind === "expected-votes-changed" && change.to < change.from;
-  return isFewer ? "expected: fewer" : kind.replace(/-.*/, "");
+  return groups;
+}
+
+/** Like `Map.groupBy`, which Node.js 18 lacks. */
+export function groupBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, Group<Item>> {
+  const groups = new Map<Key, [Item, ...Item[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+export function concerns(node: NodeId): (period: Period) => boolean {
+  return ({ nodes }) => nodes.includes(node);
+}
+
+export function nodesOf(periods: readonly Period[]): readonly NodeId[] {
+  const all = new Set<NodeId>();
+  for (const { nodes } of periods) nodes.forEach((node) => all.add(node));
+  return [...all].sort((a, b) => a - b);
+}
+
+/** The nodes that all have in common, such as one whose links to all others failed. If there is none, all nodes. */
+export function commonNodes(periods: readonly Period[]): readonly NodeId[] {
+  const nodes = nodesOf(periods);
+  const common = nodes.filter((node) => periods.every(concerns(node)));
+  return common.length > 0 ? common : nodes;
+}
+
+export function lengthOf({ startMs, endMs }: Period): number {
+  return endMs - startMs;
+}
+
+/** Infinity if there is none. Unlike `Math.min(...values)`, it takes any number of items. */
+export function minOf<Item>(
+  items: readonly Item[],
+  valueOf: (item: Item) => number,
+): number {
+  return items.reduce((min, item) => Math.min(min, valueOf(item)), Infinity);
+}
+
+/** -Infinity if there is none. */
+export function maxOf<Item>(
+  items: readonly Item[],
+  valueOf: (item: Item) => number,
+): number {
+  return items.reduce((max, item) => Math.max(max, valueOf(item)), -Infinity);
+}
+
+export function firstStart(periods: readonly Period[]): number {
+  return minOf(periods, ({ startMs }) => startMs);
+}
+
+export function lastEnd(periods: readonly Period[]): number {
+  return maxOf(periods, ({ endMs }) => endMs);
 }

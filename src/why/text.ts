@@ -1,43 +1,158 @@
-// Faults and incidents in words. A text says no more than the journals decide, and then what to check.
-import { causes } from "./causes.ts";
-import type { Fault } from "./faults.ts";
+// Faults and incidents as plain text, for the command, the status page and alerts.
+import type { Cause } from "../api/incidents.ts";
+import { explainDegradation } from "./degradation-text.ts";
+import { canBeNetwork, type Fault } from "./fault.ts";
+import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
+import { groupBy } from "./periods.ts";
+import type { NameOf, NodeId } from "./records.ts";
+import { LAST_SIGN_MS } from "./timers.ts";
+import {
+  FENCING_HISTORY,
+  listText,
+  type Subject,
+  wordings,
+} from "./wording.ts";
 
-const list = new Intl.ListFormat("en-GB");
-
-/** What happened, in one to three sentences, then what decides the rest. */
-export function explain(fault: Fault): readonly [string, ...string[]] {
-  const { cause, nodes, links, times, reset, shutDown } = fault;
-  const text = causes[cause]
-    .replaceAll("NODES", () => list.format(nodes))
-    .replace("LINKS", list.format(links));
-  const [words = "", ...checks] = text.split(" Check: ");
-  const then = (who: readonly string[], what: string) =>
-    who.length === 0
-      ? ""
-      : ` Then ${list.format(who)} ${who.length > 1 ? "were" : "was"} ${what}.`;
-  return [
-    words +
-      (times > 1 ? ` At least ${times} times in a row.` : "") +
-      then(reset, "reset: probably fenced, or by a watchdog") +
-      then(shutDown, "shut down in order"),
-    ...checks,
-    ...(reset.length > 0
-      ? [`"stonith_admin --history '*'": who fenced it`]
-      : []),
-  ];
+export interface ExplainedIncident {
+  readonly startMs: number;
+  /** Infinity while it is ongoing. */
+  readonly endMs: number;
+  readonly headline: string;
+  readonly faults: readonly ExplainedFault[];
 }
 
-/** What it did to quorum. */
-export function consequence(incident: Incident): string {
-  const { quorumLost, lostMs, isKept, faults } = incident;
-  if (quorumLost.length === 0) {
-    return isKept ? "Quorum was kept" : "No node recorded a loss of quorum";
+export interface ExplainedFault {
+  readonly cause: Cause;
+  readonly startMs: number;
+  /** Infinity if no end is recorded. */
+  readonly endMs: number;
+  /** One short sentence without a full stop. */
+  readonly summary: string;
+  readonly message: string;
+  /** Things to check. */
+  readonly nextSteps: readonly string[];
+  /** The entries of the system log that the message relies on. */
+  readonly quotes: readonly string[];
+}
+
+/** What a system log shows about a node. */
+export interface LogFact {
+  readonly nodeId: NodeId;
+  readonly timeMs: number;
+  /** Whether it is why the node left, rather than a consequence. */
+  readonly isCause: boolean;
+  readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
+  readonly message: string;
+  readonly quotes: readonly string[];
+}
+
+/** How long a fence agent usually takes to confirm a reset. */
+const FENCING_MS = 30_000;
+
+export function explainIncident(
+  incident: Incident,
+  nameOf: NameOf,
+  facts: readonly LogFact[] = [],
+): ExplainedIncident {
+  const { startMs, endMs, faults } = incident;
+  const factsOf = groupBy(facts, (fact) => faultOfFact(fact, faults));
+  return {
+    startMs,
+    endMs,
+    headline: headline(incident, nameOf),
+    faults: faults.map((fault) =>
+      explainFault(fault, nameOf, factsOf.get(fault)),
+    ),
+  };
+}
+
+function faultOfFact(
+  { kind, nodeId, timeMs }: LogFact,
+  faults: readonly Fault[],
+): Fault | undefined {
+  // Some drivers also report a lost carrier when the host shuts down.
+  return faults
+    .filter(({ cause }) => kind !== "carrier-lost" || canBeNetwork[cause])
+    .findLast(
+      ({ nodes, startMs, endMs }) =>
+        nodes.includes(nodeId) &&
+        timeMs > startMs - LAST_SIGN_MS &&
+        timeMs < endMs + LAST_SIGN_MS,
+    );
+}
+
+export function explainFault(
+  fault: Fault,
+  nameOf: NameOf,
+  facts: readonly LogFact[] = [],
+): ExplainedFault {
+  const { cause, nodes, startMs, endMs, times } = fault;
+  const subject = (who: readonly NodeId[]): Subject => ({
+    nodes: listText(who.map(nameOf)),
+    was: who.length > 1 ? "were" : "was",
+    links: listText(fault.links.map(linkName)),
+  });
+  const wording = wordings[cause](subject(nodes));
+  const factsAbout = (node: NodeId) =>
+    facts.filter(({ nodeId }) => nodeId === node);
+
+  // What the log shows replaces the guesses.
+  const isDecided = nodes.every((node) =>
+    factsAbout(node).some((fact) => isCauseOf(fault, fact)),
+  );
+  const isFencedFirst = isDecided && facts.every(isFencing);
+  const sentences = [
+    `${wording.summary}${isDecided ? "" : (wording.detail ?? "")}.`,
+  ];
+  const nextSteps = isFencedFirst ? [] : [...wording.nextSteps];
+  if (times > 1)
+    sentences.push(`This happened at least ${times} times in a row.`);
+
+  const degradation = isDecided
+    ? undefined
+    : explainDegradation(fault.degradations, nameOf);
+  if (degradation) {
+    sentences.push(degradation.message);
+    nextSteps.unshift(degradation.nextStep);
   }
-  const isOnce = quorumLost.length === 1 && faults[0].times === 1;
-  const long =
-    lostMs === Infinity
-      ? ", and no end is recorded"
-      : ` for ${isOnce ? "" : "up to "}${Math.round(lostMs / 1000)} s`;
-  return `${list.format(quorumLost)} lost quorum${long}${isKept ? "; other nodes kept it" : ""}`;
+  sentences.push(...new Set(facts.map(({ message }) => message)));
+
+  const reset = fault.reset.filter((node) => !factsAbout(node).some(isFencing));
+  if (reset.length > 0) {
+    const { nodes, was } = subject(reset);
+    sentences.push(
+      `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
+    );
+    nextSteps.push(`${FENCING_HISTORY} for who fenced ${nodes}`);
+  }
+  if (fault.shutDown.length > 0) {
+    const { nodes, was } = subject(fault.shutDown);
+    sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
+  }
+  return {
+    cause,
+    startMs,
+    endMs,
+    summary: wording.summary,
+    message: sentences.join(" "),
+    nextSteps,
+    quotes: facts.flatMap(({ quotes }) => quotes),
+  };
+}
+
+/** Fencing is logged once the node has been dropped. But somebody can also fence a node that failed long before. */
+function isCauseOf(
+  { noticedMs }: Fault,
+  { isCause, timeMs }: LogFact,
+): boolean {
+  return isCause && timeMs < noticedMs + FENCING_MS;
+}
+
+function isFencing({ kind }: LogFact): boolean {
+  return kind === "fenced" || kind === "watchdog";
+}
+
+export function linkName(link: number): string {
+  return `link ${link}`;
 }

@@ -19,11 +19,11 @@ test("a node that lost all others does not say that they failed", () => {
   const lines = recorded(gone("node2", "node3"));
   assert.match(
     explainMissing(["node2", "node3"], state, lines).join(),
-    /^node1 reached no other node .*: its own connection failed, all others did, or their corosync\.conf no longer lists its node ID\.$/,
+    /^node1 lost contact with all other nodes\. Either its network failed, all other nodes went down, or their corosync\.conf no longer lists its node ID\.$/,
   );
   const back = recorded([[105, "node-joined", { nodeName: "node2" }]]);
   const isBack = explainMissing(["node3"], state, [...lines, ...back]);
-  assert.doesNotMatch(isBack.join(), /reached no other node/);
+  assert.doesNotMatch(isBack.join(), /lost contact with all other/);
 });
 
 test("why another node left is open, unless its links stayed up", () => {
@@ -34,13 +34,13 @@ test("why another node left is open, unless its links stayed up", () => {
   assert.match(found.join(), /^node3 left as if corosync had been stopped/);
 });
 
-test("a link that failed long before is told as well, and that it was not the reason", () => {
+test("a link that failed long before is reported as well, and that it was not the reason", () => {
   const first = { nodeName: "node3", link: 1 };
   const lines = recorded([[10, "link-down", first], ...gone("node3")]);
   const found = explainMissing(["node3"], state, lines);
   assert.match(
     found.join(" "),
-    /^node1 and node3 lost link 1; that alone cut nobody off\. Contact with node3 was lost/,
+    /^node1 and node3 lost link 1; no node left because of that\. Contact with node3 was lost/,
   );
   assert.deepEqual(explainMissing(["node2"], state, lines), []);
 });
@@ -64,10 +64,10 @@ test("a reset after a loss of the network is a consequence, one of a healthy nod
   ];
   assert.match(
     explainReset(state, recorded([...gone("node2", "node3"), ...boot])),
-    /^node1 reached no other node .* Then node1 was reset: probably fenced/,
+    /^node1 lost contact with all other nodes.* Then node1 was reset: probably fenced/,
   );
   assert.match(
     explainReset(state, recorded(boot)),
-    /^node1 ended without a shutdown: power failure, kernel crash, or a reset/,
+    /^node1 went down without a clean shutdown: power failure, kernel crash or freeze, or a reset/,
   );
 });

@@ -1,93 +1,234 @@
-// The command `why` against exporters that answer with recorded changes.
+// The command `why`: it reads all that the exporters have, and says what it could not read.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { test } from "node:test";
-import { command } from "../../src/commands/why.ts";
-import { readCommandLine } from "../../src/config/command-line.ts";
-import type { RecordedChange } from "../../src/quorum/change.ts";
-import { absence, type Lines, recorded } from "./journals.ts";
+import * as v from "valibot";
+import { incidentsSchema } from "../../src/api/incidents.ts";
+import { type StandIn, why } from "./exporters.ts";
+import {
+  absence,
+  before,
+  cutOff,
+  ended,
+  type Lines,
+  merged,
+  recorded,
+  START_MS,
+  timeOf,
+  totemOf,
+} from "./journals.ts";
 
-/** Runs `why` on n1. n3 has no exporter, n2 is asked at 127.0.0.2. */
-async function why(
-  journals: readonly (readonly RecordedChange[])[],
-  ...words: readonly string[]
-): Promise<{ readonly exitCode: number; readonly text: string }> {
-  const nodes = ["n1", "n2", "n3"].map((name, index) => ({
-    nodeId: index + 1,
-    name,
-    addresses: [`127.0.0.${index + 1}`],
-  }));
-  let port = 0;
-  const servers = [];
-  for (const [index, changes] of journals.entries()) {
-    const server = createServer((request, response) => {
-      const { pathname, searchParams } = new URL(request.url ?? "", "http://n");
-      const until = searchParams.get("until") ?? "~";
-      const events = changes.filter(({ time }) => time <= until);
-      const status = {
-        nodeName: nodes[index]?.name,
-        quorum: null,
-        config: { nodes, quorum: {} },
-        links: [],
-      };
-      const answer = pathname.endsWith("/events")
-        ? { events: events.slice(-1000).reverse() }
-        : status;
-      response.end(JSON.stringify(answer));
-    });
-    server.listen(port, `127.0.0.${index + 1}`);
-    await once(server, "listening");
-    ({ port } = server.address() as AddressInfo);
-    servers.push(server);
-  }
-  const lines: string[] = [];
-  const argv = [`--url=http://127.0.0.1:${port}`, "--since=300w", ...words];
-  try {
-    const exitCode = await command.run(readCommandLine(argv, command.flags), {
-      env: {},
-      addonDirectory: "",
-      build: { version: "", revision: "" },
-      print: (line) => lines.push(line),
-    });
-    return { exitCode, text: lines.join("\n") };
-  } finally {
-    for (const server of servers) server.close();
-  }
+const totem = totemOf(3);
+const old = (lines: Lines = []): StandIn => ({ events: recorded(lines) });
+const current = (lines: Lines = []): StandIn => ({ ...old(lines), totem });
+const left = absence(100, "n3");
+const isolated = cutOff(100, "n1", "n2");
+const parse = (text: string) => v.parse(incidentsSchema, JSON.parse(text));
+
+/** Several at the same time. */
+function flaps(count: number, fromSeconds: number): Lines {
+  return Array.from({ length: count }, (_, index) => [
+    fromSeconds + Math.floor(index / 20),
+    index % 2 === 0 ? "link-down" : "link-up",
+    { nodeName: "n3", link: 0 },
+  ]);
 }
 
-test("a journal is read to its beginning, and a node that does not answer is named", async () => {
-  const flaps = Array.from({ length: 2500 }, (_, index) => {
-    const kind = index % 2 === 0 ? "link-down" : "link-up";
-    // Several at the same time.
-    const seconds = 1000 + Math.floor(index / 20);
-    return [seconds, kind, { nodeName: "n3", link: 0 }] as const;
+for (const [version, exporter] of Object.entries({ old, current })) {
+  test(`${version} exporters: a journal is read to its beginning, and a node that does not answer is named`, async () => {
+    const n1 = exporter([...absence(100, "n2"), ...flaps(2500, 1000)]);
+    const { exitCode, text, prose } = await why([n1, exporter()], {
+      args: ["n2"],
+    });
+    assert.equal(exitCode, 0);
+    const time = exporter === old ? "12:01:38" : "12:01:33";
+    assert.ok(text.includes(`${time}  Contact with n2 was lost`), text);
+    assert.match(prose, /Cannot query n3: connection refused/);
+    const all = await why([n1, exporter()]);
+    assert.match(all.prose, /at least 1250 times/);
   });
-  const changes = recorded([...absence(100, "n2"), ...flaps]);
-  const { exitCode, text } = await why([changes, []], "n2");
-  assert.equal(exitCode, 0);
-  assert.match(text, /12:01:38 {2}Contact with n2 was lost/);
-  assert.match(text, /no answer from n3: /);
-});
+
+  test(`${version} exporters: an incident is found after the clock was set back an hour`, async () => {
+    const n1 = exporter([...absence(3700, "n2"), ...flaps(1200, 200)]);
+    const { text } = await why([n1, exporter()], { args: ["n2"] });
+    assert.match(text, /Contact with n2 was lost/);
+  });
+}
 
 test("a journal that cannot be one is unknown, and the others are used", async () => {
-  const damaged = [{ id: 1, time: "yesterday" }];
-  const changes = recorded(absence(100, "n3"));
-  const { text } = await why([changes, damaged as never]);
-  assert.match(text, /Contact with n3 was lost/);
-  assert.match(text, /no answer from n2: the response is not from/);
+  const { prose } = await why([
+    old(left),
+    { events: [{ id: 1, time: "yesterday", kind: "" }] },
+  ]);
+  assert.match(prose, /Contact with n3 was lost/);
+  assert.match(prose, /Cannot query n2: [^.]*not from/);
+});
+
+test("a damaged event is skipped with a note, and one of a newer version without", async () => {
+  const withEvent = (kind: string) =>
+    why([
+      old(left),
+      old(left),
+      { events: [...recorded(isolated), { id: 99, time: timeOf(900), kind }] },
+    ]);
+  const damaged = await withEvent("node-left");
+  assert.match(
+    damaged.prose,
+    /n3 was cut off .* Invalid events from n3 were skipped/,
+  );
+  const newer = await withEvent("node-repainted");
+  assert.match(newer.prose, /n3 was cut off/);
+  assert.doesNotMatch(newer.prose, /Invalid|Other incidents/);
+});
+
+test("without any journal there is no answer", async () => {
+  await assert.rejects(
+    why([{ events: null }], { args: ["--json"] }),
+    /no journal could be read/,
+  );
 });
 
 test("a node can be named by its ID; an unknown one is refused with the names that exist", async () => {
-  const lines: Lines = absence(100, "n2");
-  const { text } = await why([recorded(lines), []], "2");
+  const { text } = await why([old(absence(100, "n2")), old()], { args: ["2"] });
   assert.match(text, /Contact with n2 was lost/);
-  await assert.rejects(why([[], []], "n4"), /"n4".* n1, n2, n3$/);
+  await assert.rejects(
+    why([old(), old()], { args: ["n4"] }),
+    /"n4".* n1, n2, n3$/,
+  );
+});
+
+test("a node without a name goes by its host name, but keeps its label in JSON", async () => {
+  const nodes = [
+    old(left),
+    old(left),
+    { ...current(isolated), status: { hostname: "db3" } },
+  ];
+  const names = ["1", "2", "3"];
+  assert.match(
+    (await why(nodes, { names, args: ["db3"] })).text,
+    /db3 was cut off/,
+  );
+  const { text } = await why(nodes, { names, args: ["--json"] });
+  assert.deepEqual(parse(text)[0]?.quorumLost, ["3"]);
+});
+
+test("two nodes with the same name are told apart", async () => {
+  const { prose } = await why([old(left), old(left), old(isolated)], {
+    names: ["n1", "n2", "n2"],
+  });
+  assert.match(prose, /UTC n2 \(ID 3\) lost quorum/);
 });
 
 test("that nothing is recorded is an answer", async () => {
-  const { exitCode, text } = await why([[], []]);
+  const { exitCode, text } = await why([old(), old()]);
   assert.equal(exitCode, 0);
   assert.match(text, /^Nothing is recorded since /);
+});
+
+test("a node that never had quorum is pointed out, although nothing is recorded", async () => {
+  const { prose } = await why([old(), { ...old(), status: { quorum: null } }]);
+  assert.match(prose, /Quorum is not confirmed on n2 right now/);
+});
+
+test("JSON keeps the fields of version 0.1.0, and one newer exporter supplies the timers", async () => {
+  const { text } = await why([old(left), current(left), old(isolated)], {
+    args: ["--json"],
+  });
+  assert.deepEqual(parse(text), JSON.parse(text));
+  assert.deepEqual(parse(text), [
+    {
+      startMs: START_MS + 100_000,
+      faults: [
+        {
+          cause: "isolated",
+          nodes: ["n3"],
+          links: [],
+          startMs: START_MS + 93_400,
+          endMs: START_MS + 160_000,
+          reset: [],
+          shutDown: [],
+          times: 1,
+          nodeIds: [3],
+          message: "n3 was cut off from the ring network.",
+        },
+      ],
+      quorumLost: ["n3"],
+      lostMs: 60_000,
+      isKept: true,
+      impact: "quorum-lost",
+      blockedMs: 6600,
+      isOngoing: false,
+      headline:
+        "n3 lost quorum for 60 s; other nodes kept it, but were blocked for 7 s",
+    },
+  ]);
+});
+
+test("what began before --since is shown only if it lasted into that time", async () => {
+  const options = { nowSeconds: 25 * 3600 };
+  const journals = [left, left, isolated];
+  const ongoing = await why(
+    journals.map((lines) => old(before(150, lines))),
+    options,
+  );
+  assert.match(
+    ongoing.prose,
+    /n3 lost quorum; other nodes kept it \(still going on\)/,
+  );
+  const over = await why(
+    journals.map((lines) => old(lines)),
+    options,
+  );
+  assert.match(over.text, /^Nothing is recorded/);
+});
+
+test("a wrong clock is corrected, also on the node that is asked", async () => {
+  const n3 = { ...old(cutOff(190, "n1", "n2")), clockAheadSeconds: 90 };
+  for (const askedId of [1, 3]) {
+    const { prose } = await why([old(left), old(left), n3], { askedId });
+    assert.match(
+      prose,
+      /^2026-01-31 12:01:\d\d UTC .* n3 was cut off .* The clock of n3 is \d+ s ahead/,
+    );
+    assert.doesNotMatch(prose, /Other incidents/);
+  }
+});
+
+test("a node whose corosync is stopped gives the same answer as the others", async () => {
+  const links = [
+    {
+      nodeId: 3,
+      nodeName: "n3",
+      link: 0,
+      connected: false,
+      latencySeconds: null,
+    },
+  ];
+  const seen = {
+    ...old(before(150, absence(100, "n3", "up"))),
+    status: { links },
+  };
+  const nodes = [
+    seen,
+    seen,
+    {
+      ...old([[100, "corosync-lost", ended]]),
+      status: { up: false, quorum: null },
+    },
+  ];
+  const { text } = await why(nodes, { askedId: 3 });
+  assert.match(text, /corosync on n3 was stopped cleanly/);
+  assert.equal(text, (await why(nodes)).text);
+});
+
+test("other incidents list all their faults", async () => {
+  const n1 = merged(
+    absence(100, "n2", "up"),
+    absence(130, "n3"),
+    absence(900, "n3"),
+  );
+  const { prose } = await why([old(n1)]);
+  assert.match(
+    prose,
+    /Other incidents .* n2 left as if .* Contact with n3 was lost/,
+  );
 });

@@ -1,27 +1,27 @@
 // It never lies: a cause is named only where the journals decide it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { TotemSettings } from "../../src/quorum/change.ts";
 import { findIncidents } from "../../src/why/incidents.ts";
-import { absence, type Lines, recorded, timeOf } from "./journals.ts";
+import {
+  absence,
+  clusterOf,
+  ended,
+  faultLines,
+  hung,
+  type Lines,
+  type Nodes,
+  timeOf,
+  totemOf,
+} from "./journals.ts";
 
-/** "cause: nodes" of all faults. A node without lines does not answer. */
-function causes(
-  nodes: Readonly<Record<string, Lines | null>>,
-  hasLinks = true,
-): readonly string[] {
-  const journals = Object.entries(nodes).map(
-    ([name, lines]) => [name, lines && recorded(lines)] as const,
-  );
-  return findIncidents(new Map(journals), hasLinks)
-    .flatMap(({ faults }) => faults)
-    .map(
-      ({ cause, nodes: names, reset, times }) =>
-        `${cause}: ${names.join(" ")}${times > 1 ? ` ${times}x` : ""}${reset.length > 0 ? `, reset: ${reset.join(" ")}` : ""}`,
-    );
+/** By default, no exporter reports the timers. */
+function causes(nodes: Nodes, totem?: TotemSettings): readonly string[] {
+  return faultLines(findIncidents(clusterOf(nodes, totem)));
 }
 
-const ended = { call: "votequorum_dispatch", code: "CS_ERR_LIBRARY" };
-const hung = { call: "votequorum_getinfo", code: "TIMEOUT" };
+const knet = totemOf(3);
+const udpu = totemOf(3, "udpu");
 const boot = (since: number, wasStopped: boolean) => ({
   since: timeOf(since),
   wasStopped,
@@ -39,7 +39,7 @@ const cases: readonly (readonly [
   cause: string,
 ])[] = [
   [
-    "corosync ended, links up: stopped in order",
+    "corosync ended, links up: stopped cleanly",
     [[100, "corosync-lost", ended]],
     stopped,
     "stopped: n3",
@@ -118,7 +118,6 @@ const cases: readonly (readonly [
   [
     "the same, then a boot without a shutdown: reset afterwards",
     [
-      ...lostAll.slice(0, 0),
       ...absence(100, "n1").slice(0, 2),
       ...absence(100, "n2").slice(0, 2),
       [150, "host-booted", boot(110, false)],
@@ -155,7 +154,7 @@ const cases: readonly (readonly [
 
 for (const [rule, n3, seen, cause] of cases) {
   test(rule, () => {
-    assert.deepEqual(causes({ n1: seen, n2: seen, n3 }), [cause]);
+    assert.deepEqual(causes({ n1: seen, n2: seen, n3 }, knet), [cause]);
   });
 }
 
@@ -166,7 +165,7 @@ const leaves = (nodeName: string): Lines => [
 
 test("links that are not read decide nothing", () => {
   const seen = leaves("n3");
-  const found = causes({ n1: seen, n2: seen, n3: null }, false);
+  const found = causes({ n1: seen, n2: seen, n3: null }, udpu);
   assert.deepEqual(found, ["vanished: n3"]);
 });
 
@@ -210,11 +209,14 @@ test("a node that was reset before it had read its links was cut off all the sam
 
 test("all links stayed up: packet loss, not a stop", () => {
   assert.deepEqual(
-    causes({
-      n1: leaves("n3"),
-      n2: leaves("n3"),
-      n3: [...leaves("n1"), ...leaves("n2")],
-    }),
+    causes(
+      {
+        n1: leaves("n3"),
+        n2: leaves("n3"),
+        n3: [...leaves("n1"), ...leaves("n2")],
+      },
+      knet,
+    ),
     ["packet-loss: n3"],
   );
 });
@@ -306,7 +308,7 @@ test("a node that flaps is one fault", () => {
   assert.deepEqual(found, ["vanished: n3 3x"]);
 });
 
-test("links that failed without a node that left are told of the node that they share", () => {
+test("links that failed without a node that left are reported for the node that they share", () => {
   const flap: Lines = [
     [100, "link-down", { nodeName: "n2", link: 1 }],
     [110, "link-up", { nodeName: "n2", link: 1 }],
@@ -336,7 +338,7 @@ test("without links to read, as with udpu, nodes that lost each other had no pac
   const lost = (...names: readonly string[]): Lines =>
     names.map((nodeName) => [100, "node-left", { nodeName }] as const);
   const journals = { n1: lost("n3"), n2: lost("n3"), n3: lost("n1", "n2") };
-  assert.deepEqual(causes(journals, false), ["isolated: n3"]);
+  assert.deepEqual(causes(journals, udpu), ["isolated: n3"]);
 });
 
 test("of two sides that lost each other, the quorum device votes for one", () => {
@@ -345,18 +347,18 @@ test("of two sides that lost each other, the quorum device votes for one", () =>
   assert.deepEqual(found, ["apart: n1 n2"]);
 });
 
-test("nodes that were stopped before, have just booted, stood still or were added later kept no quorum", () => {
+test("nodes that were stopped before, have just booted, were paused or were added later kept no quorum", () => {
   const lost: Lines = [...left, [101, "quorum-lost"], [161, "quorum-gained"]];
-  const journals = new Map([
-    ["n1", recorded(lost)],
-    ["n2", recorded([[20, "corosync-lost", ended]])],
-    ["n3", null],
-    ["n4", recorded([[130, "exporter-started"]])],
-    ["n5", recorded([[95, "host-booted", boot(60, true)]])],
-    ["n6", recorded([[110, "corosync-paused", { seconds: 12 }]])],
-  ]);
-  const incident = findIncidents(journals, true).at(-1);
-  assert.deepEqual(incident?.quorumLost, ["n1"]);
+  const nodes: Nodes = {
+    n1: lost,
+    n2: [[20, "corosync-lost", ended]],
+    n3: null,
+    n4: [[130, "exporter-started"]],
+    n5: [[95, "host-booted", boot(60, true)]],
+    n6: [[110, "corosync-paused", { seconds: 12 }]],
+  };
+  const incident = findIncidents(clusterOf(nodes, knet)).at(-1);
+  assert.deepEqual(incident?.quorumLost, [1]);
   assert.equal(incident.isKept, false);
 });
 
@@ -407,7 +409,7 @@ test("nodes that are shut down one after the other have no packet loss", () => {
     [102.8, "node-left", { nodeName: "n4" }],
     ...off(105),
   ];
-  const found = causes({ n1, n2, n3: off(101), n4: null });
+  const found = causes({ n1, n2, n3: off(101), n4: null }, knet);
   assert.deepEqual(found, [
     "shut-down: n1 n3",
     "seems-hung: n4",
@@ -415,7 +417,7 @@ test("nodes that are shut down one after the other have no packet loss", () => {
   ]);
 });
 
-test("quorum that is lost because all nodes stood still has a reason", () => {
+test("quorum that is lost because all nodes were paused has a reason", () => {
   const still = (peer: string): Lines => [
     [108, "corosync-paused", { seconds: 8 }],
     [108.1, "node-left", { nodeName: peer }],
@@ -444,6 +446,6 @@ test("nodes without contact do not prove that corosync crashed", () => {
     joined(131, "n1"),
     joined(131, "n2"),
   ];
-  const found = causes({ n1, n2, n3 });
+  const found = causes({ n1, n2, n3 }, knet);
   assert.deepEqual(found, ["stopped: n1", "stopped: n2", "ended: n3"]);
 });

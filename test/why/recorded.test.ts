@@ -1,36 +1,59 @@
-// It never lies: incidents that were played on real corosync clusters, one per line of recorded.jsonl. `done` is what was
-// done to the cluster, `journals` what the exporters recorded (null: it does not answer), in seconds. `answer` is
-// model-labelled: a language model compared it with what was done.
+// It never lies: incidents that were played on real corosync clusters, one per line of the files in recorded/. `answer`
+// and `headlines` are model-labelled: a language model compared them with what was done.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import type { TotemSettings } from "../../src/quorum/change.ts";
+import { headline } from "../../src/why/headline.ts";
 import { findIncidents } from "../../src/why/incidents.ts";
-import { type Lines, recorded, timeOf } from "./journals.ts";
+import { clusterOf, type Nodes, START_MS } from "./journals.ts";
 
 interface Recording {
   readonly name: string;
+  /** What was done to the cluster. */
+  readonly done: readonly string[];
+  /** In seconds: when the first fault was injected. */
+  readonly beganAt?: number;
+  /** For journals of version 0.1.0: what a newer exporter in that cluster would report. */
+  readonly totem?: TotemSettings;
+  readonly isTwoNode?: boolean;
   readonly answer: readonly string[];
-  readonly journals: Readonly<Record<string, Lines | null>>;
+  readonly headlines: readonly string[];
+  readonly journals: Nodes;
 }
 
-/** Times are seconds in the file. */
-function readLines(lines: Lines): Lines {
-  return lines.map(([seconds, kind, fields = {}]) => {
-    const since = "since" in fields && { since: timeOf(Number(fields.since)) };
-    return [seconds, kind, { ...fields, ...since }];
-  });
+/** As docs/why.md promises. */
+const ACCURACY_SECONDS = 10;
+
+const nameOf = (nodeId: number) => `node${nodeId}`;
+const folder = new URL("recorded/", import.meta.url);
+
+for (const file of readdirSync(folder)) {
+  const lines = readFileSync(new URL(file, folder), "utf8").trim().split("\n");
+  for (const line of lines) {
+    const recording = JSON.parse(line) as Recording;
+    test(`${file}: ${recording.name}`, () => check(recording));
+  }
 }
 
-const file = new URL("recorded.jsonl", import.meta.url);
-for (const line of readFileSync(file, "utf8").trim().split("\n")) {
-  const { name, answer, journals } = JSON.parse(line) as Recording;
-  test(`on a real cluster: ${name}`, () => {
-    const read = Object.entries(journals).map(
-      ([node, lines]) => [node, lines && recorded(readLines(lines))] as const,
-    );
-    const found = findIncidents(new Map(read), true)
-      .flatMap(({ faults }) => faults)
-      .map(({ cause, nodes }) => `${cause}: ${nodes.join(" ")}`);
-    assert.deepEqual(found, answer);
-  });
+function check(recording: Recording): void {
+  const { journals, totem, isTwoNode, beganAt } = recording;
+  const incidents = findIncidents(clusterOf(journals, totem, isTwoNode));
+  const faults = incidents.flatMap((incident) => incident.faults);
+  assert.deepEqual(
+    faults.map(
+      ({ cause, nodes }) => `${cause}: ${nodes.map(nameOf).join(" ")}`,
+    ),
+    recording.answer,
+  );
+  assert.deepEqual(
+    incidents.map((incident) => headline(incident, nameOf)),
+    recording.headlines,
+  );
+  if (beganAt === undefined) return;
+  const datedAt = (Number(faults[0]?.startMs) - START_MS) / 1000;
+  assert.ok(
+    Math.abs(datedAt - beganAt) <= ACCURACY_SECONDS,
+    `dated ${datedAt} s`,
+  );
 }

@@ -1,20 +1,26 @@
 // `why` after an incident on a real cluster: the journals have what its rules need.
+import assert from "node:assert/strict";
 import { test } from "node:test";
+import * as v from "valibot";
 import { type Cluster, startCluster } from "../../../lab/cluster.ts";
-import {
-  program,
-  startExporter,
-  startExporters,
-} from "../../../lab/exporter.ts";
+import { startExporter, startExporters } from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
+import {
+  type IncidentDocument,
+  incidentsSchema,
+} from "../../../src/api/incidents.ts";
 
-const command = [process.execPath, ...program, "why", "--json"].join(" ");
+async function incidentsOf({
+  node,
+}: Cluster): Promise<readonly IncidentDocument[]> {
+  const { stdout } = await runCommand(node(1), ["why", "--json"]);
+  return v.parse(incidentsSchema, JSON.parse(stdout));
+}
 
 /** "cause: nodes" of each fault that node1 finds. */
-async function why({ node }: Cluster): Promise<readonly string[]> {
-  const incidents = JSON.parse(await node(1).run(command)) as {
-    faults: { cause: string; nodes: string[]; reset: string[] }[];
-  }[];
+async function why(cluster: Cluster): Promise<readonly string[]> {
+  const incidents = await incidentsOf(cluster);
   return incidents.flatMap(({ faults }) =>
     faults.map(({ cause, nodes, reset }) =>
       [`${cause}:`, ...nodes, ...(reset.length > 0 ? ["reset"] : [])].join(" "),
@@ -43,4 +49,40 @@ test("a node that was cut off and then reset had a network failure first", async
     const found = await why(cluster);
     return found.join() === "isolated: node3 reset";
   });
+});
+
+test("udpu: a cable that is back before anybody is dropped has blocked the cluster", async () => {
+  await using cluster = await startCluster({
+    nodes: 2,
+    quorum: { two_node: 1 },
+    totem: { transport: "udpu", token: 3000, consensus: 60_000 },
+  });
+  await startExporters(cluster);
+  const latest = async () => (await incidentsOf(cluster)).at(-1);
+  await cluster.node(2).cut();
+  await until(
+    "it is going on",
+    async () => (await latest())?.isOngoing === true,
+  );
+  await cluster.node(2).heal();
+  await until("it is over", async () => (await latest())?.isOngoing === false);
+  assert.match(
+    (await latest())?.headline ?? "",
+    /^The cluster was blocked for \d+ s, but kept quorum$/,
+  );
+  assert.match((await why(cluster)).join(), /^stalled: [^,]+$/);
+});
+
+test("two_node: a pulled cable is a split brain", async () => {
+  await using cluster = await startCluster({
+    nodes: 2,
+    quorum: { two_node: 1 },
+    resolveNames: true,
+  });
+  await startExporters(cluster);
+  await cluster.node(2).cut();
+  await until(
+    "why knows it",
+    async () => (await incidentsOf(cluster)).at(-1)?.impact === "split-brain",
+  );
 });

@@ -1,0 +1,135 @@
+// Reads the whole journal of one exporter, page by page. An incident that is still going on can have begun at any time.
+import { eventListSchema, parseEvent } from "../api/events.ts";
+import { isKnownChange, type RecordedEvent } from "../quorum/change.ts";
+import type { Journal } from "../why/records.ts";
+import { type Answer, ask } from "./ask.ts";
+import type { Exporter } from "./exporter.ts";
+import type { Failure } from "./failure.ts";
+import { failureAt } from "./target.ts";
+
+export interface PeerJournal {
+  readonly journal: Journal;
+  /** Whether older events are missing, because the journal is full or was not read to its beginning. */
+  readonly isTruncated: boolean;
+  /** Whether invalid events were skipped. */
+  readonly isDamaged: boolean;
+}
+
+/** Which events to ask for. The exporter returns the newest page of them. */
+interface Range {
+  readonly beforeId?: number;
+  readonly sinceMs?: number;
+  readonly untilMs?: number;
+}
+
+const PAGE_SIZE = 1000;
+/** What an exporter keeps. */
+const MAX_EVENTS = 10_000;
+const MAX_PAGES = 50;
+/** For all pages together. */
+const TIMEOUT_MS = 20_000;
+/** Generous, because the pages of all nodes arrive at once. */
+const PAGE_TIMEOUT_MS = 10_000;
+
+/**
+ * Never rejects.
+ * @param neededSinceMs by the exporter's clock. Older events are context, which may be incomplete.
+ */
+export async function readJournal(
+  { target, status }: Exporter,
+  neededSinceMs: number,
+): Promise<Answer<PeerJournal>> {
+  const pagesById = status.eventKinds !== undefined;
+  const deadlineMs = performance.now() + TIMEOUT_MS;
+  const events = new Map<number, RecordedEvent>();
+  const ranges: Range[] = [{}];
+  let isDamaged = false;
+  let failure: Failure | undefined;
+
+  for (let pages = 0; ranges[0] && events.size < MAX_EVENTS; pages++) {
+    const [range] = ranges;
+    const timeoutMs = Math.min(
+      PAGE_TIMEOUT_MS,
+      Math.ceil(deadlineMs - performance.now()),
+    );
+    const answer: Answer<{ events: unknown[] }> =
+      timeoutMs > 0 && pages < MAX_PAGES
+        ? await ask(target, {
+            path: pathOf(range, pagesById),
+            schema: eventListSchema,
+            timeoutMs,
+          })
+        : { failure: failureAt(target, "timeout") };
+    if (answer.failure) {
+      ({ failure } = answer);
+      break;
+    }
+    const received = answer.value.events.slice(0, PAGE_SIZE);
+    const page = validEvents(received);
+    for (const event of page) events.set(event.id, event);
+    isDamaged ||= page.length < received.length;
+    ranges.shift();
+    if (received.length === PAGE_SIZE) {
+      ranges.unshift(
+        ...(pagesById
+          ? restById(page)
+          : restByTime(page, range, neededSinceMs)),
+      );
+    }
+  }
+
+  const all = [...events.values()].sort((a, b) => a.id - b.id);
+  if (isDamaged && all.length === 0)
+    return { failure: failureAt(target, "foreign") };
+  if (failure && !all.some(({ time }) => Date.parse(time) < neededSinceMs))
+    return { failure };
+  const isTruncated = failure !== undefined || all.length >= MAX_EVENTS;
+  return {
+    value: { journal: all.filter(isKnownChange), isTruncated, isDamaged },
+  };
+}
+
+function validEvents(received: readonly unknown[]): readonly RecordedEvent[] {
+  return received
+    .map(parseEvent)
+    .filter((parsed) => parsed.isValid)
+    .map(({ value }) => value);
+}
+
+function pathOf(
+  { beforeId, sinceMs, untilMs }: Range,
+  hasNewKinds: boolean,
+): string {
+  const query = new URLSearchParams({ limit: String(PAGE_SIZE) });
+  if (hasNewKinds) query.set("kind", "all");
+  if (beforeId !== undefined) query.set("before", String(beforeId));
+  if (sinceMs !== undefined)
+    query.set("since", new Date(sinceMs).toISOString());
+  if (untilMs !== undefined)
+    query.set("until", new Date(untilMs).toISOString());
+  return `/api/v1/events?${query.toString()}`;
+}
+
+function restById(page: readonly RecordedEvent[]): readonly Range[] {
+  return page.slice(-1).map(({ id }) => ({ beforeId: id }));
+}
+
+/**
+ * Version 0.1.0 selects by time only. If its clock was set back, older events hide among the times of a full page. So
+ * most of these times are asked for again, which leaves room on the page for such events.
+ */
+function restByTime(
+  page: readonly RecordedEvent[],
+  range: Range,
+  neededSinceMs: number,
+): readonly Range[] {
+  const { sinceMs = -Infinity, untilMs = Infinity } = range;
+  const times = page.map(({ time }) => Date.parse(time)).sort((a, b) => a - b);
+  const nearOldestMs = times[Math.floor(times.length / 10)];
+  if (nearOldestMs === undefined || sinceMs >= untilMs) return [];
+  const splitMs = Math.min(nearOldestMs, untilMs - 1);
+  const older = { ...range, untilMs: splitMs };
+  return untilMs < neededSinceMs
+    ? [older]
+    : [{ ...range, sinceMs: splitMs + 1 }, older];
+}

@@ -1,0 +1,108 @@
+// Collects what `why` needs from the exporters of all nodes: journals, clocks, timers and current views.
+import type { StatusDocument } from "../api/status.ts";
+import { clockOffset, clusterClock } from "../why/clocks.ts";
+import {
+  type ClusterRecords,
+  type CurrentView,
+  isTwoNode,
+  type NodeId,
+  type NodeRecord,
+} from "../why/records.ts";
+import { askStatus, type Exporter } from "./exporter.ts";
+import type { Failure } from "./failure.ts";
+import { readJournal } from "./journal.ts";
+import { memberIds } from "./members.ts";
+import type { NodeAnswer } from "./peers.ts";
+
+export interface Journals {
+  readonly cluster: ClusterRecords;
+  /** The start of the time that was asked for, by the cluster's clock. */
+  readonly sinceMs: number;
+  readonly unread: readonly UnreadJournal[];
+  /** The nodes whose journal has invalid events. */
+  readonly damaged: readonly NodeId[];
+}
+
+interface UnreadJournal {
+  readonly name: string;
+  readonly failure: Failure;
+}
+
+/** A clock that seems further off is measured again. */
+const SUSPECT_OFFSET_MS = 250;
+
+/** Never rejects. */
+export async function readJournals(
+  answers: readonly NodeAnswer[],
+  lookBackMs: number,
+): Promise<Journals> {
+  // The clocks come first, because reading journals delays other answers.
+  const reached = await Promise.all(
+    answers
+      .filter((node) => node.failure === null)
+      .map(async (node) => ({
+        ...node,
+        exporter: await withBestClock(node.exporter),
+      })),
+  );
+  const reference = clusterClock(reached.map(({ exporter }) => exporter.clock));
+  const nowMs = Math.round(Date.now() + reference.offsetMs);
+  const sinceMs = Math.max(0, nowMs - lookBackMs);
+  const read = await Promise.all(
+    reached.map(async (node) => {
+      const clockOffsetMs = clockOffset(node.exporter.clock, reference);
+      return {
+        ...node,
+        clockOffsetMs,
+        answer: await readJournal(node.exporter, sinceMs + clockOffsetMs),
+      };
+    }),
+  );
+
+  const records = new Map<NodeId, NodeRecord>();
+  const unread: UnreadJournal[] = answers.filter(
+    (node) => node.failure !== null,
+  );
+  const damaged: NodeId[] = [];
+  for (const { nodeId, name, status, clockOffsetMs, answer } of read) {
+    if (answer.failure) {
+      unread.push({ name, failure: answer.failure });
+      continue;
+    }
+    const { journal, isTruncated, isDamaged } = answer.value;
+    records.set(nodeId, {
+      journal,
+      isTruncated,
+      clockOffsetMs,
+      view: currentView(status),
+    });
+    if (isDamaged) damaged.push(nodeId);
+  }
+  const configs = reached.flatMap(({ status }) => status.config ?? []);
+  const cluster = {
+    nodeIds: answers.map(({ nodeId }) => nodeId),
+    records,
+    totem: configs.find(({ totem }) => totem)?.totem ?? undefined,
+    isTwoNode: configs.some(({ quorum }) => isTwoNode(quorum)),
+    nowMs,
+  };
+  return { cluster, sinceMs, unread, damaged };
+}
+
+/** The first answer was slowed down by connecting and logging in. */
+async function withBestClock(first: Exporter): Promise<Exporter> {
+  if (Math.abs(first.clock.offsetMs) < SUSPECT_OFFSET_MS) return first;
+  const { value: second = first } = await askStatus(first.target);
+  return second.clock.uncertaintyMs < first.clock.uncertaintyMs
+    ? second
+    : first;
+}
+
+function currentView({ quorum, links }: StatusDocument): CurrentView {
+  return {
+    isQuorate: quorum?.quorate === true,
+    lacksQdeviceVote: quorum?.qdevice?.voting === false,
+    members: quorum ? memberIds(quorum) : [],
+    links,
+  };
+}

@@ -1,0 +1,66 @@
+// Asks the system log of this host about the incident that `why` explains.
+import type { Cause } from "../api/incidents.ts";
+import type { NodeAnswer } from "../cluster/peers.ts";
+import type { Environment } from "../config/command-line.ts";
+import { readEvidence } from "../syslog/evidence.ts";
+import type { Incident } from "../why/incidents.ts";
+import { firstStart, maxOf, nodesOf } from "../why/periods.ts";
+import type { ClusterRecords, NodeId } from "../why/records.ts";
+import type { LogFact } from "../why/text.ts";
+
+export interface LogFacts {
+  readonly facts: readonly LogFact[];
+  /** What could not be read, and where to look for more. */
+  readonly notes: readonly string[];
+}
+
+interface LogContext {
+  readonly localNodeId: NodeId;
+  readonly answers: readonly NodeAnswer[];
+  readonly cluster: ClusterRecords;
+  readonly env: Environment;
+}
+
+/** Fencing is decided some time before it takes effect, and is confirmed some time after the node has left. */
+const MARGIN_MS = 120_000;
+
+/** The log is still searched for these, since a fence agent can shut a node down cleanly, but nothing is missing. */
+const selfExplanatory: readonly Cause[] = [
+  "shut-down",
+  "stopped",
+  "removed",
+  "expected",
+  "qdevice",
+  "paused",
+];
+
+export async function readLogFacts(
+  { faults }: Incident,
+  { localNodeId, answers, cluster, env }: LogContext,
+): Promise<LogFacts> {
+  const offsetMs = cluster.records.get(localNodeId)?.clockOffsetMs ?? 0;
+  const query = {
+    fromMs: firstStart(faults) - MARGIN_MS + offsetMs,
+    untilMs:
+      maxOf(faults, ({ lastNoticedMs }) => lastNoticedMs) +
+      MARGIN_MS +
+      offsetMs,
+    localNodeId,
+    nodes: answers.map(({ nodeId, name, addresses, status }) => ({
+      nodeId,
+      name,
+      addresses,
+      hostname: status?.hostname,
+    })),
+    affectedNodeIds: nodesOf(faults),
+  };
+  const { evidence, notes } = await readEvidence(query, env);
+  const facts = evidence.map((each) => ({
+    ...each,
+    timeMs: each.timeMs - offsetMs,
+  }));
+  const isClear = faults.every(
+    ({ cause, reset }) => selfExplanatory.includes(cause) && reset.length === 0,
+  );
+  return { facts, notes: isClear && facts.length === 0 ? [] : notes };
+}

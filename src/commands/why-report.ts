@@ -1,0 +1,182 @@
+// The answer of `why`, laid out for a terminal.
+import { explainFailures } from "../cluster/failure.ts";
+import type { Journals } from "../cluster/journals.ts";
+import { paragraph } from "../help/layout.ts";
+import { dateText } from "../text.ts";
+import type { Incident } from "../why/incidents.ts";
+import type { NameOf } from "../why/records.ts";
+import { affectsQuorum, type Question } from "../why/selection.ts";
+import { type ExplainedFault, explainIncident } from "../why/text.ts";
+import { durationText, listText } from "../why/wording.ts";
+import type { LogFacts } from "./why-log.ts";
+
+export interface Report {
+  readonly question: Question;
+  readonly incidents: readonly Incident[];
+  /** The one of them that is shown in full. */
+  readonly main: Incident | undefined;
+  readonly journals: Journals;
+  readonly log: LogFacts;
+  readonly nameOf: NameOf;
+}
+
+const MAX_OTHERS = 10;
+
+export function reportLines(report: Report): readonly string[] {
+  const { main, journals, log } = report;
+  return [
+    ...(main ? inFull(main, report) : nothingRecorded(report)),
+    ...labelled("Unknown", explainFailures(journals.unread)),
+    ...labelled("Note", [
+      ...log.notes,
+      ...nodeNotes(report),
+      ...unrecordedLosses(report),
+      ...timerNotes(report),
+    ]),
+    ...otherIncidents(report),
+  ];
+}
+
+function nothingRecorded({ question, nameOf }: Report): readonly string[] {
+  const { nodes, sinceMs } = question;
+  const about = nodes.length > 0 ? ` about ${listText(nodes.map(nameOf))}` : "";
+  return paragraph(
+    "",
+    `Nothing is recorded${about} since ${dateText(sinceMs)} UTC`,
+  );
+}
+
+function inFull(
+  incident: Incident,
+  { nameOf, log }: Report,
+): readonly string[] {
+  const { startMs, headline, faults } = explainIncident(
+    incident,
+    nameOf,
+    log.facts,
+  );
+  return [
+    `${dateText(startMs)} UTC`,
+    ...paragraph("  ", headline),
+    ...faults.flatMap((fault) => [
+      ...labelled(timeOfDay(fault.startMs), [fault.message + backAt(fault)]),
+      ...labelled("Log", fault.quotes),
+      ...labelled("Check", fault.nextSteps),
+    ]),
+  ];
+}
+
+function backAt({ cause, startMs, endMs }: ExplainedFault): string {
+  if (endMs === Infinity || cause === "expected") return "";
+  const isSameDay = dayOf(startMs) === dayOf(endMs);
+  return ` Back at ${isSameDay ? timeOfDay(endMs) : dateText(endMs)}.`;
+}
+
+function nodeNotes({ journals, nameOf }: Report): readonly string[] {
+  const { cluster, damaged, sinceMs } = journals;
+  const notes = damaged.map(
+    (node) => `Invalid events from ${nameOf(node)} were skipped.`,
+  );
+  const short: string[] = [];
+  for (const [
+    node,
+    { clockOffsetMs, isTruncated, journal },
+  ] of cluster.records) {
+    if (clockOffsetMs !== 0) {
+      const offset = `${durationText(Math.abs(clockOffsetMs))} ${clockOffsetMs > 0 ? "ahead" : "behind"}`;
+      notes.push(
+        `The clock of ${nameOf(node)} is ${offset}; its times were corrected.`,
+      );
+    }
+    const [oldest] = journal;
+    if (
+      isTruncated &&
+      oldest &&
+      Date.parse(oldest.time) > sinceMs + clockOffsetMs
+    )
+      short.push(nameOf(node));
+  }
+  if (short.length > 0)
+    notes.push(
+      `The journal is full on ${listText(short)}, so the oldest events are gone.`,
+    );
+  return notes;
+}
+
+/** A node that has had no quorum since corosync started has not lost it. */
+function unrecordedLosses({
+  journals,
+  incidents,
+  question,
+  nameOf,
+}: Report): readonly string[] {
+  const explained = incidents
+    .filter(({ endMs }) => endMs === Infinity)
+    .flatMap(({ quorumLost, faults }) => [
+      ...quorumLost,
+      ...faults.flatMap(({ nodes }) => nodes),
+    ]);
+  const names = [...journals.cluster.records]
+    .filter(
+      ([node]) => question.nodes.length === 0 || question.nodes.includes(node),
+    )
+    .filter(
+      ([node, { view }]) =>
+        view?.isQuorate === false && !explained.includes(node),
+    )
+    .map(([node]) => nameOf(node));
+  if (names.length === 0) return [];
+  return [
+    `Quorum is not confirmed on ${listText(names)} right now: run "votequorum-exporter status --cluster".`,
+  ];
+}
+
+function timerNotes({ main, journals }: Report): readonly string[] {
+  if (!main || journals.cluster.totem) return [];
+  return [
+    "No exporter reports the token timeout, so corosync's default is assumed. One exporter of version 0.2.0 is enough.",
+  ];
+}
+
+function otherIncidents({
+  incidents,
+  main,
+  nameOf,
+}: Report): readonly string[] {
+  const others = incidents.filter((incident) => incident !== main);
+  if (others.length === 0) return [];
+  const shown = others.filter(
+    ({ endMs }, index) =>
+      endMs === Infinity || index >= others.length - MAX_OTHERS,
+  );
+  const omitted = others.length - shown.length;
+  return [
+    "",
+    omitted > 0
+      ? `Other incidents (--json shows ${omitted} more)`
+      : "Other incidents",
+    ...shown.flatMap((incident) => inShort(incident, nameOf)),
+  ];
+}
+
+function inShort(incident: Incident, nameOf: NameOf): readonly string[] {
+  const { startMs, endMs, headline, faults } = explainIncident(
+    incident,
+    nameOf,
+  );
+  const sentences = new Set(faults.map(({ summary }) => summary));
+  if (affectsQuorum(incident) || endMs === Infinity) sentences.add(headline);
+  return paragraph(`  ${dateText(startMs)}  `, [...sentences].join(". "));
+}
+
+function labelled(label: string, texts: readonly string[]): readonly string[] {
+  return texts.flatMap((text) => paragraph(`  ${label.padEnd(10)}`, text));
+}
+
+function dayOf(ms: number): string {
+  return dateText(ms).slice(0, 10);
+}
+
+function timeOfDay(ms: number): string {
+  return dateText(ms).slice(11);
+}

@@ -1,0 +1,66 @@
+// The input of `why`: what the exporters of a cluster have recorded, and what they see now.
+import type { RecordedChange, TotemSettings } from "../quorum/change.ts";
+import type { CmapValues } from "../quorum/cluster-config.ts";
+
+export type NodeId = number;
+
+/** In the order in which it was recorded. */
+export type Journal = readonly RecordedChange[];
+
+export interface ClusterRecords {
+  /** All configured nodes. */
+  readonly nodeIds: readonly NodeId[];
+  /** Only of the nodes whose exporter answers. */
+  readonly records: ReadonlyMap<NodeId, NodeRecord>;
+  /** The current settings, used if no journal has any. Version 0.1.0 reports none. */
+  readonly totem: TotemSettings | undefined;
+  readonly isTwoNode: boolean;
+  /** When the journals were read, by the cluster's clock. */
+  readonly nowMs: number;
+}
+
+export interface NodeRecord {
+  readonly journal: Journal;
+  /** Whether older events are missing. */
+  readonly isTruncated: boolean;
+  /** How far its clock is ahead of the cluster's. */
+  readonly clockOffsetMs: number;
+  readonly view: CurrentView | undefined;
+}
+
+/** What a node sees now. A journal lacks the changes that happened while corosync or the exporter restarted. */
+export interface CurrentView {
+  readonly isQuorate: boolean;
+  /** False if there is no quorum device. */
+  readonly lacksQdeviceVote: boolean;
+  readonly members: readonly NodeId[];
+  readonly links: readonly CurrentLink[];
+}
+
+interface CurrentLink {
+  readonly nodeId: NodeId;
+  readonly link: number;
+  readonly connected: boolean;
+}
+
+export type NameOf = (nodeId: NodeId) => string;
+
+/** A node that is no longer configured keeps the name that it has in the journals. */
+export function nodeNames(
+  configured: readonly { readonly nodeId: NodeId; readonly name: string }[],
+  { records }: ClusterRecords,
+): NameOf {
+  const names = new Map<NodeId, string>();
+  for (const { journal } of records.values()) {
+    for (const change of journal) {
+      if ("nodeName" in change) names.set(change.nodeId, change.nodeName);
+    }
+  }
+  for (const { nodeId, name } of configured) names.set(nodeId, name);
+  return (nodeId) => names.get(nodeId) ?? String(nodeId);
+}
+
+/** @param quorum votequorum's keys in cmap. corosync ignores the option with a third node or a quorum device. */
+export function isTwoNode(quorum: CmapValues): boolean {
+  return quorum["runtime.votequorum.two_node"] === 1;
+}

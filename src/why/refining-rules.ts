@@ -1,0 +1,90 @@
+// What the circumstances add to a fault. Each rule is a row of the last table in docs/why.md.
+import type { Cause } from "../api/incidents.ts";
+import { faultBehindOutage, type Known } from "./consequences.ts";
+import { canBeNetwork, type Fault } from "./fault.ts";
+import { groupBy, minOf, nodesOf } from "./periods.ts";
+import { isBoot, type Separation, type Timeline } from "./timeline.ts";
+import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
+
+/** If the only node that can report lost all others, it may be the one that failed. */
+export function lostAllOthers(
+  fault: Fault,
+  separations: readonly Separation[],
+  { nodeIds }: Timeline,
+): Fault {
+  const { cause, nodes } = fault;
+  const areAllOthers = nodes.length > 1 && nodes.length === nodeIds.length - 1;
+  if (cause !== "vanished" || !areAllOthers) return fault;
+  return {
+    ...fault,
+    cause: "alone",
+    nodes: nodesOf(separations).filter((node) => !nodes.includes(node)),
+    endMs: minOf(separations, ({ endMs }) => endMs),
+  };
+}
+
+const looksOfRemoval: readonly Cause[] = [
+  "isolated",
+  "seems-stopped",
+  "seems-hung",
+  "vanished",
+];
+
+export function removedFromConfig(
+  fault: Fault,
+  { expectedVotes }: Timeline,
+): Fault {
+  const isRemoved =
+    looksOfRemoval.includes(fault.cause) &&
+    expectedVotes
+      .during(fault.startMs - JITTER_MS, fault.noticedMs + JITTER_MS)
+      .some(({ isDecrease }) => isDecrease);
+  return isRemoved ? { ...fault, cause: "removed" } : fault;
+}
+
+/** Unless the cluster was already blocked: then watchdogs reset several nodes at once too. */
+export function powerFailure(fault: Fault, { stalls }: Timeline): Fault {
+  const { cause, nodes, startMs } = fault;
+  if (cause !== "reset" || nodes.length < 2) return fault;
+  const wereBlocked = nodes.every((node) =>
+    stalls
+      .of(node, startMs - JITTER_MS, startMs)
+      .some(({ isTokenLost }) => isTokenLost),
+  );
+  return wereBlocked ? fault : { ...fault, cause: "power-failure" };
+}
+
+export function bootedAfterwards(known: Known): readonly Fault[] {
+  const boots = groupBy(known.timeline.outages.all.filter(isBoot), (boot) =>
+    faultBehindOutage(boot, known),
+  );
+  return known.faults.all.map((fault) => {
+    const own = boots.get(fault);
+    if (!own || fault.cause === "reset" || fault.cause === "shut-down")
+      return fault;
+    return {
+      ...fault,
+      reset: nodesOf(own.filter(({ kind }) => kind === "reset")),
+      shutDown: nodesOf(own.filter(({ kind }) => kind === "shut-down")),
+    };
+  });
+}
+
+/** A cut cable gives no warning; congestion and a wrong MTU do. */
+export function degradedBefore(fault: Fault, timeline: Timeline): Fault {
+  if (!canBeNetwork[fault.cause]) return fault;
+  const { startMs, noticedMs, nodes } = fault;
+  const untilMs = Math.max(
+    noticedMs,
+    startMs + timeline.timersAt(startMs).tokenMs,
+  );
+  const degradations = timeline.degradations
+    .during(startMs - TOLERANCE_MS, untilMs + TOLERANCE_MS)
+    .map((each) => ({
+      ...each,
+      links: each.links.filter(
+        ({ nodeId }) => nodes.includes(nodeId) || nodes.includes(each.by),
+      ),
+    }));
+  return { ...fault, degradations };
+}

@@ -1,0 +1,163 @@
+// Runs the command `why` against stand-ins for exporters, at 127.0.0.ID.
+import { once } from "node:events";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import type { StatusDocument } from "../../src/api/status.ts";
+import { command } from "../../src/commands/why.ts";
+import { readCommandLine } from "../../src/config/command-line.ts";
+import {
+  changeKinds,
+  type RecordedEvent,
+  type TotemSettings,
+} from "../../src/quorum/change.ts";
+import { timeOf } from "./journals.ts";
+
+export interface StandIn {
+  /** `null`: the events cannot be read. */
+  readonly events: readonly RecordedEvent[] | null;
+  /** Without it, the API is that of version 0.1.0. */
+  readonly totem?: TotemSettings;
+  readonly clockAheadSeconds?: number;
+  readonly status?: Partial<StatusDocument>;
+}
+
+export interface Options {
+  readonly args?: readonly string[];
+  /** Of all configured nodes. Those beyond the stand-ins have no exporter. */
+  readonly names?: readonly string[];
+  readonly askedId?: number;
+  readonly nowSeconds?: number;
+}
+
+export interface Output {
+  readonly exitCode: number;
+  readonly text: string;
+  /** Without line breaks and indentation. */
+  readonly prose: string;
+}
+
+export interface Served extends Disposable {
+  readonly urlOf: (nodeId: number) => string;
+}
+
+export async function why(
+  standIns: readonly StandIn[],
+  options: Options = {},
+): Promise<Output> {
+  const {
+    args = [],
+    names = ["n1", "n2", "n3"],
+    askedId = 1,
+    nowSeconds = 7200,
+  } = options;
+  using served = await serve(standIns, names, nowSeconds);
+  const lines: string[] = [];
+  const argv = [`--url=${served.urlOf(askedId)}`, ...args];
+  const exitCode = await command.run(readCommandLine(argv, command.flags), {
+    env: {},
+    addonDirectory: "",
+    build: { version: "", revision: "" },
+    print: (line) => lines.push(line),
+  });
+  const text = lines.join("\n");
+  return { exitCode, text, prose: text.replace(/\s+/g, " ") };
+}
+
+export async function serve(
+  standIns: readonly StandIn[],
+  names: readonly string[],
+  nowSeconds: number,
+): Promise<Served> {
+  const startMs = Date.now();
+  const servers: Server[] = [];
+  let port = 0;
+  for (const [index, standIn] of standIns.entries()) {
+    const server = createServer((request, response) => {
+      const { pathname, searchParams } = new URL(request.url ?? "", "http://n");
+      const seconds =
+        nowSeconds +
+        (Date.now() - startMs) / 1000 +
+        (standIn.clockAheadSeconds ?? 0);
+      const answer = pathname.endsWith("/events")
+        ? pageOf(standIn, searchParams)
+        : statusOf(standIn, index + 1, names, seconds);
+      response.writeHead(answer ? 200 : 400).end(JSON.stringify(answer));
+    });
+    servers.push(server);
+    await once(server.listen(port, `127.0.0.${index + 1}`), "listening");
+    ({ port } = server.address() as AddressInfo);
+  }
+  return {
+    urlOf: (nodeId) => `http://127.0.0.${nodeId}:${port}`,
+    [Symbol.dispose]: () => servers.forEach((server) => server.close()),
+  };
+}
+
+function pageOf(
+  { events, totem }: StandIn,
+  query: URLSearchParams,
+): object | undefined {
+  const isRefused = !totem && (query.has("kind") || query.has("before"));
+  if (events === null || isRefused) return undefined;
+  const since = query.get("since") ?? "";
+  const until = query.get("until") ?? "~";
+  const before = Number(query.get("before") ?? Infinity);
+  const matching = events.filter(
+    ({ id, time }) => id < before && time >= since && time <= until,
+  );
+  return { events: matching.slice(-Number(query.get("limit"))).reverse() };
+}
+
+function statusOf(
+  { totem, status }: StandIn,
+  ownId: number,
+  names: readonly string[],
+  seconds: number,
+): StatusDocument {
+  const nodes = names.map((name, index) => ({
+    nodeId: index + 1,
+    name,
+    addresses: [`127.0.0.${index + 1}`],
+  }));
+  return {
+    version: totem ? "0.2.0" : "0.1.0",
+    time: timeOf(seconds),
+    clusterName: "shop",
+    nodeName: names[ownId - 1] ?? null,
+    up: true,
+    summary: "quorate",
+    quorum: {
+      quorate: true,
+      expectedVotes: 3,
+      totalVotes: 3,
+      quorumVotes: 2,
+      nodeFailuresTolerated: 1,
+      missing: [],
+      causes: [],
+      flags: [],
+      qdevice: null,
+      ringRepresentative: null,
+      syncInProgress: false,
+      blockedSince: null,
+      nodes: nodes.map(({ nodeId, name }) => ({
+        nodeId,
+        name,
+        state: "member",
+        votes: 1,
+        expectedVotes: 3,
+      })),
+    },
+    config: {
+      version: 1,
+      nodes,
+      quorum: { "runtime.votequorum.this_node_id": ownId },
+      ...(totem && { totem }),
+    },
+    links: [],
+    counters: null,
+    alertmanagers: [],
+    problems: [],
+    ...(totem && { eventKinds: changeKinds }),
+    ...status,
+  };
+}

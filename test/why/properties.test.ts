@@ -1,0 +1,119 @@
+// No journal ends the command or the service, and no loss of quorum goes unreported.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import * as v from "valibot";
+import { incidentsSchema } from "../../src/api/incidents.ts";
+import { changeKinds } from "../../src/quorum/change.ts";
+import { incidentDocument } from "../../src/why/document.ts";
+import { findIncidents } from "../../src/why/incidents.ts";
+import { indexPeriods } from "../../src/why/periods.ts";
+import {
+  clusterOf,
+  ended,
+  hung,
+  type Lines,
+  shortName,
+  totemOf,
+} from "./journals.ts";
+
+const options = { seed: 1, numRuns: 500 };
+const seconds = fc.nat(200);
+const totem = fc.constantFrom(totemOf(1), totemOf(30, "udpu"), totemOf(10));
+
+/** Has the fields of all kinds. */
+const line = fc
+  .record({
+    at: seconds,
+    kind: fc.oneof(
+      fc.constantFrom(...changeKinds),
+      fc.constant("node-left" as const),
+    ),
+    since: fc.oneof(fc.constant({}), fc.record({ since: seconds })),
+    nodeName: fc.constantFrom("n1", "n2", "n3", "n4"),
+    amount: fc.nat(60),
+    flag: fc.boolean(),
+    totem,
+  })
+  .map(({ at, kind, since, nodeName, amount, flag, totem }): Lines[number] => [
+    at,
+    kind,
+    {
+      ...since,
+      ...totem,
+      ...(flag ? ended : hung),
+      ...(kind === "ring-degraded" && {
+        links: [],
+        signs: ["loss", "retransmits"],
+      }),
+      nodeName,
+      link: 0,
+      from: 30,
+      to: amount,
+      seconds: amount,
+      gapSeconds: amount,
+      retransmits: amount,
+      count: 1,
+      wasStopped: flag,
+      quorate: flag,
+      members: [1, 2],
+    },
+  ]);
+const journal = fc.array(line, { maxLength: 25, size: "max" });
+
+test("any events in any order give valid incidents, with every loss of quorum", () => {
+  const nodes = fc.record({ n1: journal, n2: journal, n3: fc.option(journal) });
+  fc.assert(
+    fc.property(
+      nodes,
+      fc.option(totem, { nil: undefined }),
+      fc.boolean(),
+      (nodes, totem, isTwoNode) => {
+        const incidents = findIncidents(clusterOf(nodes, totem, isTwoNode));
+        const documents = incidents.map((each) =>
+          incidentDocument(each, shortName),
+        );
+        const json = JSON.stringify(documents);
+        v.parse(incidentsSchema, JSON.parse(json));
+        assert.doesNotMatch(json, /NaN|Infinity|undefined|"nodes":\[\]/);
+        assert.equal(
+          documents.some(({ quorumLost }) => quorumLost.includes("n1")),
+          nodes.n1.some(([, kind]) => kind === "quorum-lost"),
+        );
+      },
+    ),
+    options,
+  );
+});
+
+test("the index finds what a search through everything finds", () => {
+  const period = fc
+    .record({
+      node: fc.nat(1),
+      startMs: seconds,
+      length: fc.option(fc.nat(50), { nil: Infinity }),
+    })
+    .map(({ node, startMs, length }) => ({
+      nodes: [node],
+      startMs,
+      endMs: startMs + length,
+    }));
+  fc.assert(
+    fc.property(
+      fc.array(period, { maxLength: 40, size: "max" }),
+      period,
+      (periods, { startMs, endMs }) => {
+        const index = indexPeriods(periods);
+        const expected = index.all.filter(
+          (each) => each.startMs <= endMs && each.endMs >= startMs,
+        );
+        assert.deepEqual(index.during(startMs, endMs), expected);
+        assert.deepEqual(
+          index.of(1, startMs, endMs),
+          expected.filter(({ nodes }) => nodes.includes(1)),
+        );
+      },
+    ),
+    options,
+  );
+});

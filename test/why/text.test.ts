@@ -1,0 +1,189 @@
+// The headline is what happened to the cluster, and evidence replaces guesses.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findIncidents } from "../../src/why/incidents.ts";
+import {
+  type ExplainedFault,
+  explainIncident,
+  type LogFact,
+} from "../../src/why/text.ts";
+import {
+  absence,
+  before,
+  clusterOf,
+  cutOff,
+  ended,
+  type Lines,
+  merged,
+  type Nodes,
+  shortName,
+  stall,
+  START_MS,
+  totemOf,
+} from "./journals.ts";
+
+function headlines(nodes: Nodes, isTwoNode = false): readonly string[] {
+  return findIncidents(clusterOf(nodes, totemOf(3), isTwoNode)).map(
+    (incident) => explainIncident(incident, shortName).headline,
+  );
+}
+
+/** What n3 recorded while n1 and n2 lost it. */
+function faultOf(n3: Lines, ...facts: readonly LogFact[]): ExplainedFault {
+  const left = absence(100, "n3");
+  const [incident = assert.fail()] = findIncidents(
+    clusterOf({ n1: left, n2: left, n3 }, totemOf(3)),
+  );
+  return explainIncident(incident, shortName, facts).faults[0] ?? assert.fail();
+}
+
+const gone = (peer: string) => before(150, absence(100, peer));
+const losesVote = (seconds: number): Lines => [
+  [seconds, "qdevice-vote-lost"],
+  [seconds, "quorum-lost"],
+];
+const gainsVote = (seconds: number): Lines => [
+  [seconds, "qdevice-vote-gained"],
+  [seconds, "quorum-gained"],
+];
+
+test("two_node: nodes that lost each other have a split brain; a node that is silent proves none", () => {
+  assert.deepEqual(headlines({ n1: gone("n2"), n2: gone("n1") }, true), [
+    "Split brain: n1 and n2 were separated, and both sides had quorum (still going on)",
+  ]);
+  assert.doesNotMatch(
+    headlines({ n1: gone("n2"), n2: null }, true).join(),
+    /Split brain/,
+  );
+});
+
+test("expected votes that are lowered on a cut-off node cause a split brain", () => {
+  const n3 = merged(before(150, cutOff(100, "n1", "n2")), [
+    [500, "expected-votes-changed", { from: 3, to: 1 }],
+    [500, "quorum-gained"],
+  ]);
+  assert.match(
+    headlines({ n1: gone("n3"), n2: gone("n3"), n3 }).join(),
+    /^Split brain/,
+  );
+});
+
+test("waiting for the quorum device is no split brain, whether it has answered or not yet", () => {
+  assert.match(
+    headlines({
+      n1: gone("n2"),
+      n2: merged(gone("n1"), losesVote(130)),
+    }).join(),
+    /^n2 lost quorum; other nodes kept it/,
+  );
+  const waiting = {
+    ...clusterOf({ n1: gone("n2"), n2: gone("n1") }, totemOf(3)),
+    nowMs: START_MS + 110_000,
+  };
+  assert.equal(findIncidents(waiting)[0]?.impact.kind, "quorum-kept");
+});
+
+test("quorum moves with the vote of the device, soon or much later", () => {
+  for (const seconds of [120, 900]) {
+    const n1 = merged(gone("n2"), losesVote(seconds));
+    const n2 = merged(gone("n1"), losesVote(100), gainsVote(seconds + 5));
+    assert.match(
+      headlines({ n1, n2 }).at(-1) ?? "",
+      /^Quorum moved from n1 to n2 /,
+    );
+  }
+});
+
+test("a vote that returns while the other node is silent has not moved", () => {
+  const n2 = merged(gone("n1"), losesVote(100), gainsVote(130));
+  assert.match(headlines({ n1: null, n2 }).join(), /^n2 lost quorum for 30 s/);
+});
+
+test("a lost token blocks the cluster until it is back", () => {
+  assert.deepEqual(headlines({ n1: stall(100, 145), n2: [] }), [
+    "The cluster was blocked for 45 s, but kept quorum",
+  ]);
+  assert.deepEqual(headlines({ n1: before(140, stall(100, 145)), n2: [] }), [
+    "The cluster is blocked although it reports quorum (still going on)",
+  ]);
+});
+
+test("a node that came back while the observer restarted is not missing for ever", () => {
+  const n1 = merged(gone("n2"), [
+    [500, "corosync-lost", ended],
+    [510, "corosync-back"],
+    [510, "observation-started", { quorate: true, members: [1, 2] }],
+  ]);
+  assert.equal(
+    headlines({ n1, n2: null })[0],
+    "The cluster was blocked for 7 s, but kept quorum",
+  );
+});
+
+test("the minute before tells congestion and a wrong MTU from a cut cable", () => {
+  const links = [
+    {
+      nodeId: 1,
+      nodeName: "n1",
+      link: 0,
+      lossRatio: 0.11,
+      recentLatencySeconds: 0.05,
+      mtuBytes: 1100,
+    },
+  ];
+  const after = (seconds: number, ...signs: readonly string[]) =>
+    faultOf(
+      merged(cutOff(100, "n1", "n2"), [
+        [seconds, "ring-degraded", { signs, retransmits: 167, links }],
+      ]),
+    ).message;
+  assert.match(
+    after(96, "loss", "latency", "retransmits"),
+    /link 0 from n3 to n1 lost 11% .* 50 ms and 167 messages .* congestion/,
+  );
+  assert.match(after(96, "mtu"), /only 1100 bytes .* wrong MTU/);
+  assert.equal(after(10, "loss"), "n3 was cut off from the ring network.");
+});
+
+const reset = (since: number): Lines => [
+  [150, "host-booted", { since, wasStopped: false }],
+];
+const fenced: LogFact = {
+  kind: "fenced",
+  nodeId: 3,
+  timeMs: START_MS + 105_000,
+  isCause: true,
+  message: "n3 was fenced by n1.",
+  quotes: ["the entry"],
+};
+
+test('the log replaces "probably fenced", and the cause stays', () => {
+  const { message, quotes, nextSteps } = faultOf(
+    merged(cutOff(100, "n1", "n2"), reset(104)),
+    { ...fenced, isCause: false },
+  );
+  assert.equal(
+    message,
+    "n3 was cut off from the ring network. n3 was fenced by n1.",
+  );
+  assert.deepEqual(quotes, ["the entry"]);
+  assert.match(nextSteps.join(), /^network card.* of n3$/);
+});
+
+test("fencing replaces the guesses about a reset only if it was the cause", () => {
+  assert.equal(
+    faultOf(reset(90), fenced).message,
+    "n3 went down without a clean shutdown. n3 was fenced by n1.",
+  );
+  for (const other of [
+    { isCause: false },
+    { timeMs: START_MS + 145_000 },
+    { nodeId: 2 },
+    { kind: "carrier-lost" } as const,
+  ]) {
+    assert.match(
+      faultOf(reset(90), { ...fenced, ...other }).message,
+      /power failure/,
+    );
+  }
+});
