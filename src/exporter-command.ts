@@ -56,7 +56,7 @@ async function runExporter(
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
-    const journal: Parameters<typeof startExporter>[1]["journal"] = openJournal(
+    const journal = openJournal(
       { path: config.journalPath },
       { log, now, lock: addon.flock },
     );

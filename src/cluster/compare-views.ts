@@ -52,7 +52,10 @@ export function compareViews(
   if (worst === undefined || worst.severity === "info") {
     return {
       health: "OK",
-      headline: `${nodes.length} nodes agree: ${first.summary}`,
+      headline:
+        nodes.length === 1
+          ? first.summary
+          : `${nodes.length} nodes agree: ${first.summary}`,
       conclusions,
     };
   }

@@ -11,7 +11,12 @@ import {
   checkSharedMemory,
 } from "./corosync.ts";
 import { checkDesign } from "./design.ts";
-import { checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
+import {
+  checkExporter,
+  checkQuorum,
+  checkReceivers,
+  checkRedundantLinks,
+} from "./exporter.ts";
 import type { Host } from "./host.ts";
 import { checkPeers } from "./peers.ts";
 import { checkRingAddresses } from "./ring-addresses.ts";
@@ -40,6 +45,7 @@ export async function examine(
   return [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status),
+    ...checkRedundantLinks(status),
     ...checkExporter(status),
     ...(host === undefined ? [] : await checkHost(host, status, nodes)),
     ...checkPeers(status, nodes),

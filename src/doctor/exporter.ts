@@ -1,11 +1,14 @@
 // What the running exporter reports. It sees corosync and the receivers with its own user and sandbox, unlike root.
 import { findingsOf, hasCode } from "../api/findings.ts";
 import { isWorking } from "../api/health.ts";
+import { namedNodes } from "../api/node-names.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
   StatusDocument,
 } from "../api/status.ts";
+import { groupBy } from "../cluster/compare.ts";
+import { listNames } from "../cluster/members.ts";
 import type { FindingCode } from "../quorum/explain.ts";
 import { findingText } from "../quorum/finding.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
@@ -36,6 +39,23 @@ export function checkQuorum(status: StatusDocument): readonly Check[] {
       return report(finding.code, findingText(finding));
     }),
   ];
+}
+
+/** A member that has lost all its links is among the findings. */
+export function checkRedundantLinks(status: StatusDocument): readonly Check[] {
+  const down = namedNodes(status).flatMap(({ nodeId, name }) => {
+    const links = status.links.filter((link) => link.nodeId === nodeId);
+    if (!links.some(({ connected }) => connected)) return [];
+    return links
+      .filter(({ connected }) => !connected)
+      .map(({ link }) => ({ link, name }));
+  });
+  return groupBy(down, ({ link }) => String(link)).map(({ value, items }) =>
+    warning(
+      "link-down",
+      `Link ${value} to ${listNames(items)} is down, while another link still works. Check its cables, switch ports and firewall.`,
+    ),
+  );
 }
 
 export function checkExporter({
@@ -115,8 +135,8 @@ function checkReceiver({ kind, name, error, sent }: ReceiverStatus): Check {
   const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
   if (sent > 0) return passed("receiver", title);
-  return passed(
+  return warning(
     "receiver",
-    `${title}: not used since the exporter started. To test it, run "votequorum-exporter test-alert".`,
+    `${title}: not tested since the exporter started. To test it, run "votequorum-exporter test-alert".`,
   );
 }

@@ -10,7 +10,11 @@ import {
   checkNodeList,
 } from "../../src/doctor/corosync.ts";
 import { checkDesign } from "../../src/doctor/design.ts";
-import { checkQuorum, checkReceivers } from "../../src/doctor/exporter.ts";
+import {
+  checkQuorum,
+  checkReceivers,
+  checkRedundantLinks,
+} from "../../src/doctor/exporter.ts";
 import { type Host, thisHost } from "../../src/doctor/host.ts";
 import { checkRingAddresses } from "../../src/doctor/ring-addresses.ts";
 import {
@@ -110,6 +114,22 @@ test("a refused reload fails, also as an exporter of version 0.1.0 reports it", 
   );
 });
 
+test("a redundant link that is down is a warning, but the links of a node that is off are not", () => {
+  const links = [2, 3, 4].flatMap((nodeId) =>
+    [0, 1].map((link) => ({
+      nodeId,
+      nodeName: `pve${nodeId}`,
+      link,
+      connected: link === 0 && nodeId !== 4,
+      latencySeconds: null,
+    })),
+  );
+  assert.match(
+    textOf(checkRedundantLinks({ ...seenBy(1), links })),
+    /^warning: Link 1 to pve2 and pve3 is down.*$/,
+  );
+});
+
 test("each receiver's health is shown, and a node that can notify nobody is warned", () => {
   const checked = (...receivers: ReceiverStatus[]) =>
     textOf(checkReceivers({ ...seenBy(1), receivers }));
@@ -123,7 +143,10 @@ test("each receiver's health is shown, and a node that can notify nobody is warn
   };
   assert.match(checked(), /^warning: This node can notify nobody.*$/);
   assert.equal(checked(webhook), "passed: Webhook ntfy");
-  assert.match(checked({ ...webhook, sent: 0 }), /not used .*test-alert/);
+  assert.match(
+    checked({ ...webhook, sent: 0 }),
+    /^warning: .*not tested .*test-alert/,
+  );
   assert.equal(
     checked({ ...webhook, error: "HTTP 403" }),
     "failed: Webhook ntfy: HTTP 403",
