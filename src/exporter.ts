@@ -140,7 +140,7 @@ export async function startExporter(
     state: store.state,
     history: journal.events,
     subscribe: (listener) => journal.subscribe(listener),
-    testAlert: () => pager.test(),
+    testAlert: () => pager.test("info"),
   };
   server = await startServer(
     { ...config, controlSocket: deps.controlSocket },

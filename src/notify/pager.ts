@@ -47,7 +47,7 @@ export interface Pager {
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
   /** Sends a test alert, which resolves by itself, to every receiver. */
-  readonly test: (severity?: Severity) => Promise<readonly TestResult[]>;
+  readonly test: (severity: Severity) => Promise<readonly TestResult[]>;
   /** Waits for requests in flight, for at most 2 s. */
   readonly close: () => Promise<void>;
 }
@@ -133,7 +133,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
     alertmanagers: () => alertmanagers.map((each) => each.details()),
     receivers: () => receivers.map((each) => each.status()),
     missed: () => paging.missed,
-    test: (severity = "info") =>
+    test: (severity) =>
       Promise.all(receivers.map((each) => test(each, severity))),
     async close() {
       await Promise.race([

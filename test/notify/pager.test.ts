@@ -100,7 +100,7 @@ test("an Alertmanager that accepts the alert and drops it is reported as not del
   const [status] = node.pager.alertmanagers();
   assert.equal(status?.pending, 1);
   assert.match(status.error ?? "", /dropped/);
-  assert.match((await node.pager.test())[0]?.error ?? "", /dropped/);
+  assert.match((await node.pager.test("info"))[0]?.error ?? "", /dropped/);
   node.alertmanager.isFull = false;
   await node.pass(10 * SECOND);
   assert.equal(node.pager.alertmanagers()[0]?.pending, 0);
@@ -108,6 +108,49 @@ test("an Alertmanager that accepts the alert and drops it is reported as not del
 });
 
 const RESET = "CorosyncNodeReset";
+
+for (const method of ["GET", "POST"]) {
+test(`a page does not wait for a hanging ${method} about an open reset alert`, async () => {
+  using node = await Simulation.start();
+  await node.powerOff();
+  await node.startExporter();
+  await node.startCorosync();
+  if (method === "GET") node.alertmanager.isAnswering = false;
+  else node.alertmanager.delayed = [];
+  await node.pass(2 * MINUTE);
+  node.alertmanager.delayed = undefined;
+  await node.setMembers(ALONE);
+  assert.equal(node.alertmanager.outcome(), "1 page, open");
+});
+}
+
+test("a page does not wait for the query that follows the previous resolution", async () => {
+  using node = await Simulation.start();
+  await node.setMembers(ALONE);
+  await node.setMembers(ALL);
+  await node.pass(29 * SECOND);
+  node.alertmanager.isAnswering = false;
+  await node.pass(2 * SECOND);
+  await node.setMembers(ALONE);
+  assert.equal(node.alertmanager.outcome(), "2 pages, open");
+});
+
+test("a page does not wait for the previous resolution, and stays open if that arrives after it", async () => {
+  using node = await Simulation.start();
+  const { alertmanager } = node;
+  await node.setMembers(ALONE);
+  await node.setMembers(ALL);
+  const delayed: (() => void)[] = [];
+  alertmanager.delayed = delayed;
+  await node.pass(31 * SECOND);
+  alertmanager.delayed = undefined;
+  await node.setMembers(ALONE);
+  assert.match(alertmanager.posts.at(-1)?.annotations["description"] ?? "", /no quorum/);
+  assert.equal(delayed.length, 1);
+  delayed[0]?.();
+  await node.pass(SECOND);
+  assert.ok(alertmanager.isFiring());
+});
 
 test("a node that was reset sends one ticket when it is back, which ends after an hour; an orderly reboot sends none", async () => {
   using node = await Simulation.start();

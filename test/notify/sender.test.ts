@@ -217,7 +217,7 @@ test("a clock difference of more than a minute is logged once and not corrected"
   const url = `http://127.0.0.1:${await listen(t, server)}`;
   const { pager, log } = await page(t, [{ url }]);
   await until("an answer", () => bodies.length > 0);
-  assert.deepEqual(await pager.test(), [
+  assert.deepEqual(await pager.test("info"), [
     { url, kind: "alertmanager", severity: "info" },
   ]);
   assert.equal(pager.alertmanagers()[0]?.clockSkewSeconds, 300);

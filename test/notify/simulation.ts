@@ -51,6 +51,8 @@ export class Alertmanager {
   isUp = true;
   /** Whether it answers questions. */
   isAnswering = true;
+  /** While set, POST requests are delayed until their function in here is called. */
+  delayed: (() => void)[] | undefined;
   /** Drops alerts that it does not know, like with --alerts.per-alertname-limit. */
   isFull = false;
   /** Whether other nodes have the same alerts. */
@@ -113,6 +115,12 @@ export class Alertmanager {
       );
       return respond({ text: found ? "[{}]" : "[]" });
     }
+const { delayed } = this;
+if (delayed === undefined) return this.#accept(body);
+return new Promise((resolve) => delayed.push(() => resolve(this.#accept(body))));
+};
+
+#accept(body: string): Promise<HttpResponse> {
     const [posted] = JSON.parse(body) as [Posted];
     const { alertname = "" } = posted.labels;
     const wasFiring = this.isFiring(alertname);
