@@ -1,6 +1,7 @@
 // Tells nodes that vanished from nodes that were stopped. A stopping corosync announces that it leaves, and the token
 // keeps circulating. A node that fails or is cut off takes the token with it.
 import type { Change } from "../quorum/change.ts";
+import type { Instant } from "../quorum/corosync-event.ts";
 import type { State } from "../quorum/state.ts";
 import type { Peer } from "./alert.ts";
 
@@ -8,7 +9,9 @@ import type { Peer } from "./alert.ts";
 export interface Departures {
   /** `State.life` */
   readonly life: string | undefined;
-  readonly token: "circulating" | "lost" | "back";
+  readonly token:
+    | { readonly kind: "circulating" | "lost" }
+    | { readonly kind: "back"; readonly at: Instant };
   /** The nodes that left after the token was lost, sorted by ID. */
   readonly vanished: readonly Peer[];
 }
@@ -21,30 +24,40 @@ export interface FollowedDepartures {
 
 export const noDepartures: Departures = {
   life: undefined,
-  token: "circulating",
+  token: { kind: "circulating" },
   vanished: [],
 };
 
 export function followDepartures(
   before: Departures,
   changes: readonly Change[],
-  { life, sync, connection }: State,
+  { life, sync, connection, polledAt }: State,
 ): FollowedDepartures {
   const start = before.life === life ? before : { ...noDepartures, life };
   const departures = changes.reduce(applyChange, start);
   const isSettled = sync === "none" && connection.kind === "answering";
   if (!isSettled) return { departures, vanished: [] };
-  const token = departures.token === "lost" ? "lost" : "circulating";
+  const { token } = departures;
+  // Another thread reports the token, possibly before the callback about the members. A later poll comes after both.
+  const isOver =
+    token.kind === "back" &&
+    token.at.monotonicMs < (polledAt?.monotonicMs ?? 0);
   return {
-    departures: { life, token, vanished: [] },
+    departures: {
+      life,
+      token: isOver ? noDepartures.token : token,
+      vanished: [],
+    },
     vanished: departures.vanished,
   };
 }
 
 function applyChange(before: Departures, change: Change): Departures {
-  if (change.kind === "token-lost") return { ...before, token: "lost" };
-  if (change.kind === "token-back") return { ...before, token: "back" };
-  if (change.kind !== "node-left" || before.token === "circulating")
+  if (change.kind === "token-lost")
+    return { ...before, token: { kind: "lost" } };
+  if (change.kind === "token-back")
+    return { ...before, token: { kind: "back", at: change.at } };
+  if (change.kind !== "node-left" || before.token.kind === "circulating")
     return before;
   const { nodeId, nodeName } = change;
   const others = before.vanished.filter((peer) => peer.nodeId !== nodeId);

@@ -3,7 +3,6 @@ import {
   type CommandLine,
   type Environment,
   type Format,
-  type KnownFlags,
   oneOf,
   textOf,
   valueOf,
@@ -24,17 +23,6 @@ export interface ServerConfig {
   readonly logLevel: "debug" | "info" | "warn" | "error";
   readonly logFormat: "logfmt" | "json";
 }
-
-export const serverFlags = {
-  values: [
-    "web.listen-address",
-    "web.telemetry-path",
-    "web.config.file",
-    "log.level",
-    "log.format",
-  ],
-  switches: ["web.systemd-socket", "config.check"],
-} as const satisfies KnownFlags;
 
 const path: Format<string> = {
   accepted: "a path such as /metrics, not below /-/ or /api/",

@@ -109,11 +109,11 @@ export function startAlertmanager(
   }
 
   async function run(delivery: Delivery): Promise<void> {
-    const { attempt, latest } = delivery;
+    const { attempt } = delivery;
     const isOvertaken = () => delivery.attempt !== attempt;
     try {
       const isNeeded = !needsQuery(delivery) || (await isExpected(delivery));
-      if (isNeeded && !isOvertaken()) await counted(deliver(delivery, latest));
+      if (isNeeded && !isOvertaken()) await counted(deliver(delivery));
       if (!isOvertaken()) finish(delivery, undefined);
     } catch (error) {
       if (!isOvertaken()) finish(delivery, errorText(error));
@@ -136,14 +136,15 @@ export function startAlertmanager(
     return !(await api.hasAlert(labels, "node_name"));
   }
 
-  async function deliver(delivery: Delivery, version: Version): Promise<void> {
+  async function deliver(delivery: Delivery): Promise<void> {
+    const { attempt, latest: version } = delivery;
     delivery.posting.add(version);
     try {
       await api.post(version);
     } finally {
       delivery.posting.delete(version);
-      // A newer version has waited for this request, or may have been overwritten by it.
-      if (delivery.latest !== version) start(delivery);
+      // A newer attempt has waited for this request, or may have been overwritten by it.
+      if (delivery.attempt !== attempt) start(delivery);
     }
     if (version.endsAtMs === undefined) {
       await assertKept(version);

@@ -64,6 +64,9 @@ export function startHeartbeat(
 function reasonForSilence(quorum: Current | undefined): string | undefined {
   if (quorum === undefined) return "corosync does not answer";
   if (!quorum.quorate) return "this node has no quorum";
-  const isBlocked = quorum.isSyncing || quorum.blockedSince !== undefined || quorum.token?.state === "lost";
+  const isBlocked =
+    quorum.isSyncing ||
+    quorum.blockedSince !== undefined ||
+    quorum.token?.state === "lost";
   return isBlocked ? "cluster services are blocked" : undefined;
 }

@@ -4,7 +4,11 @@ import { test } from "node:test";
 import { incidents } from "./incidents.ts";
 import { SimulatedCluster } from "./simulated-cluster.ts";
 
-const RELEASED = ["CorosyncQuorumLost", "CorosyncMembershipStuck", "CorosyncNodeReset"];
+const RELEASED = [
+  "CorosyncQuorumLost",
+  "CorosyncMembershipStuck",
+  "CorosyncNodeReset",
+];
 
 for (const incident of incidents) {
   test(`${incident.name}: ${incident.expected.length} messages, and a new alert for Alertmanager only with two_node`, async () => {
@@ -14,7 +18,10 @@ for (const incident of incidents) {
     const others = cluster.alertmanagerPosts
       .filter(({ labels }) => !RELEASED.includes(labels["alertname"] ?? ""))
       .map(({ labels }) => `${labels["alertname"]} ${labels["severity"]}`);
-    assert.deepEqual([...new Set(others)], incident.mode === "two_node" ? ["CorosyncPeerVanished warning"] : []);
+    assert.deepEqual(
+      [...new Set(others)],
+      incident.mode === "two_node" ? ["CorosyncPeerVanished warning"] : [],
+    );
   });
 }
 
@@ -27,31 +34,65 @@ test("a split of 32 nodes is two messages from each side within a second, with t
   await cluster.play("split 23 24 25 26 27 28 29 30 31 32", "wait 1");
   assert.equal(cluster.messages.length, 4);
   const loss = cluster.lines.indexOf("node23: firing CorosyncQuorumLost");
-  assert.match(descriptionOf(cluster, loss), /no quorum, 10 of 32 votes.*Missing: node1, /);
+  assert.match(
+    descriptionOf(cluster, loss),
+    /no quorum, 10 of 32 votes.*Missing: node1, /,
+  );
 });
 
 test("after a dead switch, two nodes say that it is over, however many there are", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 8 });
   await cluster.play("unplug", "wait 100", "heal", "wait 100");
-  assert.deepEqual([...cluster.lines].sort(), ["node1: resolved CorosyncQuorumLost", "node2: resolved CorosyncQuorumLost"]);
+  assert.deepEqual([...cluster.lines].sort(), [
+    "node1: resolved CorosyncQuorumLost",
+    "node2: resolved CorosyncQuorumLost",
+  ]);
   assert.match(descriptionOf(cluster, 0), /already over.*quorate, 8 of 8/);
 });
 
 test("a loss that no other node has seen is reported afterwards, even across a reset", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 3 });
-  await cluster.play("receiver down", "shutdown 1 2", "wait 20", "boot 1 2", "wait 40", "off 3", "boot 3", "crash 1 2", "receiver up", "wait 60");
-  assert.deepEqual([...cluster.lines].sort(), ["node3: firing CorosyncNodeReset", "node3: resolved CorosyncQuorumLost"]);
+  await cluster.play(
+    "receiver down",
+    "shutdown 1 2",
+    "wait 20",
+    "boot 1 2",
+    "wait 40",
+    "off 3",
+    "boot 3",
+    "crash 1 2",
+    "receiver up",
+    "wait 60",
+  );
+  assert.deepEqual([...cluster.lines].sort(), [
+    "node3: firing CorosyncNodeReset",
+    "node3: resolved CorosyncQuorumLost",
+  ]);
 });
 
 test("a loss that outlasts both the receiver's outage and a restart of corosync is reported", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 3 });
-  await cluster.play("receiver down", "shutdown 1 2", "wait 5", "stop 3", "start 3", "receiver up", "wait 70");
+  await cluster.play(
+    "receiver down",
+    "shutdown 1 2",
+    "wait 5",
+    "stop 3",
+    "start 3",
+    "receiver up",
+    "wait 70",
+  );
   assert.deepEqual(cluster.lines, ["node3: firing CorosyncQuorumLost"]);
 });
 
 test("a stopped node and a silent quorum device are not reported before 10 minutes", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 4, mode: "qdevice" });
-  await cluster.play("shutdown 4", "kill qnetd", "wait 300", "restart 1", "wait 295");
+  await cluster.play(
+    "shutdown 4",
+    "kill qnetd",
+    "wait 300",
+    "restart 1",
+    "wait 295",
+  );
   assert.equal(cluster.messages.length, 0);
   await cluster.play("wait 10");
   assert.equal(cluster.messages.length, 4);
@@ -59,15 +100,40 @@ test("a stopped node and a silent quorum device are not reported before 10 minut
 
 test("time in which a node was off itself does not count towards the 10 minutes", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 3 });
-  await cluster.play("shutdown 3", "wait 5", "shutdown 1 2", "wait 900", "boot 1 2", "wait 60", "boot 3", "wait 60");
+  await cluster.play(
+    "shutdown 3",
+    "wait 5",
+    "shutdown 1 2",
+    "wait 900",
+    "boot 1 2",
+    "wait 60",
+    "boot 3",
+    "wait 60",
+  );
   assert.deepEqual(cluster.lines, []);
 });
 
 test("a dead node is reported once, through reboots of the others, and does not hide the next failure", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 5 });
-  await cluster.play("off 5", "wait 5", "shutdown 1", "wait 60", "restart 3", "boot 1", "wait 700");
+  await cluster.play(
+    "off 5",
+    "wait 5",
+    "shutdown 1",
+    "wait 60",
+    "restart 3",
+    "boot 1",
+    "wait 700",
+  );
   assert.equal(cluster.messages.length, 2);
-  await cluster.play("crash 2 4", "cut 4", "wait 5", "heal 4", "wait 40", "remove 5", "wait 40");
+  await cluster.play(
+    "crash 2 4",
+    "cut 4",
+    "wait 5",
+    "heal 4",
+    "wait 40",
+    "remove 5",
+    "wait 40",
+  );
   assert.deepEqual(cluster.lines.slice(2), [
     "node1: firing CorosyncPeerVanished node4",
     "node1: resolved CorosyncPeerVanished node4",
@@ -79,8 +145,20 @@ test("a dead node is reported once, through reboots of the others, and does not 
 
 test("each reset is reported, and resolves after an hour", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 1 });
-  await cluster.play("off", "boot", "wait 60", "restart", "wait 60", "off", "boot", "wait 3640");
-  assert.deepEqual(cluster.messages.map(({ status }) => status), ["firing", "firing", "resolved"]);
+  await cluster.play(
+    "off",
+    "boot",
+    "wait 60",
+    "restart",
+    "wait 60",
+    "off",
+    "boot",
+    "wait 3640",
+  );
+  assert.deepEqual(
+    cluster.messages.map(({ status }) => status),
+    ["firing", "firing", "resolved"],
+  );
 });
 
 test("with two_node, a clean stop raises no ticket", async () => {
@@ -91,8 +169,20 @@ test("with two_node, a clean stop raises no ticket", async () => {
 
 test("an outdated journal resolves what was delivered, and raises nothing", async () => {
   using cluster = await SimulatedCluster.start({ nodes: 5 });
-  await cluster.play("crash 2 5", "cut 5", "shutdown 4", "wait 5", "crash 1", "heal 5", "wait 700");
+  await cluster.play(
+    "crash 2 5",
+    "cut 5",
+    "wait 2",
+    "shutdown 4",
+    "wait 5",
+    "crash 1",
+    "heal 5",
+    "wait 700",
+  );
   cluster.isJournalStale = true;
   await cluster.play("restart 1", "wait 60");
-  assert.deepEqual(cluster.lines, ["node1: firing CorosyncPeerVanished node5", "node1: resolved CorosyncPeerVanished node5"]);
+  assert.deepEqual(cluster.lines, [
+    "node1: firing CorosyncPeerVanished node5",
+    "node1: resolved CorosyncPeerVanished node5",
+  ]);
 });

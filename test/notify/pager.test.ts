@@ -110,18 +110,18 @@ test("an Alertmanager that accepts the alert and drops it is reported as not del
 const RESET = "CorosyncNodeReset";
 
 for (const method of ["GET", "POST"]) {
-test(`a page does not wait for a hanging ${method} about an open reset alert`, async () => {
-  using node = await Simulation.start();
-  await node.powerOff();
-  await node.startExporter();
-  await node.startCorosync();
-  if (method === "GET") node.alertmanager.isAnswering = false;
-  else node.alertmanager.delayed = [];
-  await node.pass(2 * MINUTE);
-  node.alertmanager.delayed = undefined;
-  await node.setMembers(ALONE);
-  assert.equal(node.alertmanager.outcome(), "1 page, open");
-});
+  test(`a page does not wait for a hanging ${method} about an open reset alert`, async () => {
+    using node = await Simulation.start();
+    await node.powerOff();
+    await node.startExporter();
+    await node.startCorosync();
+    if (method === "GET") node.alertmanager.isAnswering = false;
+    else node.alertmanager.delayed = [];
+    await node.pass(2 * MINUTE);
+    node.alertmanager.delayed = undefined;
+    await node.setMembers(ALONE);
+    assert.equal(node.alertmanager.outcome(), "1 page, open");
+  });
 }
 
 test("a page does not wait for the query that follows the previous resolution", async () => {
@@ -145,10 +145,32 @@ test("a page does not wait for the previous resolution, and stays open if that a
   await node.pass(31 * SECOND);
   alertmanager.delayed = undefined;
   await node.setMembers(ALONE);
-  assert.match(alertmanager.posts.at(-1)?.annotations["description"] ?? "", /no quorum/);
+  assert.match(
+    alertmanager.posts.at(-1)?.annotations["description"] ?? "",
+    /no quorum/,
+  );
   assert.equal(delayed.length, 1);
   delayed[0]?.();
   await node.pass(SECOND);
+  assert.ok(alertmanager.isFiring());
+});
+
+test("a page that overlapped with the previous resolution is still resent", async () => {
+  using node = await Simulation.start();
+  const { alertmanager } = node;
+  await node.setMembers(ALONE);
+  await node.setMembers(ALL);
+  const delayed: (() => void)[] = [];
+  alertmanager.delayed = delayed;
+  await node.pass(31 * SECOND);
+  await node.setMembers(ALONE);
+  alertmanager.delayed = undefined;
+  for (const arrive of delayed) {
+    arrive();
+    await node.pass(SECOND);
+  }
+  alertmanager.restart();
+  await node.pass(MINUTE);
   assert.ok(alertmanager.isFiring());
 });
 

@@ -13,7 +13,8 @@ import { type Recorder, startRecorder } from "./recorder.ts";
 
 const words = process.argv.slice(2);
 for (const incident of incidents) {
-  const isSelected = words.length === 0 || words.some((word) => incident.name.includes(word));
+  const isSelected =
+    words.length === 0 || words.some((word) => incident.name.includes(word));
   if (isSelected) await play(incident);
 }
 
@@ -26,8 +27,14 @@ async function play(incident: Incident): Promise<void> {
     ...(mode === "qdevice" && { qdevice: "ffsplit" }),
   });
   using receiver = await startRecorder(cluster.hostAddress);
-  const exporters = await startExporters(cluster, [`--webhook.url=${receiver.url}`, `--heartbeat.url=${receiver.url}`]);
-  await until("a heartbeat of each node", () => receiver.requests.length >= nodes);
+  const exporters = await startExporters(cluster, [
+    `--webhook.url=${receiver.url}`,
+    `--heartbeat.url=${receiver.url}`,
+  ]);
+  await until(
+    "a heartbeat of each node",
+    () => receiver.requests.length >= nodes,
+  );
   const startMs = Date.now();
   for (const step of steps) {
     await act(step, { cluster, exporters, monitoring: undefined }, receiver);
@@ -35,7 +42,11 @@ async function play(incident: Incident): Promise<void> {
   report(incident, receiver, startMs);
 }
 
-async function act(step: string, lab: Lab, receiver: Recorder): Promise<unknown> {
+async function act(
+  step: string,
+  lab: Lab,
+  receiver: Recorder,
+): Promise<unknown> {
   const [command = "", argument] = step.split(" ");
   const exporter = lab.exporters[Number(argument) - 1]?.service;
   switch (command) {
@@ -59,21 +70,33 @@ async function act(step: string, lab: Lab, receiver: Recorder): Promise<unknown>
   }
 }
 
-function blackhole(verb: "add" | "del", { node, nodes }: Cluster): Promise<string> {
+function blackhole(
+  verb: "add" | "del",
+  { node, nodes }: Cluster,
+): Promise<string> {
   const [address] = node(nodes.length).ringAddresses;
   return node(nodes.length - 1).run(`ip route ${verb} blackhole ${address}`);
 }
 
-function report({ name, expected }: Incident, receiver: Recorder, startMs: number): void {
-  const secondsOf = ({ receivedMs }: { readonly receivedMs: number }) => ((receivedMs - startMs) / 1_000).toFixed(1);
+function report(
+  { name, expected }: Incident,
+  receiver: Recorder,
+  startMs: number,
+): void {
+  const secondsOf = ({ receivedMs }: { readonly receivedMs: number }) =>
+    ((receivedMs - startMs) / 1_000).toFixed(1);
   const messages = receiver.messages();
   const received = messages.map(lineOf);
   const isRight = isDeepStrictEqual([...received].sort(), [...expected].sort());
   if (!isRight) process.exitCode = 1;
-  console.log(`${isRight ? "ok" : "WRONG"}: ${name}: expected ${expected.length}, received ${received.length}`);
+  console.log(
+    `${isRight ? "ok" : "WRONG"}: ${name}: expected ${expected.length}, received ${received.length}`,
+  );
   for (const message of messages) {
     const line = lineOf(message);
-    console.log(`  ${expected.includes(line) ? "expected" : "UNEXPECTED"}, after ${secondsOf(message)} s: ${line}`);
+    console.log(
+      `  ${expected.includes(line) ? "expected" : "UNEXPECTED"}, after ${secondsOf(message)} s: ${line}`,
+    );
     console.log(`      ${message.alerts[0]?.annotations["description"]}`);
   }
   for (const line of expected) {

@@ -18,18 +18,29 @@ function secondsBetween(times: readonly number[]): readonly number[] {
   return times.slice(1).map((ms, index) => (ms - (times[index] ?? 0)) / 1_000);
 }
 
-for (const answer of ["refuse", { status: 503 }, { status: 429 }, { status: 408 }] as const) {
+for (const answer of [
+  "refuse",
+  { status: 503 },
+  { status: 429 },
+  { status: 408 },
+] as const) {
   test(`${JSON.stringify(answer)} is retried with backoff until the message is accepted`, async () => {
     using cluster = await startOne();
     cluster.answer = answer;
     await cluster.play("cut 1", "wait 100");
-    assert.deepEqual(secondsBetween(cluster.attempts), [1, 1, 1, 2, 4, 8, 16, 30, 30]);
+    assert.deepEqual(
+      secondsBetween(cluster.attempts),
+      [1, 1, 1, 2, 4, 8, 16, 30, 30],
+    );
     await cluster.play("receiver up", "wait 300");
     assert.deepEqual(cluster.lines, [FIRING]);
   });
 }
 
-for (const [retryAfterMs, seconds] of [[90_000, 90], [1e15, 3_600]] as const) {
+for (const [retryAfterMs, seconds] of [
+  [90_000, 90],
+  [1e15, 3_600],
+] as const) {
   test(`Retry-After of ${retryAfterMs} ms delays the next request by ${seconds} s`, async () => {
     using cluster = await startOne();
     cluster.answer = { status: 429, retryAfterMs };
@@ -40,13 +51,24 @@ for (const [retryAfterMs, seconds] of [[90_000, 90], [1e15, 3_600]] as const) {
 
 test("another 4xx is reported and not retried, and blocks no later message", async () => {
   using cluster = await startOne();
-  const status = () => cluster.pager(1).receivers().find(({ kind }) => kind === "webhook");
+  const status = () =>
+    cluster
+      .pager(1)
+      .receivers()
+      .find(({ kind }) => kind === "webhook");
   cluster.answer = { status: 403 };
   await cluster.play("cut 1", "wait 100");
   assert.equal(cluster.attempts.length, 1);
   assert.match(status()?.error ?? "", /403 Forbidden/);
   await cluster.play("receiver up", "heal 1", "wait 40");
-  assert.deepEqual(status(), { kind: "webhook", name: "http://receiver", error: null, pending: 0, sent: 1, failed: 1 });
+  assert.deepEqual(status(), {
+    kind: "webhook",
+    name: "http://receiver",
+    error: null,
+    pending: 0,
+    sent: 1,
+    failed: 1,
+  });
 });
 
 test("a page does not wait for a hanging request about another alert", async () => {
@@ -66,25 +88,46 @@ test("SIGTERM does not drop a message that is about to be sent", async () => {
 test("the ends of earlier incidents do not resolve the one that is firing when the receiver is back", async () => {
   using cluster = await startOne();
   const incident = ["cut 1", "wait 5", "heal 1", "wait 40"];
-  await cluster.play("receiver down", ...incident, ...incident, "cut 1", "receiver up", "wait 100");
+  await cluster.play(
+    "receiver down",
+    ...incident,
+    ...incident,
+    "cut 1",
+    "receiver up",
+    "wait 100",
+  );
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
 test("the queue keeps the latest 32 messages", () => {
   const annotations = { summary: "", description: "" };
-  const messages = Array.from({ length: 100 }, (_, index) => ({ key: String(index), labels: {}, annotations, startsAtMs: 0, endsAtMs: 1 }));
-  assert.deepEqual(messages.reduce(enqueue, emptyOutbox).resolved, messages.slice(-32));
+  const messages = Array.from({ length: 100 }, (_, index) => ({
+    key: String(index),
+    labels: {},
+    annotations,
+    startsAtMs: 0,
+    endsAtMs: 1,
+  }));
+  assert.deepEqual(
+    messages.reduce(enqueue, emptyOutbox).resolved,
+    messages.slice(-32),
+  );
 });
 
 for (const step of ["wait 1", "restart 1"]) {
   test(`a critical test alert reaches every receiver, and resolves after "${step}"`, async () => {
     using cluster = await startOne();
     const results = await cluster.pager(1).test("critical");
-    assert.deepEqual(results.map(({ kind, error }) => error ?? kind), ["alertmanager", "webhook", "heartbeat"]);
+    assert.deepEqual(
+      results.map(({ kind, error }) => error ?? kind),
+      ["alertmanager", "webhook", "heartbeat"],
+    );
     assert.equal(cluster.heartbeats.length, 1);
     await cluster.play(step, "wait 60");
     assert.deepEqual(
-      cluster.messages.map(({ status, alerts }) => `${status} ${alerts[0]?.labels["severity"]}`),
+      cluster.messages.map(
+        ({ status, alerts }) => `${status} ${alerts[0]?.labels["severity"]}`,
+      ),
       ["firing critical", "resolved critical"],
     );
     const [{ startsAt, endsAt } = assert.fail()] = cluster.alertmanagerPosts;
@@ -92,7 +135,11 @@ for (const step of ["wait 1", "restart 1"]) {
   });
 }
 
-for (const [fault, repair] of [["cut 1", "heal 1"], ["stop 1", "start 1"], ["block", "unblock"]] as const) {
+for (const [fault, repair] of [
+  ["cut 1", "heal 1"],
+  ["stop 1", "start 1"],
+  ["block", "unblock"],
+] as const) {
   test(`the heartbeat comes once a minute, and not even as a test between "${fault}" and "${repair}"`, async () => {
     using cluster = await startOne();
     await cluster.play("wait 200", fault, "wait 200");

@@ -9,11 +9,25 @@ import { parseSavedState } from "../../src/journal/saved-state.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
 import { createPager, type Pager } from "../../src/notify/pager.ts";
 import type { Change } from "../../src/quorum/change.ts";
-import { type CorosyncEvent, DEAD, MEMBER, type NodeInfo } from "../../src/quorum/corosync-event.ts";
+import {
+  type CorosyncEvent,
+  DEAD,
+  MEMBER,
+  type NodeInfo,
+} from "../../src/quorum/corosync-event.ts";
 import { flagBits } from "../../src/quorum/flags.ts";
 import { save } from "../../src/quorum/state.ts";
 import { createStore, type Store } from "../../src/store.ts";
-import { at, cmap, config, connected, disconnected, nodelist, quorum, started } from "../quorum/events.ts";
+import {
+  at,
+  cmap,
+  config,
+  connected,
+  disconnected,
+  nodelist,
+  quorum,
+  started,
+} from "../quorum/events.ts";
 import { type Incident, lineOf } from "./incidents.ts";
 import { realDeps } from "./receivers.ts";
 import { type Posted, respond } from "./simulation.ts";
@@ -50,7 +64,9 @@ export class SimulatedCluster implements Disposable {
   #nodes: readonly Node[];
   #isQnetdUp = true;
 
-  static async start(options: Pick<Incident, "nodes" | "mode">): Promise<SimulatedCluster> {
+  static async start(
+    options: Pick<Incident, "nodes" | "mode">,
+  ): Promise<SimulatedCluster> {
     const cluster = new SimulatedCluster(options);
     await cluster.play("wait 5");
     return cluster;
@@ -60,7 +76,13 @@ export class SimulatedCluster implements Disposable {
     mock.timers.enable({ apis: ["setTimeout"] });
     this.#mode = mode;
     this.#nodes = Array.from({ length: nodes }, (_, index) => ({
-      id: index + 1, partition: "main", isUnplugged: false, bootedMs: 0, life: "first", members: [], journal: "{}",
+      id: index + 1,
+      partition: "main",
+      isUnplugged: false,
+      bootedMs: 0,
+      life: "first",
+      members: [],
+      journal: "{}",
     }));
     for (const node of this.#nodes) this.#startExporter(node);
   }
@@ -78,12 +100,16 @@ export class SimulatedCluster implements Disposable {
     for (const step of steps) {
       const [command = "", ...args] = step.split(" ");
       if (command === "wait") await this.#wait(Number(args[0]));
-      else if (command === "receiver") this.answer = args[0] === "up" ? {} : "refuse";
+      else if (command === "receiver")
+        this.answer = args[0] === "up" ? {} : "refuse";
       else if (args[0] === "qnetd") this.#isQnetdUp = command === "start";
       else {
-        const targets = this.#nodes.filter(({ id }) => args.length === 0 || args.includes(String(id)));
+        const targets = this.#nodes.filter(
+          ({ id }) => args.length === 0 || args.includes(String(id)),
+        );
         for (const node of targets) this.#act(command, node);
-        for (const node of this.#nodes) this.#changeMembers(node, FAILURES.includes(command));
+        for (const node of this.#nodes)
+          this.#changeMembers(node, FAILURES.includes(command));
       }
       await settled();
     }
@@ -134,7 +160,8 @@ export class SimulatedCluster implements Disposable {
         return;
       case "remove":
         this.#nodes = this.#nodes.filter((each) => each !== node);
-        for (const each of this.#nodes) each.exporter?.store.apply([this.#cmap(each)]);
+        for (const each of this.#nodes)
+          each.exporter?.store.apply([this.#cmap(each)]);
         return;
       default:
         assert.fail(`Unknown command ${command}`);
@@ -147,27 +174,41 @@ export class SimulatedCluster implements Disposable {
       mock.timers.tick(1_000);
       await settled();
       for (const node of this.#nodes) {
-        node.exporter?.store.apply([node.life ? this.#poll(node) : disconnected(this.nowMs)]);
+        node.exporter?.store.apply([
+          node.life ? this.#poll(node) : disconnected(this.nowMs),
+        ]);
       }
     }
   }
 
   #startExporter(node: Node): void {
-    const receiver = webhookUrl.parse("http://receiver/secret") ?? assert.fail();
+    const receiver =
+      webhookUrl.parse("http://receiver/secret") ?? assert.fail();
     const alertmanager = alertmanagerFromUrl("http://am") ?? assert.fail();
     const store = createStore(started(this.nowMs, `boot at ${node.bootedMs}`));
-    const isConnected = () => node.exporter?.store === store && !node.isUnplugged;
+    const isConnected = () =>
+      node.exporter?.store === store && !node.isUnplugged;
     const pager = createPager(
-      { alertmanagers: [alertmanager], webhooks: [receiver], heartbeats: [receiver], externalLabels: {} },
+      {
+        alertmanagers: [alertmanager],
+        webhooks: [receiver],
+        heartbeats: [receiver],
+        externalLabels: {},
+      },
       {
         ...realDeps,
         now: () => at(this.nowMs),
         onChange: () => this.#write(node),
         createClient: () => (request) =>
-          isConnected() ? this.#receive(request) : Promise.reject(new Error("no route to host")),
+          isConnected()
+            ? this.#receive(request)
+            : Promise.reject(new Error("no route to host")),
       },
     );
-    const saved = JSON.parse(node.journal) as { state?: unknown; alert?: unknown };
+    const saved = JSON.parse(node.journal) as {
+      state?: unknown;
+      alert?: unknown;
+    };
     node.exporter = { store, pager };
     store.subscribe((changes, state) => {
       pager.update(changes, state, []);
@@ -188,7 +229,10 @@ export class SimulatedCluster implements Disposable {
   #write(node: Node, isStopping = false): void {
     if (node.exporter === undefined) return;
     const { store, pager } = node.exporter;
-    node.journal = JSON.stringify({ state: save(store.state(), at(this.nowMs), isStopping), alert: pager.saved() });
+    node.journal = JSON.stringify({
+      state: save(store.state(), at(this.nowMs), isStopping),
+      alert: pager.saved(),
+    });
   }
 
   #receive({ method, url, body = "[]" }: HttpRequest): Promise<HttpResponse> {
@@ -200,10 +244,14 @@ export class SimulatedCluster implements Disposable {
       return respond({ text: isKnown ? "[{}]" : "[]" });
     }
     (method === "GET" ? this.heartbeats : this.attempts).push(this.nowMs);
-    if (this.answer === "refuse") return Promise.reject(new Error("connection refused"));
+    if (this.answer === "refuse")
+      return Promise.reject(new Error("connection refused"));
     if (this.answer === "hang") return new Promise(() => undefined);
     if (method === "POST" && this.answer.status === undefined) {
-      this.messages.push({ ...(JSON.parse(body) as Notification), receivedMs: this.nowMs });
+      this.messages.push({
+        ...(JSON.parse(body) as Notification),
+        receivedMs: this.nowMs,
+      });
     }
     return respond(this.answer);
   }
@@ -213,17 +261,28 @@ export class SimulatedCluster implements Disposable {
     node.exporter?.store.apply(
       node.life === undefined
         ? [disconnected(this.nowMs)]
-        : [connected(this.nowMs, node.life), ...this.#sync(node), this.#cmap(node)],
+        : [
+            connected(this.nowMs, node.life),
+            ...this.#sync(node),
+            this.#cmap(node),
+          ],
     );
   }
 
   #membersOf({ partition }: Node): readonly number[] {
-    return this.#nodes.filter((each) => each.life !== undefined && each.partition === partition).map(({ id }) => id);
+    return this.#nodes
+      .filter((each) => each.life !== undefined && each.partition === partition)
+      .map(({ id }) => id);
   }
 
   #changeMembers(node: Node, isFailure: boolean): void {
     const members = this.#membersOf(node);
-    if (!node.exporter || !node.life || String(members) === String(node.members)) return;
+    if (
+      !node.exporter ||
+      !node.life ||
+      String(members) === String(node.members)
+    )
+      return;
     node.members = members;
     const { store, pager } = node.exporter;
     const report = (change: Change) => {
@@ -237,11 +296,17 @@ export class SimulatedCluster implements Disposable {
   }
 
   #sync(node: Node): readonly CorosyncEvent[] {
-    return [nodelist(this.nowMs, node.members), quorum(this.nowMs, this.#isQuorate(node)), this.#poll(node)];
+    return [
+      nodelist(this.nowMs, node.members),
+      quorum(this.nowMs, this.#isQuorate(node)),
+      this.#poll(node),
+    ];
   }
 
   get #quorumVotes(): number {
-    return this.#mode === "two_node" ? 1 : Math.floor(this.#nodes.length / 2) + 1;
+    return this.#mode === "two_node"
+      ? 1
+      : Math.floor(this.#nodes.length / 2) + 1;
   }
 
   #isQuorate({ members }: Node): boolean {
@@ -252,7 +317,8 @@ export class SimulatedCluster implements Disposable {
     let flags = this.#isQuorate(node) ? flagBits.quorate : 0;
     if (this.#mode === "two_node") flags |= flagBits.two_node;
     if (this.#mode === "qdevice") flags |= flagBits.qdevice_registered;
-    if (this.#mode === "qdevice" && this.#isQnetdUp) flags |= flagBits.qdevice_cast_vote;
+    if (this.#mode === "qdevice" && this.#isQnetdUp)
+      flags |= flagBits.qdevice_cast_vote;
     const info = ({ id }: Node): NodeInfo => ({
       nodeId: id,
       state: node.members.includes(id) ? MEMBER : DEAD,
@@ -265,11 +331,22 @@ export class SimulatedCluster implements Disposable {
       quorum: this.#quorumVotes,
     });
     const others = this.#nodes.filter((each) => each !== node);
-    return { kind: "poll", at: at(this.nowMs), nodes: [info(node), ...others.map(info)] };
+    return {
+      kind: "poll",
+      at: at(this.nowMs),
+      nodes: [info(node), ...others.map(info)],
+    };
   }
 
   #cmap(node: Node): CorosyncEvent {
     const listed = config(this.#nodes.map(({ id }) => id));
-    return { ...cmap(this.nowMs), config: { ...listed, ownNodeId: node.id, hasQdevice: this.#mode === "qdevice" } };
+    return {
+      ...cmap(this.nowMs),
+      config: {
+        ...listed,
+        ownNodeId: node.id,
+        hasQdevice: this.#mode === "qdevice",
+      },
+    };
   }
 }

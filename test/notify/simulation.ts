@@ -115,12 +115,14 @@ export class Alertmanager {
       );
       return respond({ text: found ? "[{}]" : "[]" });
     }
-const { delayed } = this;
-if (delayed === undefined) return this.#accept(body);
-return new Promise((resolve) => delayed.push(() => resolve(this.#accept(body))));
-};
+    const { delayed } = this;
+    if (delayed === undefined) return this.#accept(body);
+    return new Promise((resolve) =>
+      delayed.push(() => resolve(this.#accept(body))),
+    );
+  };
 
-#accept(body: string): Promise<HttpResponse> {
+  #accept(body: string): Promise<HttpResponse> {
     const [posted] = JSON.parse(body) as [Posted];
     const { alertname = "" } = posted.labels;
     const wasFiring = this.isFiring(alertname);
@@ -133,7 +135,7 @@ return new Promise((resolve) => delayed.push(() => resolve(this.#accept(body))))
       }
     }
     return respond();
-  };
+  }
 }
 
 const alertNames = [

@@ -12,12 +12,22 @@ import { folderOf } from "../http/serve.ts";
 import { realDeps } from "./receivers.ts";
 
 /** Runs the command beside an exporter with these results. */
-async function run(t: TestContext, results: (severity: string) => readonly Partial<TestResult>[], ...argv: readonly string[]) {
+async function run(
+  t: TestContext,
+  results: (severity: string) => readonly Partial<TestResult>[],
+  ...argv: readonly string[]
+) {
   const folder = folderOf(t);
   const server = await startServer(
-    { listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }], controlSocket: join(folder, "control.sock") },
     {
-      addRoutes: (app, options) => addTestAlert(app, options, (severity) => Promise.resolve(results(severity) as TestResult[])),
+      listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }],
+      controlSocket: join(folder, "control.sock"),
+    },
+    {
+      addRoutes: (app, options) =>
+        addTestAlert(app, options, (severity) =>
+          Promise.resolve(results(severity) as TestResult[]),
+        ),
       log: realDeps.log,
     },
   );
@@ -29,7 +39,11 @@ async function run(t: TestContext, results: (severity: string) => readonly Parti
     build: { version: "", revision: "" },
     print: (line) => lines.push(line),
   });
-  return { exitCode, text: lines.join("\n"), port: server.listeners()[0]?.port };
+  return {
+    exitCode,
+    text: lines.join("\n"),
+    port: server.listeners()[0]?.port,
+  };
 }
 
 const good = { url: "http://am1:9093" };
@@ -48,7 +62,10 @@ test("--severity reaches the exporter, and fails if an old one ignores it", asyn
     { kind: "webhook", url: "https://ntfy.sh", severity },
     { kind: "heartbeat", url: "https://hc-ping.com", severity },
   ];
-  assertExample("test-alert", (await run(t, results, "--severity=critical")).text);
+  assertExample(
+    "test-alert",
+    (await run(t, results, "--severity=critical")).text,
+  );
   const old = await run(t, () => [good], "--severity=critical");
   assert.equal(old.exitCode, 1);
   assert.match(old.text, /got severity info/);
@@ -56,6 +73,8 @@ test("--severity reaches the exporter, and fails if an old one ignores it", asyn
 
 test("nobody can send a test alert over the network", async (t) => {
   const { port } = await run(t, () => [good]);
-  const response = await fetch(`http://127.0.0.1:${port}/-/test-alert`, { method: "POST" });
+  const response = await fetch(`http://127.0.0.1:${port}/-/test-alert`, {
+    method: "POST",
+  });
   assert.ok([404, 405].includes(response.status), String(response.status));
 });

@@ -7,7 +7,11 @@ import { startAlertmanager } from "../../lab/monitoring.ts";
 import { startNetwork } from "../../lab/network.ts";
 import { until } from "../../lab/until.ts";
 import { alertmanagerFromUrl } from "../../src/config/alertmanager-config.ts";
-import { type Config, readExporterFlags, settingsOf } from "../../src/config/config.ts";
+import {
+  type Config,
+  readExporterFlags,
+  settingsOf,
+} from "../../src/config/config.ts";
 import { webhookUrl } from "../../src/config/webhook-config.ts";
 import { connectAlertmanager } from "../../src/notify/alertmanager-api.ts";
 import { startWebhook, type Webhook } from "../../src/notify/webhook.ts";
@@ -18,7 +22,9 @@ import { type Received, startRecorder } from "./recorder.ts";
 /** Go leaves out trailing zeros in times. */
 function comparable({ method, headers, body }: Received): unknown {
   const message: unknown = JSON.parse(body, (key, value: unknown) =>
-    key.endsWith("At") ? String(value).replace(/(\.\d*[1-9])0+Z|\.0+Z/, "$1Z") : value,
+    key.endsWith("At")
+      ? String(value).replace(/(\.\d*[1-9])0+Z|\.0+Z/, "$1Z")
+      : value,
   );
   return { method, type: headers["content-type"], message };
 }
@@ -30,35 +36,70 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
   using ours = await startRecorder();
   const receiver = "votequorum-exporter";
   const routes = JSON.stringify({
-    route: { receiver, group_by: ["..."], group_wait: "0s", group_interval: "1s" },
+    route: {
+      receiver,
+      group_by: ["..."],
+      group_wait: "0s",
+      group_interval: "1s",
+    },
     receivers: [{ name: receiver, webhook_configs: [{ url: theirs.url }] }],
   });
-  const flags = ["--cluster.listen-address=", `--web.external-url=${realDeps.generatorUrl()}`];
+  const flags = [
+    "--cluster.listen-address=",
+    `--web.external-url=${realDeps.generatorUrl()}`,
+  ];
   const { url } = await startAlertmanager(network, routes, 9093, flags);
-  const api = connectAlertmanager(alertmanagerFromUrl(url) ?? assert.fail(), realDeps);
-  const webhook = startWebhook(webhookUrl.parse(ours.url) ?? assert.fail(), realDeps);
+  const api = connectAlertmanager(
+    alertmanagerFromUrl(url) ?? assert.fail(),
+    realDeps,
+  );
+  const webhook = startWebhook(
+    webhookUrl.parse(ours.url) ?? assert.fail(),
+    realDeps,
+  );
   t.after(webhook.close);
 
   const alert = firingAlert("CorosyncQuorumLost");
   const { labels, annotations } = alert.text ?? assert.fail();
-  const posted = { labels: { ...labels, instance: labels["node_name"] ?? "" }, annotations, startsAtMs: alert.openedAtMs };
+  const posted = {
+    labels: { ...labels, instance: labels["node_name"] ?? "" },
+    annotations,
+    startsAtMs: alert.openedAtMs,
+  };
   webhook.update([alert], []);
   await api.post({ ...posted, endsAtMs: undefined });
-  await until("both fire", () => webhook.status().pending === 0 && theirs.requests[0]);
+  await until(
+    "both fire",
+    () => webhook.status().pending === 0 && theirs.requests[0],
+  );
   const endsAtMs = Date.now();
   webhook.update([], [resolved(alert, endsAtMs)]);
   await api.post({ ...posted, endsAtMs });
   await until("both resolve", () => ours.requests[1] && theirs.requests[1]);
-  assert.deepEqual(ours.requests.map(comparable), theirs.requests.map(comparable));
+  assert.deepEqual(
+    ours.requests.map(comparable),
+    theirs.requests.map(comparable),
+  );
 });
 
-function configOf(folder: string, yaml: string, ...flags: readonly string[]): Promise<Config> {
+function configOf(
+  folder: string,
+  yaml: string,
+  ...flags: readonly string[]
+): Promise<Config> {
   const path = join(folder, "receivers.yml");
   writeFileSync(path, yaml);
-  return readExporterFlags([`--alertmanager.config.file=${path}`, ...flags], {});
+  return readExporterFlags(
+    [`--alertmanager.config.file=${path}`, ...flags],
+    {},
+  );
 }
 
-async function webhookOf(t: TestContext, folder: string, settings: string): Promise<Webhook> {
+async function webhookOf(
+  t: TestContext,
+  folder: string,
+  settings: string,
+): Promise<Webhook> {
   const { webhooks } = await configOf(folder, `webhooks: [{ ${settings} }]`);
   const webhook = startWebhook(webhooks[0] ?? assert.fail(), realDeps);
   t.after(webhook.close);
@@ -66,17 +107,30 @@ async function webhookOf(t: TestContext, folder: string, settings: string): Prom
 }
 
 test("a page is not lost if url_file and the token were renewed since the start", async (t) => {
-  using receiver = await startRecorder("127.0.0.1", ({ url, headers }, response) => {
-    const isRight = url === "/new?a=b" && headers.authorization === "Bearer new";
-    response.writeHead(isRight ? 200 : 401, { "content-type": "text/html" }).end("ok");
-  });
+  using receiver = await startRecorder(
+    "127.0.0.1",
+    ({ url, headers }, response) => {
+      const isRight =
+        url === "/new?a=b" && headers.authorization === "Bearer new";
+      response
+        .writeHead(isRight ? 200 : 401, { "content-type": "text/html" })
+        .end("ok");
+    },
+  );
   const folder = folderOf(t);
   const renew = (secret: string) => {
-    writeFileSync(join(folder, "url"), `\ufeff${receiver.url}/${secret}?a=b\r\n`);
+    writeFileSync(
+      join(folder, "url"),
+      `\ufeff${receiver.url}/${secret}?a=b\r\n`,
+    );
     writeFileSync(join(folder, "token"), secret);
   };
   renew("old");
-  const webhook = await webhookOf(t, folder, "url_file: url, http_config: { authorization: { credentials_file: token } }");
+  const webhook = await webhookOf(
+    t,
+    folder,
+    "url_file: url, http_config: { authorization: { credentials_file: token } }",
+  );
   renew("new");
   webhook.update([firingAlert("CorosyncQuorumLost")], []);
   await until("it is done", () => webhook.status().pending === 0);
@@ -90,8 +144,11 @@ test("a timeout is retried, with headers, proxy and the URL's login; send_resolv
     isFirst = false;
   });
   const target = `${new URL(proxy.url).host}/topic`;
-  const webhook = await webhookOf(t, folderOf(t),
-    `url: "http://ops:p%40ss@${target}", proxy_url: "${proxy.url}", timeout: 500ms, send_resolved: false, http_headers: { Priority: { values: [high] } }`);
+  const webhook = await webhookOf(
+    t,
+    folderOf(t),
+    `url: "http://ops:p%40ss@${target}", proxy_url: "${proxy.url}", timeout: 500ms, send_resolved: false, http_headers: { Priority: { values: [high] } }`,
+  );
   const alert = firingAlert("CorosyncQuorumLost");
   webhook.update([alert], []);
   await until("it is done", () => webhook.status().pending === 0);
@@ -105,25 +162,58 @@ test("a timeout is retried, with headers, proxy and the URL's login; send_resolv
 
 test("receivers are named by their host, and a URL in both flag and file is one receiver", async (t) => {
   const url = "https://s3cret:s3cret@push.example/s3cret?s3cret";
-  const config = await configOf(folderOf(t),
-    `webhooks: [{ url: "${url}" }, { url: "${url}2" }]\nheartbeats: [{ url: "${url}" }]`, `--webhook.url=${url}`);
+  const config = await configOf(
+    folderOf(t),
+    `webhooks: [{ url: "${url}" }, { url: "${url}2" }]\nheartbeats: [{ url: "${url}" }]`,
+    `--webhook.url=${url}`,
+  );
   const settings = settingsOf(config);
-  assert.deepEqual(settings["webhooks"], ["https://push.example", "https://push.example (2)"]);
+  assert.deepEqual(settings["webhooks"], [
+    "https://push.example",
+    "https://push.example (2)",
+  ]);
   assert.deepEqual(settings["heartbeats"], ["https://push.example"]);
   assert.doesNotMatch(JSON.stringify(settings), /s3cret/);
 });
 
 test("an invalid URL is refused with its place, and without being quoted", async (t) => {
   const cases = [
-    { flag: "--webhook.url=push.example/s3cret", message: /^--webhook.url.*https:/ },
-    { flag: "--webhook.url=http://a/s3cret,http://b/s3cret", message: /one URL/ },
-    { flag: "--heartbeat.url=http://a:99999/s3cret", message: /^--heartbeat.url/ },
-    { yaml: "webhooks:\n- url: ftp://a/s3cret", message: /:2: url: expected one URL/ },
-    { yaml: "webhooks:\n- http://a/s3cret", message: /:2: webhooks: expected a map with url/ },
-    { yaml: "webhooks:\n- url_file: http://a/s3cret", message: /:2: url_file: / },
-    { yaml: "webhooks:\n- url_file: receivers.yml # s3cret", message: /a file with one URL/ },
-    { yaml: "heartbeats:\n- url: http://a/s3cret\n  url_file: x", message: /:3: .*either url or url_file/ },
-    { yaml: "heartbeats:\n- timeout: 1s", message: /:2: .*either url or url_file/ },
+    {
+      flag: "--webhook.url=push.example/s3cret",
+      message: /^--webhook.url.*https:/,
+    },
+    {
+      flag: "--webhook.url=http://a/s3cret,http://b/s3cret",
+      message: /one URL/,
+    },
+    {
+      flag: "--heartbeat.url=http://a:99999/s3cret",
+      message: /^--heartbeat.url/,
+    },
+    {
+      yaml: "webhooks:\n- url: ftp://a/s3cret",
+      message: /:2: url: expected one URL/,
+    },
+    {
+      yaml: "webhooks:\n- http://a/s3cret",
+      message: /:2: webhooks: expected a map with url/,
+    },
+    {
+      yaml: "webhooks:\n- url_file: http://a/s3cret",
+      message: /:2: url_file: /,
+    },
+    {
+      yaml: "webhooks:\n- url_file: receivers.yml # s3cret",
+      message: /a file with one URL/,
+    },
+    {
+      yaml: "heartbeats:\n- url: http://a/s3cret\n  url_file: x",
+      message: /:3: .*either url or url_file/,
+    },
+    {
+      yaml: "heartbeats:\n- timeout: 1s",
+      message: /:2: .*either url or url_file/,
+    },
   ];
   for (const { yaml = "", flag = "--config.check", message } of cases) {
     const reading = configOf(folderOf(t), yaml, flag);
