@@ -64,7 +64,7 @@ function readFlags(line: CommandLine, { env }: CommandDeps): Config {
   const name = "votequorum-exporter-qnetd";
   const stateFolder = env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   return {
-    ...readServerFlags(line, env, ":10065"),
+    ...readServerFlags(line, env),
     qnetdSocket: valueOf(line, "qnetd.socket", anyText),
     journalPath:
       textOf(line, "journal.path") ?? join(stateFolder, "journal.jsonl"),
