@@ -1,8 +1,9 @@
 // Renders README.md and the pages of docs/ to dist/docs.json, which src/http/runbooks.ts serves.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
-import { Marked } from "marked";
+import { Marked, type Tokens } from "marked";
 import { Html, html } from "../src/web/html.ts";
+import { renderLayout } from "../src/web/layout.ts";
 
 const files = ["docs", "docs/runbooks"].flatMap((folder) =>
   readdirSync(folder)
@@ -12,7 +13,6 @@ const files = ["docs", "docs/runbooks"].flatMap((folder) =>
 /** By path of their source. One folder deep, so that relative links work behind a reverse proxy as well. */
 const routes = new Map([
   ["README.md", "/docs/"],
-  ["docs/runbooks/README.md", "/runbooks/"],
   ...files.map((file): [string, string] => [file, routeOf(file)]),
 ]);
 
@@ -39,6 +39,23 @@ function render(file: string): string {
           ? content
           : html`<a href="${target}">${new Html(content)}</a>`.text;
       },
+      // Each cell names its column, for the layout on phones.
+      table({ header, rows }) {
+        const content = ({ tokens }: Tokens.TableCell) =>
+          this.parser.parseInline(tokens);
+        const headings = header.map((cell) => `<th>${content(cell)}</th>`);
+        const names = header.map(
+          ({ text }) => html`${text.replaceAll("`", "")}`.text,
+        );
+        const body = rows.map((row) => {
+          const cells = row.map(
+            (cell, column) =>
+              `<td data-heading="${names[column]}">${content(cell)}</td>`,
+          );
+          return `<tr>${cells.join("")}</tr>`;
+        });
+        return `<table><thead><tr>${headings.join("")}</tr></thead><tbody>${body.join("")}</tbody></table>\n`;
+      },
       // The Content-Security-Policy allows none.
       image: () => "",
     },
@@ -46,24 +63,8 @@ function render(file: string): string {
   const markdown = readFileSync(file, "utf8");
   const [, title = file] = /^# (.+)$/m.exec(markdown) ?? [];
   const content = new Html(marked.parse(markdown, { async: false }));
-  return html`<!doctype html>
-    <html lang="en">
-      <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width" />
-        <title>${title}</title>
-        <link rel="stylesheet" href="../page.css" />
-        <link rel="stylesheet" href="../docs.css" />
-      </head>
-      <body>
-        <main>${content}</main>
-        <footer>
-          <a href="../">Status of this node</a>
-          <a href="../runbooks/">Runbooks</a>
-          <a href="../docs/">Docs</a>
-        </footer>
-      </body>
-    </html>`.text;
+  const head = html`<link rel="stylesheet" href="../docs.css" />`;
+  return renderLayout({ title, root: "../", head, main: content });
 }
 
 /** As GitHub does. */

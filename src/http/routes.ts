@@ -1,29 +1,21 @@
 // The routes of the exporter.
 import type { Express } from "express";
-import type { TestResult } from "../notify/pager.ts";
+import type { Pager } from "../notify/pager.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
-import { type ChangeSource, listChanges, streamChanges } from "./changes.ts";
+import { listChanges, streamChanges } from "./changes.ts";
+import { addPages, type PageDeps } from "./pages.ts";
 import { addRunbooks } from "./runbooks.ts";
-import type { StatusDocument } from "../api/status.ts";
-import { isKnownChange } from "../quorum/change.ts";
-import type { State } from "../quorum/state.ts";
-import { renderPage } from "../web/status-page.ts";
 
-export interface RouteDeps extends ChangeSource {
-  /** `--web.telemetry-path` */
-  readonly telemetryPath: string;
+export interface RouteDeps extends PageDeps {
   /** In Prometheus' text format. */
   readonly metrics: () => Promise<string>;
-  readonly status: () => StatusDocument;
-  readonly state?: () => State;
   readonly isReady: () => boolean;
-  /** Sends a test alert to each Alertmanager. */
-  readonly testAlert: () => Promise<readonly TestResult[]>;
+  readonly testAlert?: Pager["test"];
 }
 
 export function addRoutes(
   app: Express,
-  { web, isControl }: AppOptions,
+  { web }: AppOptions,
   deps: RouteDeps,
 ): void {
   const { telemetryPath } = deps;
@@ -41,19 +33,6 @@ export function addRoutes(
   });
   app.get("/api/v1/events", listChanges(deps));
   app.get("/api/v1/events/stream", streamChanges(deps, web));
-  app.get("/", (_request, response) => {
-    response.send(
-      renderPage(
-        deps.status(),
-        deps.history().filter(isKnownChange),
-        telemetryPath,
-      ),
-    );
-  });
+  addPages(app, deps);
   addRunbooks(app);
-  if (isControl) {
-    app.post("/-/test-alert", async (_request, response) => {
-      response.json(await deps.testAlert());
-    });
-  }
 }

@@ -13,9 +13,9 @@ type Value =
 
 /** Escapes the values, because names and errors can contain anything. */
 export function html(parts: TemplateStringsArray, ...values: Value[]): Html {
-  const [first = "", ...others] = parts;
-  const rest = others.map((part, index) => toMarkup(values[index]) + part);
-  return new Html(first + rest.join(""));
+  return new Html(
+    parts.map((part, index) => part + toMarkup(values[index])).join(""),
+  );
 }
 
 function toMarkup(value: Value): string {

@@ -1,39 +1,71 @@
-// Fetches the page every 2 seconds and replaces the sections that changed.
-const RENEW_MS = 2000;
-const stale = document.querySelector("#stale");
-const footer = document.querySelector("footer");
-let answered = new Date();
-let timer = setTimeout(renew, RENEW_MS);
+// Fetches the page every 2 seconds and updates only what changed, so that focus, selected text and open incidents stay.
+const REFRESH_MS = 2000;
+const TIMEOUT_MS = 3000;
+let timer = setTimeout(refresh, REFRESH_MS);
+let isFetching = false;
 
-async function renew() {
+// Browsers throttle the timers of hidden pages.
+document.addEventListener("visibilitychange", refresh);
+
+async function refresh() {
+  if (isFetching) return;
+  isFetching = true;
   clearTimeout(timer);
-  const asked = new Date();
   try {
-    const response = await fetch("", { signal: AbortSignal.timeout(3000) });
+    const response = await fetch(
+      location.origin + location.pathname + location.search,
+      { signal: AbortSignal.timeout(TIMEOUT_MS) },
+    );
     if (!response.ok) throw new Error(response.statusText);
-    const text = await response.text();
-    show(new DOMParser().parseFromString(text, "text/html"));
-    answered = asked;
-    stale.hidden = true;
+    show(new DOMParser().parseFromString(await response.text(), "text/html"));
   } catch {
-    stale.textContent = `No answer since ${answered.toLocaleTimeString()}. Everything below is outdated.`;
-    stale.hidden = false;
+    showOutdated();
   }
-  clearTimeout(timer);
-  timer = setTimeout(renew, RENEW_MS);
+  isFetching = false;
+  timer = setTimeout(refresh, REFRESH_MS);
 }
 
 function show(page) {
-  // Another version of the exporter, with its own style and script.
-  if (!footer.isEqualNode(page.querySelector("footer"))) location.reload();
+  // Another version of the exporter has its own styles and script.
+  if (
+    !document.querySelector("footer").isEqualNode(page.querySelector("footer"))
+  )
+    location.reload();
   document.title = page.title;
-  for (const section of page.querySelectorAll("main > [id]:not(#stale)")) {
-    const shown = document.getElementById(section.id);
-    if (shown.isEqualNode(section)) continue;
-    shown.className = section.className;
-    shown.replaceChildren(...section.childNodes);
-  }
+  update(document.querySelector("main"), page.querySelector("main"));
 }
 
-// Browsers throttle the timers of hidden pages.
-document.addEventListener("visibilitychange", renew);
+function showOutdated() {
+  const banner = document.querySelector("#stale");
+  if (!banner.hidden) return;
+  const since = document.querySelector("#who time").textContent;
+  banner.textContent = `No answer since ${since}. Everything below is outdated: try the page of another node.`;
+  banner.hidden = false;
+  document.title = `? No answer – ${location.hostname}`;
+}
+
+function update(shown, next) {
+  if (shown.isEqualNode(next)) return;
+  const isSameElement =
+    shown instanceof Element &&
+    shown.nodeName === next.nodeName &&
+    shown.id === next.id;
+  if (!isSameElement) {
+    shown.replaceWith(next);
+    return;
+  }
+  // The reader decides what is open.
+  if (shown instanceof HTMLDetailsElement) next.open = shown.open;
+  for (const name of shown.getAttributeNames()) {
+    if (!next.hasAttribute(name)) shown.removeAttribute(name);
+  }
+  for (const { name, value } of next.attributes)
+    shown.setAttribute(name, value);
+
+  const children = [...next.childNodes];
+  while (shown.childNodes.length > children.length) shown.lastChild.remove();
+  for (const [index, child] of children.entries()) {
+    if (index < shown.childNodes.length) update(shown.childNodes[index], child);
+    else shown.append(child);
+  }
+}

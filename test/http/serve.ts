@@ -21,7 +21,10 @@ import {
   type ServerOptions,
   startServer,
 } from "../../src/http/server.ts";
+import { addTestAlert } from "../../src/http/test-alert.ts";
+import type { Pager } from "../../src/notify/pager.ts";
 import { events, quorate } from "../api/statuses.ts";
+import { healthy } from "../quorum/events.ts";
 
 export interface Serving {
   readonly server: Server;
@@ -44,10 +47,14 @@ export interface AskOptions extends RequestOptions {
   readonly tls?: boolean;
 }
 
+interface ServeDeps extends RouteDeps {
+  readonly testAlert: Pager["test"];
+}
+
 export async function serve(
   t: TestContext,
   options: Partial<ServerOptions> = {},
-  deps: Partial<RouteDeps> = {},
+  { testAlert = () => Promise.resolve([]), ...deps }: Partial<ServeDeps> = {},
 ): Promise<Serving> {
   const log: string[] = [];
   const write = (...args: readonly unknown[]) =>
@@ -56,10 +63,10 @@ export async function serve(
     telemetryPath: "/metrics",
     metrics: () => Promise.resolve("votequorum_up 1\n"),
     status: () => quorate,
+    state: () => healthy,
     isReady: () => true,
     history: () => events,
     subscribe: () => () => undefined,
-    testAlert: () => Promise.resolve([]),
     ...deps,
   };
   const server = await startServer(
@@ -68,7 +75,10 @@ export async function serve(
       ...options,
     },
     {
-      addRoutes: (app, appOptions) => addRoutes(app, appOptions, routeDeps),
+      addRoutes(app, appOptions) {
+        addRoutes(app, appOptions, routeDeps);
+        addTestAlert(app, appOptions, testAlert);
+      },
       log: { debug: write, info: write, warn: write, error: write },
     },
   );

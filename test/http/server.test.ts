@@ -48,7 +48,8 @@ test("the headline of the page does not claim that corosync is stopped if it may
   const status = () => ({ ...noCorosync, summary });
   const { get } = await serve(t, {}, { status });
   const { body } = await get("/");
-  assert.match(body, /<h1>[^]*Corosync is not reachable<\/h1>/);
+  assert.match(body, /<title>\? Quorum unknown/);
+  assert.match(body, /<\/h1>\s*<p>corosync is not reachable/);
 });
 
 test("errors do not reveal internals to clients or write raw lines to standard error", async (t) => {
@@ -114,7 +115,14 @@ test("the control socket needs no login, is only for this user, and can send a t
     "web.yml": `basic_auth_users: { carol: ${"$2y$10$" + "a".repeat(53)} }`,
   });
   const socketPath = join(folder, "control.sock");
-  const results = [{ url: "http://10.0.0.9:9093", error: "refused" }];
+  const results = [
+    {
+      url: "http://10.0.0.9:9093",
+      error: "refused",
+      kind: "alertmanager",
+      severity: "info",
+    },
+  ];
   const { get } = await serve(
     t,
     { webConfigFile: join(folder, "web.yml"), controlSocket: socketPath },

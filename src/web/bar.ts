@@ -1,0 +1,99 @@
+// One bar of the timeline, as SVG. It has a fixed number of columns, so its size does not depend on the journal, and the
+// shortest outage is still visible in a week.
+import { dateText } from "../text.ts";
+import { type Html, html } from "./html.ts";
+import type { Period } from "./replay.ts";
+import type { Tone } from "./tone.ts";
+
+/** A later layer covers an earlier one. */
+export interface Layer {
+  readonly fill: Fill;
+  /** Oldest first. */
+  readonly periods: readonly Period[];
+  /** For tooltips and screen readers. */
+  readonly title?: string;
+}
+
+type Fill = Tone | "plain";
+
+const COLUMNS = 400;
+/** For the newest periods of each layer. */
+const MAX_TOOLTIPS = 6;
+
+export function renderBar(
+  label: string,
+  layers: readonly Layer[],
+  window: Period,
+): Html {
+  const columns = new Array<Fill>(COLUMNS).fill("unknown");
+  for (const { fill, periods } of layers) {
+    for (const period of periods) {
+      const { start, end } = columnsOf(period, window);
+      columns.fill(fill, start, end);
+    }
+  }
+  // "unknown" is the background.
+  const fills: readonly Fill[] = ["plain", "good", "warning", "bad"];
+  const paths = fills
+    .filter((fill) => columns.includes(fill))
+    .map(
+      (fill) => html`<path class="${fill}" d="${outline(columns, fill)}" />`,
+    );
+  return html`<svg
+    class="bar"
+    role="img"
+    aria-label="${label}: ${describe(layers)}"
+    viewBox="0 0 ${COLUMNS} 1"
+    preserveAspectRatio="none"
+  >
+    ${paths}${layers.flatMap((layer) => renderTooltips(layer, window))}
+  </svg>`;
+}
+
+/** At least one column. `end` is exclusive. */
+function columnsOf(
+  { startMs, endMs }: Period,
+  window: Period,
+): { readonly start: number; readonly end: number } {
+  const columnMs = (window.endMs - window.startMs) / COLUMNS;
+  const first = Math.floor((startMs - window.startMs) / columnMs);
+  const start = Math.max(0, Math.min(first, COLUMNS - 1));
+  const end = Math.min(Math.ceil((endMs - window.startMs) / columnMs), COLUMNS);
+  return { start, end: Math.max(end, start + 1) };
+}
+
+/** SVG path data: a rectangle for each run of columns with this fill. */
+function outline(columns: readonly Fill[], fill: Fill): string {
+  const rectangles: string[] = [];
+  let start = columns.indexOf(fill);
+  while (start !== -1) {
+    let end = start + 1;
+    while (columns[end] === fill) end += 1;
+    rectangles.push(`M${start} 0H${end}V1H${start}z`);
+    start = columns.indexOf(fill, end);
+  }
+  return rectangles.join("");
+}
+
+function describe(layers: readonly Layer[]): string {
+  const counts = layers
+    .filter(({ title, periods }) => title !== undefined && periods.length > 0)
+    .map(({ title, periods }) => `${title} ${periods.length}×`);
+  return counts.join(", ") || "nothing to report";
+}
+
+function renderTooltips(
+  { title, periods }: Layer,
+  window: Period,
+): readonly Html[] {
+  if (title === undefined) return [];
+  return periods.slice(-MAX_TOOLTIPS).map((period) => {
+    const { start, end } = columnsOf(period, window);
+    const until =
+      period.endMs === window.endMs ? "now" : dateText(period.endMs);
+    const text = `${title}: ${dateText(period.startMs)} to ${until}`;
+    return html`<rect x="${start}" width="${end - start}" height="1"
+      ><title>${text}</title></rect
+    >`;
+  });
+}

@@ -1,0 +1,18 @@
+// Pages share the event loop with alerts and scrapes, so they are rendered in short steps.
+import { setTimeout as delay } from "node:timers/promises";
+
+/** A timer rather than `setImmediate`, because sending an alert takes several turns of the event loop. */
+export function giveWay(): Promise<void> {
+  return delay(1);
+}
+
+/** Yields `size` items at a time, and gives way before each batch. */
+export async function* inSteps<Item>(
+  items: readonly Item[],
+  size: number,
+): AsyncGenerator<readonly Item[]> {
+  for (let start = 0; start < items.length; start += size) {
+    await giveWay();
+    yield items.slice(start, start + size);
+  }
+}

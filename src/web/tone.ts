@@ -1,0 +1,18 @@
+import { type Html, html } from "./html.ts";
+
+/** Also the CSS class. */
+export type Tone = "good" | "warning" | "bad" | "unknown";
+
+/** For readers who cannot tell the colours apart. */
+export const symbols: Readonly<Record<Tone, string>> = {
+  good: "✓",
+  warning: "▲",
+  bad: "✕",
+  unknown: "?",
+};
+
+export function marked(tone: Tone, text: string): Html {
+  return html`<span class="marked ${tone}"
+    ><span aria-hidden="true">${symbols[tone]}&nbsp;</span>${text}</span
+  >`;
+}
