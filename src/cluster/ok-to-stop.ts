@@ -78,6 +78,12 @@ export function okToStop(
   const obstacle =
     agreeOnMembership(views, partition) ??
     requireQuorum(reports, partition, stopping);
+  if (
+    obstacle?.code === "membership-changing" ||
+    obstacle?.code === "ring-failing"
+  ) {
+    return requireEnoughNodes(partition, stopping) ?? obstacle;
+  }
   if (obstacle) return obstacle;
 
   const leaving = stopping.filter(({ isMember }) => isMember);
@@ -123,8 +129,9 @@ function findPartition(
 /** Votes mean nothing until all nodes with quorum see the same members. */
 function agreeOnMembership(
   all: readonly View[],
-  { views }: Partition,
+  partition: Partition,
 ): Verdict | undefined {
+  const { views } = partition;
   const changing: Verdict = {
     code: "membership-changing",
     reason: "nodes are joining or leaving.",
@@ -140,12 +147,11 @@ function agreeOnMembership(
     const advice = `${ASK_AGAIN} If it lasts, run "votequorum-exporter why".`;
     return { ...changing, reason: "cluster membership is stuck.", advice };
   }
-  if (
-    all.some(
-      ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
-    )
-  )
-    return changing;
+  const isSyncing = all.some(
+    ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
+  );
+  // Links that are down say more.
+  if (isSyncing) return requireLinks(partition) ?? changing;
 
   const memberships = views.map(({ quorum }) => memberIds(quorum));
   const overlap = (a: readonly number[], b: readonly number[]) =>
@@ -161,6 +167,18 @@ function agreeOnMembership(
     views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []),
   );
   return rings.size > 1 ? split : undefined;
+}
+
+/** Holds however a membership change ends. */
+function requireEnoughNodes(
+  partition: Partition,
+  stopping: readonly Voter[],
+): Verdict | undefined {
+  const others = partition.nodes.filter((node) => !stopping.includes(node));
+  if (couldBeQuorate(partition, others)) return undefined;
+  const votes = `${sumVotes(others)} of ${partition.quorum.expectedVotes} votes`;
+  const reason = `without ${listNames(stopping)}, at most ${votes} would remain.`;
+  return { code: "too-few-votes", reason };
 }
 
 function requireQuorum(

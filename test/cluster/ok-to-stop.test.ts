@@ -127,6 +127,8 @@ test("what this node alone knows to be a no is a no, whoever is unreachable", ()
   assert.match(ask("1", device(true), { 2: null }), /^unknown:/);
   assert.match(ask("1", device(false), { 2: device(true) }), /^yes:/);
   assert.match(ask("1", { members: [1, 2] }, { 2: null, 3: null }), /^no:/);
+  const syncing = { size: 2, quorum: { syncInProgress: true } };
+  assert.match(ask("1", syncing, { 2: null }), /^no: .*at most 1 of 2 votes/);
   // Without quorum here, it depends on whether the others can have it.
   assert.match(ask("1", { size: 2, members: [1] }, { 2: null }), /^no:/);
   assert.match(
