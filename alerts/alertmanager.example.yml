@@ -29,12 +29,18 @@ route:
             - matchers: ['source="node"']
               group_wait: 5s
               group_interval: 35s
-        # One ticket after a power failure, although some nodes boot minutes later than others.
+        # One ticket after a power failure, even if some nodes boot minutes later than others.
         - matchers: ['alertname="CorosyncNodeReset"']
           group_wait: 5m
-        # An Alertmanager that is down is one ticket, not one for each cluster.
+        # With two_node this may be a split brain, so it waits only long enough to include the other node's alert.
+        - matchers: ['alertname="CorosyncPeerVanished"']
+          group_wait: 10s
+          group_interval: 1m
+        # An Alertmanager or a webhook that is down is one ticket, not one per cluster.
         - matchers: ['alertname="VotequorumAlertsNotDelivered"']
           group_by: [alertname, alertmanager]
+        - matchers: ['alertname="VotequorumWebhookFailing"']
+          group_by: [alertname, kind, receiver]
 
 inhibit_rules:
   # The rule is not needed if the node has sent the alert itself.
@@ -49,11 +55,15 @@ inhibit_rules:
         'source="rules"',
       ]
     equal: [alertname, cluster_name, node_name]
-  # No pages for single nodes while the whole cluster is down or boots.
+  # No pages for single nodes while the whole cluster is down or booting.
   - source_matchers: ['alertname="CorosyncClusterDown"']
     target_matchers:
       ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
     equal: [cluster_name]
+  # No second ticket after 10 minutes for a node that its peer reported at once.
+  - source_matchers: ['alertname="CorosyncPeerVanished"']
+    target_matchers: ['alertname="CorosyncNodeLost"']
+    equal: [cluster_name, peer_name]
 
 receivers:
   - name: pager

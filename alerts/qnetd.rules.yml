@@ -22,7 +22,7 @@ groups:
           )
           unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
 
-      # One for all clusters of a host. votequorum.rules.yml has no CorosyncQdeviceNotVoting for them meanwhile.
+      # One alert for all clusters of a host. It replaces their CorosyncQdeviceNotVoting from votequorum.rules.yml.
       - alert: CorosyncQnetdDown
         expr: |
           count by (job, instance) (instance:corosync_qnetd_cluster:last == -1)

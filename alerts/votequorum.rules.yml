@@ -1,16 +1,23 @@
-# Alerts for corosync clusters, on the metrics of votequorum-exporter. Prometheus >= 2.42, scraping every 30 s or more often.
+# Alerts for corosync clusters, based on the metrics of votequorum-exporter. They need Prometheus 2.42 or newer and a
+# scrape interval of at most 30 s.
 #
-# Critical pages somebody: a node or a cluster has no quorum, or loses it with the next failure. Warning is a ticket,
-# after 10 minutes, so that reboots and restarts do not raise one.
+# Critical alerts page someone: a node or a cluster has no quorum, or is one failure away from losing it. Warnings are
+# tickets. Most of them wait 10 minutes, so that reboots and restarts do not raise one.
 #
-# cluster_name must be unique within one Prometheus, and all nodes of a cluster must be targets of the same one.
-# node_name is the affected node, so one silence covers all alerts of a node.
+# cluster_name must be unique within one Prometheus, and the same Prometheus must scrape all nodes of a cluster.
+# node_name is the affected node, so one silence covers all alerts about a node.
+#
+# Two patterns recur:
+# - `unless (OTHER_ALERT unless THIS_ALERT)` keeps an alert from starting while another one covers the same fault. If it
+#   is already firing it continues, because it would otherwise be reported as resolved.
+# - `increase(x) and max_over_time(x) > min_over_time(x)` requires that the counter really changed. VictoriaMetrics takes
+#   the first value of a new series for an increase.
 groups:
   - name: corosync
     interval: 15s
     rules:
       # The cluster of each target. Kept from the last scrape while the target is down, until it is removed from the
-      # configuration. last_over_time covers a downtime of Prometheus itself.
+      # configuration. last_over_time covers an outage of Prometheus itself.
       - record: instance:votequorum_cluster:last
         expr: |
           (
@@ -32,7 +39,7 @@ groups:
               "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
           )
 
-      # No node reports quorum. Ends as soon as one does, so that it pages nobody when a silence for planned work ends.
+      # No node reports quorum. Resolves as soon as one does, so that nobody is paged when a maintenance silence expires.
       - alert: CorosyncClusterDown
         expr: |
           group by (cluster_name) (instance:votequorum_cluster:last)
@@ -50,9 +57,15 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
 
       # A node that loses quorum sends this alert itself (source="node"). The rule covers nodes that boot without quorum or
-      # cannot reach Alertmanager. 1m, because every node boots without quorum.
+      # cannot reach Alertmanager. It waits a minute because every node boots without quorum. In a cold start the first
+      # nodes wait longer than that, and their last scrape can still say "no quorum" when CorosyncClusterDown resolves.
       - alert: CorosyncQuorumLost
-        expr: max by (cluster_name, node_name) (votequorum_quorate{cluster_name!=""}) == 0
+        expr: |
+          max by (cluster_name, node_name) (votequorum_quorate{cluster_name!=""}) == 0
+          unless on (cluster_name) (
+            ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+            unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
+          )
         for: 1m
         labels: { severity: critical, source: rules }
         annotations:
@@ -69,7 +82,7 @@ groups:
           description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
-      # All nodes that answer have quorum, but the next failure stops the cluster. One missing voter is only a ticket. Small
+      # All reachable nodes have quorum, but the next failure stops the cluster. One missing voter is only a ticket. Small
       # clusters that never tolerate a failure are not affected, because no voter is missing. Not while the last nodes boot
       # after the whole cluster was down, and not for the halves of a split brain, which must not be connected.
       - alert: CorosyncQuorumAtRisk
@@ -95,11 +108,8 @@ groups:
           description: "Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
-  # Evaluated every minute, which halves the load of Prometheus. Tickets can wait.
-  - name: corosync-tickets
-    interval: 1m
-    rules:
-      # No node sees it as a member. A node that is cut off but answers sees itself: that is CorosyncQuorumLost.
+      # No node sees it as a member. A node that is cut off but still scraped sees itself: that is CorosyncQuorumLost.
+      # This ticket is in the fast group so that it resolves before CorosyncPeerVanished, which inhibits it.
       - alert: CorosyncNodeLost
         expr: max by (cluster_name, peer_name) (votequorum_node_state{state="member"}) == 0
         for: 10m
@@ -109,10 +119,17 @@ groups:
           description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
+  # Tickets can wait, and evaluating them once a minute halves the load on Prometheus.
+  - name: corosync-tickets
+    interval: 1m
+    rules:
       # The loss ended before any Alertmanager accepted the alert. Not if a rule has already reported the node.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
-          max by (cluster_name, node_name) (increase(votequorum_alerts_missed_total[1h])) > 0
+          max by (cluster_name, node_name) (
+            increase(votequorum_alerts_missed_total[1h]) > 0
+            and max_over_time(votequorum_alerts_missed_total[1h]) > min_over_time(votequorum_alerts_missed_total[1h])
+          )
           unless on (cluster_name, node_name)
             last_over_time(ALERTS{alertname=~"CorosyncNodeLost|CorosyncQuorumLost", alertstate="firing"}[1h])
         labels: { severity: warning }
@@ -121,7 +138,7 @@ groups:
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum in the last hour, and regained it before any Alertmanager accepted its alert."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
 
-      # qnetd.rules.yml, if loaded, has the cause when no node of the cluster is connected to the quorum device.
+      # qnetd.rules.yml, if loaded, reports the cause when no node of the cluster is connected to the quorum device.
       - alert: CorosyncQdeviceNotVoting
         expr: |
           count by (cluster_name) (corosync_qdevice_configured == 1 and votequorum_qdevice_cast_vote == 0)
@@ -133,8 +150,8 @@ groups:
           description: "The quorum device of cluster {{ $labels.cluster_name }} is not voting for {{ $value }} of its nodes."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
-      # Disconnected for a node that sees the other one as a member, over another link, and connected for none. A link that
-      # came up within 5 minutes is flapping, even if each scrape finds it down.
+      # The node is still a member over another link, but no peer is connected to it over this one. A link that came up in
+      # the last 5 minutes is flapping, even if every scrape finds it down.
       - alert: CorosyncLinkDown
         expr: |
           min by (cluster_name, peer_name, link) (
@@ -150,13 +167,31 @@ groups:
           description: "No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
-      # The node whose link most other nodes see flapping. With two nodes, or one bad path, it is both. They do not count
-      # all flaps at the same time: `for` waits until they agree.
+      # corosync 2 has redundant rings instead of knet links. It marks a ring as faulty on all nodes, whichever caused it.
+      - alert: CorosyncRingFaulty
+        expr: max by (cluster_name, ring) (corosync_rrp_ring_faulty) == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A redundant ring of a cluster is faulty.
+          description: "Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster_name }} as faulty. The cluster now depends on its other ring."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
+
+      # How many peers see a node's link flapping. A reboot takes a link down once, so 5 times is no planned work.
+      - record: link:corosync_knet_flapping_peers:count
+        expr: |
+          count by (cluster_name, peer_name, link) (
+            increase(corosync_knet_link_down_total[15m]) >= 5
+            and max_over_time(corosync_knet_link_down_total[15m]) > min_over_time(corosync_knet_link_down_total[15m])
+          )
+
+      # Names the node that the most peers see flapping. With two nodes, or one bad path, that is both ends. Peers do not
+      # count each flap at the same moment, so `for` waits until they agree.
       - alert: CorosyncLinkFlapping
         expr: |
-          count by (cluster_name, peer_name, link) (increase(corosync_knet_link_down_total[15m]) >= 5)
+          link:corosync_knet_flapping_peers:count
           == on (cluster_name, link) group_left
-          max by (cluster_name, link) (count by (cluster_name, peer_name, link) (increase(corosync_knet_link_down_total[15m]) >= 5))
+          max by (cluster_name, link) (link:corosync_knet_flapping_peers:count)
         for: 2m
         labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
         annotations:
@@ -184,12 +219,135 @@ groups:
 
       # Each pause took most of a token timeout. After a full one, the other nodes exclude this node.
       - alert: CorosyncNotScheduled
-        expr: max by (cluster_name, node_name) (increase(corosync_scheduling_pauses_total[1h])) >= 3
+        expr: |
+          max by (cluster_name, node_name) (
+            increase(corosync_scheduling_pauses_total[1h]) >= 3
+            and max_over_time(corosync_scheduling_pauses_total[1h]) > min_over_time(corosync_scheduling_pauses_total[1h])
+          )
         labels: { severity: warning }
         annotations:
           summary: Corosync is repeatedly starved of CPU time.
           description: "Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times in the last hour."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
+
+      # ---- Early warnings, for exporters 0.2.0 and newer -------------------------------------------------------------
+      # One bad cable flaps, loses pings, causes retransmits and delays the token. Only the most specific alert starts.
+
+      # The share of lost pings, only for paths that lose some. A path is one link from node_name to peer_name.
+      # 1%: a healthy network loses none, and every lost token stalls the cluster for a quarter of the token timeout.
+      # 3 pings: one can be in flight, and with a long token timeout a single ping is more than 1%.
+      - record: path:corosync_knet_lossy:ratio
+        expr: |
+          max by (cluster_name, node_name, peer_name, link) (
+            (increase(corosync_knet_link_pings_sent_total[5m]) - increase(corosync_knet_link_pings_answered_total[5m]) >= 3)
+            / increase(corosync_knet_link_pings_sent_total[5m]) >= 0.01
+          )
+
+      # The round-trip time, only for paths that are much slower than usual, so that a stretched cluster is not slow.
+      # Usual is knet's long-term average 6 hours ago, before a nightly backup began, or else its recent minimum.
+      # Twice the usual: more than the jitter of a long-distance link.
+      # Plus 5 ms: Proxmox VE's limit for a LAN, and well above the measuring error of 2 ms.
+      - record: path:corosync_knet_slow:seconds
+        expr: |
+          max by (cluster_name, node_name, peer_name, link) (
+            corosync_knet_link_recent_latency_seconds > 0.005 + 2 * (
+              corosync_knet_link_latency_seconds offset 6h > 0
+              or min_over_time(corosync_knet_link_latency_seconds[30m]) > 0
+            )
+          )
+
+      # Loss is random, so minutes are counted: with `for`, one good minute would restart the wait or resolve the alert.
+      - record: path:corosync_knet_degraded:minutes
+        expr: |
+          count_over_time(
+            group by (cluster_name, node_name, peer_name, link) (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)[20m:1m]
+          )
+
+      # Names the node that the most degraded paths lead to. With two nodes, or one bad path, that is both ends.
+      # 5 and 10 minutes: a crash or a short outage loses a few pings at once, which stay in the loss ratio for 5 minutes.
+      # One such event names no node, and two raise no alert.
+      - alert: CorosyncLinkDegraded
+        expr: |
+          count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
+          == on (cluster_name, link) group_left
+          max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
+          and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
+          unless on (cluster_name, link) (
+            last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
+            unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
+          )
+        labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
+        annotations:
+          summary: A link to a cluster node is losing packets or is slow.
+          description: |-
+            {{ $link := printf "{cluster_name=%q,peer_name=%q,link=%q}" $labels.cluster_name $labels.peer_name $labels.link -}}
+            Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} has been degraded for 10 minutes or more.
+            {{- with query (printf "round(100 * max(max_over_time(path:corosync_knet_lossy:ratio%s[20m])))" $link) }} It lost up to {{ . | first | value }}% of its pings.{{ end }}
+            {{- with query (printf "round(1000 * max(max_over_time(path:corosync_knet_slow:seconds%s[20m])))" $link) }} Its round-trip time rose to {{ . | first | value }} ms.{{ end }}
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
+
+      # Retransmits per message, only for clusters that have many. A node resends for others, so no node can be named.
+      # 1%: as for pings. 3 messages: in a quiet cluster, a single one is more than 1%.
+      # Retransmits are normal while a node joins or leaves.
+      - record: cluster:corosync_totem_retransmitting:ratio
+        expr: |
+          (sum by (cluster_name) (increase(corosync_totem_retransmits_total[2m])) >= 3)
+          / (max by (cluster_name) (increase(corosync_totem_messages_received_total[2m])) > 0) >= 0.01
+          unless on (cluster_name) increase(votequorum_total_votes_changes_total[3m]) > 0
+
+      # Catches what pings miss: the loss of large packets only, and transports other than knet. It waits as long as
+      # CorosyncLinkDegraded, and leaves the fault to that alert if a path has been degraded for most of that time.
+      - alert: CorosyncRetransmitting
+        expr: |
+          max_over_time(cluster:corosync_totem_retransmitting:ratio[20m])
+          and count_over_time(cluster:corosync_totem_retransmitting:ratio[20m:1m]) > 10
+          unless on (cluster_name) (
+            (
+              path:corosync_knet_degraded:minutes > 5
+              or last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
+            )
+            unless on (cluster_name) ALERTS{alertname="CorosyncRetransmitting", alertstate="firing"}
+          )
+        labels: { severity: warning }
+        annotations:
+          summary: A cluster is constantly retransmitting messages.
+          description: "Cluster {{ $labels.cluster_name }} has been retransmitting up to {{ humanizePercentage $value }} of its messages for 10 minutes or more. Packets between its nodes are being lost."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
+
+      # The longest wait for the token in the last 5 minutes, as a share of its timeout; 0 if it was under a quarter.
+      - record: cluster:corosync_totem_token_gap:max_ratio
+        expr: max by (cluster_name) (corosync_totem_token_longest_gap_seconds / corosync_totem_token_timeout_seconds)
+
+      # Half the timeout: an idle ring holds the token for a fifth of it, and resending a lost token takes another
+      # quarter, so a single lost packet stays below. 3 times: one or two can be a live migration or a switch failover.
+      # A token that timed out counts at once, because only luck kept the members together.
+      # `for` gives the more specific alerts time to start.
+      - alert: CorosyncTokenLate
+        expr: |
+          round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
+          and on (cluster_name) (
+            increase(corosync_totem_token_gaps_total{over="0.5"}[1h]) >= 3
+            or increase(corosync_totem_token_gaps_total{over="1"}[1h]) > 0
+          )
+          unless on (cluster_name) (
+            (
+              path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)
+              or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
+              or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
+            )
+            unless on (cluster_name) ALERTS{alertname="CorosyncTokenLate", alertstate="firing"}
+          )
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A cluster stalled and came close to losing a node.
+          description: |-
+            {{ if ge $value 100.0 -}}
+            Cluster {{ $labels.cluster_name }} lost its token in the last hour, and re-formed with the same members.
+            {{- else -}}
+            The token of cluster {{ $labels.cluster_name }} was late several times in the last hour.
+            {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
       # ---- The exporter itself ---------------------------------------------------------------------------------------
 
@@ -226,6 +384,16 @@ groups:
           summary: A cluster node cannot reach an Alertmanager.
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
+
+      # A webhook is only requested when there is something to send, so this fires until the next request succeeds.
+      - alert: VotequorumWebhookFailing
+        expr: min by (cluster_name, node_name, kind, receiver) (votequorum_receiver_healthy{kind!="alertmanager"}) == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A cluster node cannot reach a webhook or heartbeat URL.
+          description: "The last request from node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} to the {{ $labels.kind }} at {{ $labels.receiver }} failed."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
 
       - alert: VotequorumJournalFailing
         expr: max by (cluster_name, node_name) (increase(votequorum_journal_errors_total[5m])) > 0
