@@ -1,28 +1,34 @@
 // Incidents with the expected notifications. Steps are commands of the lab, and:
 //   wait SECONDS
 //   lost N    wait until node N has no quorum; the time to a page starts here
+import type { ClusterOptions } from "../../lab/cluster.ts";
+import { PROFILES } from "../../lab/profiles.ts";
 import { END_AFTER_MS } from "../../src/alerting/alert.ts";
+
+/** An expected number of notifications. */
+export type Count = number | { readonly min: number; readonly max: number };
 
 export interface Incident {
   readonly name: string;
   readonly what: string;
-  /** Default 5. */
-  readonly nodes?: number;
-  readonly qdevice?: true;
-  /** Two corosync networks instead of one. */
-  readonly twoRings?: true;
+  /** Default: 5 nodes with the lab's short timers. */
+  readonly cluster?: ClusterOptions;
   /** Default 2. */
   readonly alertmanagers?: 1 | 3;
+  /** Commands for the nodes before corosync starts. */
+  readonly setup?: readonly string[];
   readonly steps: readonly string[];
-  /** Number of firing notifications, or minimum and maximum. */
-  readonly pages: number | readonly [number, number];
-  readonly tickets: number | readonly [number, number];
-  /** Number of resolved notifications, if relevant. */
-  readonly resolved?: number | readonly [number, number];
+  /** Firing notifications. */
+  readonly pages: Count;
+  readonly tickets: Count;
+  /** Resolved pages, if relevant. */
+  readonly resolved?: Count;
   /** Maximum seconds from `lost`, or from the first step, to each page. */
   readonly within?: readonly number[];
   /** Exactly the nodes in the first page. */
   readonly names?: readonly string[];
+  /** Exactly the alerts in the first ticket, each as its name followed by its node, if it has one. */
+  readonly firstTicket?: readonly string[];
 }
 
 // Alertmanager notifies within group_interval.
@@ -32,6 +38,15 @@ const restart = ["kill alertmanagers", "wait 3", "start alertmanagers"];
 
 /** The ticket about a reset has a long group_wait. */
 const untilTicket = "wait 390";
+
+/** Early warnings need 11 bad minutes, then an evaluation and group_wait. A second ticket would follow soon after. */
+const untilEarlyWarning = "wait 960";
+
+/** CorosyncTokenLate waits 5 minutes, then an evaluation and group_wait. */
+const untilTokenTicket = "wait 480";
+
+/** The token timeout is 3.65 s. */
+const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
 
 const fiveNodes = [1, 2, 3, 4, 5];
 
@@ -68,8 +83,8 @@ export const incidents: readonly Incident[] = [
     name: "fenced",
     what: "one node isolated, powered off by its watchdog 2 s later, back after 4 min",
     steps: [
-      ...["cut 1", "lost 1", "wait 2", "off 1", "wait 240"],
-      ...["boot 1", untilTicket],
+      "cut 1", "lost 1", "wait 2", "off 1", "wait 240",
+      "boot 1", untilTicket,
     ],
     pages: 1,
     within: [10],
@@ -80,8 +95,8 @@ export const incidents: readonly Incident[] = [
     name: "fenced-for-long",
     what: "the same, back after 13 min",
     steps: [
-      ...["cut 1", "lost 1", "wait 2", "off 1", "wait 780"],
-      ...["boot 1", untilTicket],
+      "cut 1", "lost 1", "wait 2", "off 1", "wait 780",
+      "boot 1", untilTicket,
     ],
     pages: 1,
     within: [10],
@@ -92,8 +107,8 @@ export const incidents: readonly Incident[] = [
     name: "fenced-unreachable",
     what: "the same, and it cannot reach Alertmanager",
     steps: [
-      ...["unplug 1", "lost 1", "wait 2", "off 1", "wait 780"],
-      ...["boot 1", untilTicket],
+      "unplug 1", "lost 1", "wait 2", "off 1", "wait 780",
+      "boot 1", untilTicket,
     ],
     pages: 0,
     tickets: 2,
@@ -122,7 +137,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "rolling-reboot-3",
     what: "every node of 3 rebooted in turn, 4 min each",
-    nodes: 3,
+    cluster: { nodes: 3, },
     steps: [...[1, 2, 3].flatMap((node) => reboot(node, 240)), "wait 120"],
     pages: 0,
     tickets: 0,
@@ -149,8 +164,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "qnetd",
     what: "qnetd dead",
-    nodes: 4,
-    qdevice: true,
+    cluster: { nodes: 4, qdevice: true, },
     steps: ["kill qnetd", "wait 780"],
     pages: 0,
     tickets: 1,
@@ -158,8 +172,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "qnetd-and-node",
     what: "qnetd dead and a node dead, no margin left",
-    nodes: 4,
-    qdevice: true,
+    cluster: { nodes: 4, qdevice: true, },
     steps: ["kill qnetd", "wait 30", "off 4", "wait 240"],
     pages: 1,
     tickets: 0,
@@ -168,8 +181,8 @@ export const incidents: readonly Incident[] = [
     name: "switch",
     what: "the whole switch dead for 5 min",
     steps: [
-      ...["cut 1 2 3 4 5", "lost 1", "wait 300", "heal 1 2 3 4 5"],
-      ...["wait 180"],
+      "cut 1 2 3 4 5", "lost 1", "wait 300", "heal 1 2 3 4 5",
+      "wait 180",
     ],
     pages: 2,
     within: [10, 180],
@@ -179,15 +192,15 @@ export const incidents: readonly Incident[] = [
     name: "node-flapping",
     what: "one node flapping, 10 s down, 10 s up, 2 min",
     steps: [...flapping("1"), untilResolved],
-    pages: [1, 2],
-    tickets: [0, 1],
+    pages: { min: 1, max: 2 },
+    tickets: { min: 0, max: 1 },
   },
   {
     name: "switch-flapping",
     what: "the whole switch flapping, 10 s down, 10 s up, 2 min",
     steps: [...flapping("1 2 3 4 5"), untilResolved],
-    pages: [1, 2],
-    tickets: [0, 1],
+    pages: { min: 1, max: 2 },
+    tickets: { min: 0, max: 1 },
   },
   {
     name: "power",
@@ -199,11 +212,24 @@ export const incidents: readonly Incident[] = [
     tickets: 1,
   },
   {
+    name: "slow-cold-start",
+    what: "the whole cluster loses power, and its nodes boot 45 s apart",
+    steps: [
+      "off 1 2 3 4 5", "wait 180",
+      ...fiveNodes.flatMap((node) => [`boot ${node}`, "wait 45"]),
+      "wait 180",
+    ],
+    pages: 1,
+    within: [180],
+    resolved: 1,
+    tickets: 1,
+  },
+  {
     name: "prometheus-down",
     what: "Prometheus down while a node is isolated",
     steps: [
-      ...["kill prometheus", "cut 1", "lost 1", "wait 60", "heal 1"],
-      ...[untilResolved],
+      "kill prometheus", "cut 1", "lost 1", "wait 60", "heal 1",
+      untilResolved,
     ],
     pages: 1,
     within: [10],
@@ -214,18 +240,18 @@ export const incidents: readonly Incident[] = [
     name: "alertmanager-down",
     what: "Alertmanager down for 3 min while a node is isolated and healed",
     steps: [
-      ...["kill alertmanagers", "cut 1", "lost 1", "wait 60", "heal 1"],
-      ...["wait 120", "start alertmanagers", "wait 240"],
+      "kill alertmanagers", "cut 1", "lost 1", "wait 60", "heal 1",
+      "wait 120", "start alertmanagers", "wait 240",
     ],
-    pages: [0, 1],
-    tickets: [0, 1],
+    pages: { min: 0, max: 1 },
+    tickets: { min: 0, max: 1 },
   },
   {
     name: "again",
     what: "the same node loses quorum again 80 s after the first loss ended, for 2 min",
     steps: [
-      ...["cut 1", "lost 1", "wait 30", "heal 1", "wait 80"],
-      ...["cut 1", "lost 1", "wait 120", "heal 1", untilResolved],
+      "cut 1", "lost 1", "wait 30", "heal 1", "wait 80",
+      "cut 1", "lost 1", "wait 120", "heal 1", untilResolved,
     ],
     pages: 2,
     within: [10, 20],
@@ -234,40 +260,40 @@ export const incidents: readonly Incident[] = [
   {
     name: "fenced-and-restart",
     what: "a node is fenced, and Alertmanager is restarted while it is off",
-    nodes: 3,
+    cluster: { nodes: 3, },
     alertmanagers: 1,
     steps: [
-      ...["cut 1", "lost 1", "wait 10", "off 1", "wait 30"],
-      ...["stop alertmanagers", "start alertmanagers", "wait 30"],
-      ...["boot 1", untilTicket],
+      "cut 1", "lost 1", "wait 10", "off 1", "wait 30",
+      "stop alertmanagers", "start alertmanagers", "wait 30",
+      "boot 1", untilTicket,
     ],
     pages: 1,
     resolved: 1,
     tickets: 1,
   },
   killed("before-page", "before the page", [
-    ...["wait 2", ...restart, "wait 90", "heal 1"],
+    "wait 2", ...restart, "wait 90", "heal 1",
   ]),
   killed("while-open", "while the page is open", [
-    ...["wait 45", ...restart, "wait 45", "heal 1"],
+    "wait 45", ...restart, "wait 45", "heal 1",
   ]),
   killed("before-end", "just before the end", [
-    ...["wait 60", "heal 1", "wait 28", ...restart],
+    "wait 60", "heal 1", "wait 28", ...restart,
   ]),
   killed("after-end", "just after the end", [
-    ...["wait 60", "heal 1", "wait 35", ...restart],
+    "wait 60", "heal 1", "wait 35", ...restart,
   ]),
   killed("minute-later", "a minute after the end", [
-    ...["wait 60", "heal 1", "wait 95", ...restart],
+    "wait 60", "heal 1", "wait 95", ...restart,
   ]),
   {
     name: "three-alertmanagers",
     what: "eight incidents with three Alertmanagers",
-    nodes: 3,
+    cluster: { nodes: 3, },
     alertmanagers: 3,
     steps: [1, 2, 3, 1, 2, 3, 1, 2].flatMap((node, index) => [
-      ...[`cut ${node}`, `lost ${node}`, `wait ${35 + 5 * index}`],
-      ...[`heal ${node}`, "wait 130"],
+      `cut ${node}`, `lost ${node}`, `wait ${35 + 5 * index}`,
+      `heal ${node}`, "wait 130",
     ]),
     pages: 8,
     resolved: 8,
@@ -275,8 +301,8 @@ export const incidents: readonly Incident[] = [
   },
   {
     name: "no-path",
-    what: "two nodes cannot reach each other, a third one reaches both: memberships form without end",
-    nodes: 3,
+    what: "two nodes cannot reach each other, a third one reaches both: membership is stuck",
+    cluster: { nodes: 3, },
     steps: [
       "on 1 ip route add blackhole 10.0.0.3/32",
       "on 3 ip route add blackhole 10.0.0.1/32",
@@ -286,15 +312,15 @@ export const incidents: readonly Incident[] = [
       untilResolved,
     ],
     // The node that is left alone loses quorum.
-    pages: [1, 2],
+    pages: { min: 1, max: 2 },
     within: [60],
-    resolved: [1, 2],
+    resolved: { min: 1, max: 2 },
     tickets: 0,
   },
   {
     name: "link-flapping",
     what: "one of two links goes down for 2 s again and again",
-    twoRings: true,
+    cluster: { nodes: 5, twoRings: true, },
     steps: [...flappingLink("ring1", 20, { down: 2, up: 13 }), "wait 120"],
     pages: 0,
     tickets: 1,
@@ -306,7 +332,125 @@ export const incidents: readonly Incident[] = [
     pages: 0,
     tickets: 1,
   },
+  {
+    name: "two-node-off",
+    what: "two_node: the other node loses power, back after 13 min",
+    cluster: PROFILES.D,
+    steps: ["off 2", "wait 780", "boot 2", "wait 150"],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncPeerVanished node1"],
+  },
+  {
+    name: "two-node-split",
+    what: "two_node: both nodes keep quorum without each other for 3 min",
+    cluster: PROFILES.D,
+    steps: ["cut 2", "wait 180", "heal 2", untilResolved],
+    pages: 1,
+    resolved: 1,
+    tickets: 1,
+    firstTicket: ["CorosyncPeerVanished node1", "CorosyncPeerVanished node2"],
+  },
+  {
+    name: "two-node-reboot",
+    what: "two_node: both nodes rebooted in turn",
+    cluster: PROFILES.D,
+    steps: [...reboot(1, 75), ...reboot(2, 75), "wait 60"],
+    pages: 0,
+    tickets: 0,
+  },
+  {
+    name: "token-late",
+    what: "the token is late by more than half its timeout three times",
+    cluster: { ...defaultTimers, totem: { token: 10_000 } },
+    steps: ["traffic 1", ...[1, 2, 3].flatMap(() => pause(7)), untilTokenTicket],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncTokenLate"],
+  },
+  {
+    name: "token-lost",
+    what: "the token is lost once, and the same members meet again",
+    cluster: { ...defaultTimers, totem: { token: 10_000 } },
+    steps: [...pause(13), untilTokenTicket],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncTokenLate"],
+  },
+  {
+    name: "link-lossy",
+    what: "a node's link loses 3% of its packets without going down",
+    // By default, a single lost ping can take a link down, which is the next incident.
+    cluster: { ...defaultTimers, totem: { "interface.0.knet_ping_interval": 900, "interface.0.knet_ping_timeout": 5000 } },
+    steps: ["traffic 1", "loss 3% 3", untilEarlyWarning],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncLinkDegraded node3"],
+  },
+  {
+    name: "link-very-lossy",
+    what: "one of two links loses 15% of its packets, and flaps",
+    cluster: { ...defaultTimers, twoRings: true },
+    steps: ["traffic 1", "loss 15% 3 ring0", untilEarlyWarning],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncLinkFlapping node3"],
+  },
+  {
+    name: "link-slow",
+    what: "a node's link becomes 20 ms slower",
+    cluster: defaultTimers,
+    steps: ["delay 20ms 3", untilEarlyWarning],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncLinkDegraded node3"],
+  },
+  {
+    name: "retransmits",
+    what: "a node misses every tenth large packet, while pings get through",
+    cluster: defaultTimers,
+    steps: [
+      "traffic 1",
+      "on 3 nft add table inet fault",
+      "on 3 nft 'add chain inet fault input { type filter hook input priority 0; }'",
+      "on 3 nft add rule inet fault input udp dport 5405 meta length gt 400 numgen inc mod 10 0 drop",
+      untilEarlyWarning,
+    ],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncRetransmitting"],
+  },
+  {
+    name: "stretched",
+    what: "one node has always been 20 ms away",
+    cluster: defaultTimers,
+    setup: ["delay 20ms 3"],
+    steps: [...reboot(1, 30), untilEarlyWarning],
+    pages: 0,
+    tickets: 0,
+  },
+  {
+    name: "healthy-hour",
+    what: "an hour of message load, with four rolling reboots",
+    cluster: { ...defaultTimers, twoRings: true },
+    steps: [
+      "traffic 1 2 3",
+      "wait 900",
+      ...[75, 20, 150, 45].flatMap((seconds) => [
+        ...[1, 2, 3].flatMap((node) => [...reboot(node, seconds), `traffic ${node}`]),
+        "wait 240",
+      ]),
+      "wait 540",
+    ],
+    pages: 0,
+    tickets: 0,
+  },
 ];
+
+/** Pauses the host of node 2. */
+function pause(seconds: number): readonly string[] {
+  return ["pause 2", `wait ${seconds}`, "resume 2", "wait 30"];
+}
 
 function reboot(node: number, seconds: number): readonly string[] {
   return [`shutdown ${node}`, `wait ${seconds}`, `boot ${node}`, "wait 30"];
@@ -321,7 +465,7 @@ function killed(
   return {
     name: `killed-${name}`,
     what: `Alertmanager killed and started again ${when}`,
-    nodes: 3,
+    cluster: { nodes: 3, },
     alertmanagers: 1,
     steps: ["cut 1", "lost 1", ...steps, untilResolved],
     pages: 1,
@@ -336,13 +480,13 @@ export function flappingLink(
   { down, up }: Readonly<Record<"down" | "up", number>>,
 ): readonly string[] {
   return Array.from({ length: times }, () => [
-    ...[`on 2 ip link set ${network} down`, `wait ${down}`],
-    ...[`on 2 ip link set ${network} up`, `wait ${up}`],
+    `on 2 ip link set ${network} down`, `wait ${down}`,
+    `on 2 ip link set ${network} up`, `wait ${up}`,
   ]).flat();
 }
 
 function flapping(nodes: string): readonly string[] {
   return Array.from({ length: 6 }, () => [
-    ...[`cut ${nodes}`, "wait 10", `heal ${nodes}`, "wait 10"],
+    `cut ${nodes}`, "wait 10", `heal ${nodes}`, "wait 10",
   ]).flat();
 }

@@ -4,11 +4,17 @@ import { type Incident, incidents } from "./incidents.ts";
 import { play } from "./play.ts";
 
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes.
-Prints what people would get beside what they should. All of them take about an hour.
+Prints the notifications next to the expected ones. Playing all of them takes about two hours.
 Usage: npm run incidents -- [--parallel=N] [NAME …]
-  --parallel=N   how many at once, default 4; each is a cluster of 5 nodes
+  --parallel=N   how many at once, default 4; each is a cluster of up to 5 nodes
 ${incidents.map(({ name, what }) => `  ${name.padEnd(20)} ${what}`).join("\n")}
 `;
+
+interface Result {
+  readonly isRight: boolean;
+  /** The outcome in one line. */
+  readonly line: string;
+}
 
 async function main(argv: readonly string[]): Promise<number> {
   const { values, positionals: names } = parseArgs({
@@ -20,7 +26,8 @@ async function main(argv: readonly string[]): Promise<number> {
     },
   });
   const unknown = names.find((name) => !incidents.some(isCalled(name)));
-  if (values.help || unknown !== undefined) {
+  const parallel = Number(values.parallel);
+  if (values.help || unknown !== undefined || !(parallel >= 1)) {
     process.stdout.write(HELP);
     return values.help ? 0 : 2;
   }
@@ -28,20 +35,20 @@ async function main(argv: readonly string[]): Promise<number> {
   const waiting = incidents
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .sort((a, b) => secondsOf(b) - secondsOf(a));
-  const results = new Map<string, string>();
+  const results = new Map<string, Result>();
   async function playNext(): Promise<void> {
     const incident = waiting.shift();
     if (incident === undefined) return;
     results.set(incident.name, await playAndPrint(incident));
     await playNext();
   }
-  await Promise.all(Array.from({ length: Number(values.parallel) }, playNext));
+  await Promise.all(Array.from({ length: parallel }, playNext));
   const table = incidents.flatMap(({ name }) => {
     const result = results.get(name);
-    return result === undefined ? [] : `${name.padEnd(22)} ${result}\n`;
+    return result === undefined ? [] : `${name.padEnd(22)} ${result.line}\n`;
   });
   process.stdout.write(`\n${table.join("")}`);
-  return [...results.values()].every((one) => one.startsWith("ok")) ? 0 : 1;
+  return [...results.values()].every(({ isRight }) => isRight) ? 0 : 1;
 }
 
 function secondsOf({ steps }: Incident): number {
@@ -55,21 +62,21 @@ function isCalled(name: string) {
   return (incident: Incident) => incident.name === name;
 }
 
-/** Returns the outcome in one line. */
-async function playAndPrint(incident: Incident): Promise<string> {
+async function playAndPrint(incident: Incident): Promise<Result> {
   const { name, what } = incident;
-  let result: string;
+  let result: Result;
   let notifications: readonly string[] = [];
   try {
     const played = await play(incident);
     const { wrong, summary } = played;
-    const verdict = wrong.length === 0 ? "ok" : `WRONG: ${wrong.join(", ")}`;
-    result = `${verdict}: ${summary}`;
+    const isRight = wrong.length === 0;
+    const verdict = isRight ? "ok" : `WRONG: ${wrong.join(", ")}`;
+    result = { isRight, line: `${verdict}: ${summary}` };
     ({ notifications } = played);
   } catch (error) {
-    result = `FAILED: ${String(error)}`;
+    result = { isRight: false, line: `FAILED: ${String(error)}` };
   }
-  const lines = [`${name}: ${what}`, `  ${result}`, ...notifications];
+  const lines = [`${name}: ${what}`, `  ${result.line}`, ...notifications];
   process.stdout.write(`\n${lines.join("\n")}\n`);
   return result;
 }

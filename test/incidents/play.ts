@@ -3,30 +3,25 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { startCluster } from "../../lab/cluster.ts";
 import { perform } from "../../lab/commands.ts";
 import { startExporters } from "../../lab/exporter.ts";
-import { type Notification, startMonitoring } from "../../lab/monitoring.ts";
+import { startMonitoring } from "../../lab/monitoring.ts";
 import { until } from "../../lab/until.ts";
 import type { Incident } from "./incidents.ts";
-
-export interface Outcome {
-  /** Differences from the expected result. */
-  readonly wrong: readonly string[];
-  /** "pages 1 (expected 1), tickets 0 (expected 0)" */
-  readonly summary: string;
-  /** All notifications with time and text. */
-  readonly notifications: readonly string[];
-}
+import { judge, type Outcome } from "./judge.ts";
 
 /** @param speed divides the durations in rules and routes, but not those of the incident */
 export async function play(incident: Incident, speed = 1): Promise<Outcome> {
-  const { name: clusterName, nodes = 5, alertmanagers } = incident;
-  const { qdevice = false, twoRings = false } = incident;
-  const options = { nodes, clusterName, qdevice, twoRings };
-  await using cluster = await startCluster(options);
+  const { name: clusterName, alertmanagers } = incident;
+  await using cluster = await startCluster({ nodes: 5, ...incident.cluster, clusterName, start: false });
+  for (const step of incident.setup ?? []) {
+    await perform({ cluster, exporters: [], monitoring: undefined }, step);
+  }
+  await Promise.all(cluster.nodes.map((node) => node.boot()));
+  await cluster.untilComplete();
   const monitoring = await startMonitoring(cluster, speed, alertmanagers);
   const exporters = await startExporters(cluster, monitoring.flags);
   await until("Prometheus has scraped all nodes", async () => {
     const up = await monitoring.prometheus.query("votequorum_up == 1");
-    return up.length === nodes;
+    return up.length === cluster.nodes.length;
   });
   await sleep(30_000 / speed);
   const startMs = Date.now();
@@ -46,69 +41,5 @@ export async function play(incident: Incident, speed = 1): Promise<Outcome> {
     }
   }
   const { notifications } = monitoring.webhook;
-  return judge(incident, notifications, startMs, lossesMs);
-}
-
-function judge(
-  incident: Incident,
-  notifications: readonly Notification[],
-  startMs: number,
-  lossesMs: readonly number[],
-): Outcome {
-  const of = (receiver: string, status: string) =>
-    notifications.filter((one) => {
-      return one.receiver === receiver && one.status === status;
-    });
-  const pages = of("pager", "firing");
-  const wrong: string[] = [];
-  const counts = [
-    { what: "pages", got: pages.length, expected: incident.pages },
-    {
-      what: "resolved",
-      got: of("pager", "resolved").length,
-      expected: incident.resolved,
-    },
-    {
-      what: "tickets",
-      got: of("tickets", "firing").length,
-      expected: incident.tickets,
-    },
-  ].map(({ what, got, expected }) => {
-    if (expected === undefined) return `${what} ${got}`;
-    const [least, most] =
-      typeof expected === "number" ? [expected, expected] : expected;
-    if (got < least || got > most) wrong.push(what);
-    const range = least === most ? `${least}` : `${least} to ${most}`;
-    return `${what} ${got} (expected ${range})`;
-  });
-  const delays = pages.map(({ receivedMs }) => {
-    const sinceMs = lossesMs.filter((loss) => loss <= receivedMs).at(-1);
-    return (receivedMs - (sinceMs ?? startMs)) / 1000;
-  });
-  incident.within?.forEach((limit, index) => {
-    const delay = delays[index];
-    if (delay === undefined) return;
-    counts.push(`after ${delay.toFixed(1)} s (at most ${limit})`);
-    if (delay > limit) wrong.push(`page ${index + 1} is late`);
-  });
-  const named = pages[0]?.alerts.map(({ labels }) => labels["node_name"] ?? "");
-  if (incident.names !== undefined && named !== undefined) {
-    const names = [...new Set(named)].sort().join(", ");
-    if (names !== incident.names.join(", ")) wrong.push(`it names ${names}`);
-  }
-  return {
-    wrong,
-    summary: counts.join(", "),
-    notifications: notifications.map((one) => text(one, startMs)),
-  };
-}
-
-function text(notification: Notification, startMs: number): string {
-  const { receiver, status, alerts, receivedMs } = notification;
-  const seconds = ((receivedMs - startMs) / 1000).toFixed(0);
-  const lines = alerts.map(({ status: state, labels, annotations }) => {
-    const what = `${labels["alertname"] ?? ""} ${state}`;
-    return `      ${what}: ${annotations["description"] ?? ""}`;
-  });
-  return [`    ${seconds} s: ${receiver}, ${status}`, ...lines].join("\n");
+  return judge(incident, { notifications, startMs, lossesMs });
 }
