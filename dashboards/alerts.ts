@@ -1,38 +1,51 @@
 // The table of firing alerts on both dashboards.
 import { clusterLink, runbookLink } from "./dashboard.ts";
-import { type Json, table } from "./panels.ts";
+import type { Json } from "./fields.ts";
+import { table } from "./tables.ts";
 
-/** @param of a label matcher, such as cluster_name="shop" */
-export function firingAlerts(of: string): Json {
+/** @param clusters a label matcher, such as cluster_name="shop" */
+export function firingAlerts(clusters: string): Json {
   return table({
     title: "Firing alerts",
     description:
-      "Alerts of Prometheus' rules and CorosyncQuorumLost sent by the nodes, including silenced ones. Click an alert for its runbook. If a node was powered off before the next scrape, its alert is only in Alertmanager.",
+      "Alerts from Prometheus' rules, including silenced ones, and CorosyncQuorumLost from nodes that are still up. Other alerts that nodes send are only in Alertmanager. Click an alert to open its runbook.",
     columns: [
       { heading: "Alert", label: "alertname", link: runbookLink },
       { heading: "Cluster", label: "cluster_name", link: clusterLink },
-      // Empty for alerts about the whole cluster.
-      { heading: "Node", label: "node_name", noValue: "" },
+      { heading: "Node", label: "node_name" },
+      { heading: "Instance", label: "instance" },
       { heading: "Severity", label: "severity" },
-      { heading: "Since", expr: beginnings(of), unit: "dateTimeFromNow" },
+      { heading: "Since", expr: startTimes(clusters), unit: "dateTimeFromNow" },
     ],
     sortBy: "Severity",
     noValue: "None",
   });
 }
 
-/**
- * The start of each firing alert in milliseconds. Prometheus does not know the alerts that nodes send themselves, so these
- * are derived from the time of the quorum loss.
- */
-function beginnings(of: string): string {
+/** In milliseconds. */
+function startTimes(clusters: string): string {
   return `
-min by (alertname, cluster_name, node_name, severity) (
-  ALERTS_FOR_STATE{alertname=~"(Corosync|Votequorum).+", ${of}} and ignoring (alertstate) ALERTS{alertstate="firing"}
-  or label_replace(label_replace(
-    votequorum_last_quorum_loss_timestamp_seconds{${of}} > votequorum_last_quorum_gain_timestamp_seconds
-    and votequorum_quorate == 0
-    and on (cluster_name, node_name) votequorum_alerts_pending,
-    "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")
+min by (alertname, cluster_name, node_name, instance, severity) (
+  ${fromRules(clusters)}
+  or ${fromNodes(clusters)}
 ) * 1000`;
+}
+
+/** CorosyncQnetdDown has no cluster_name, because it covers all clusters of a quorum device. */
+function fromRules(clusters: string): string {
+  return `(
+    ALERTS_FOR_STATE{alertname=~"(Corosync|Votequorum).+", ${clusters}}
+    or ALERTS_FOR_STATE{alertname="CorosyncQnetdDown"} and on (job, instance) instance:corosync_qnetd_cluster:last{${clusters}}
+  ) and ignoring (alertstate) ALERTS{alertstate="firing"}`;
+}
+
+/** Prometheus does not see the alerts that nodes send, so this one is derived from the time of the quorum loss. */
+function fromNodes(clusters: string): string {
+  return `label_replace(label_replace(
+    min by (cluster_name, node_name) (
+      votequorum_last_quorum_loss_timestamp_seconds{${clusters}} > votequorum_last_quorum_gain_timestamp_seconds
+      and votequorum_quorate == 0
+      and on (cluster_name, node_name) votequorum_alerts_pending
+    ),
+    "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")`;
 }

@@ -2,7 +2,9 @@
 import { firingAlerts } from "./alerts.ts";
 import { type Dashboard, row } from "./dashboard.ts";
 import { details } from "./details.ts";
-import { colours, matrix, stat, table, timeline, zeroIsBad } from "./panels.ts";
+import { latency, packetLoss, tokenHeadroom } from "./early-signs.ts";
+import { colours, zeroIsBad } from "./fields.ts";
+import { stat, timeline } from "./panels.ts";
 import {
   clusterState,
   clusterStates,
@@ -10,29 +12,31 @@ import {
   count,
   counted,
   lastLosses,
-  OF,
+  THIS_CLUSTER,
   ofPeers,
 } from "./queries.ts";
+import { matrix, table } from "./tables.ts";
 
 export function clusterDashboard(): Dashboard {
   return {
     uid: "votequorum-cluster",
     title: "Corosync cluster",
     description:
-      "Quorum, missing nodes, partitions and probable causes for one cluster.",
+      "Quorum, missing nodes, partitions, early warnings and probable causes for one cluster.",
     isOfOneCluster: true,
     rows: [
       row(
         4,
-        [quorum, 7],
-        [missingNodes, 7],
-        [failuresTolerated, 5],
-        [lastLoss, 5],
+        { panel: quorum, width: 7 },
+        { panel: missingNodes, width: 7 },
+        { panel: failuresTolerated, width: 5 },
+        { panel: lastLoss, width: 5 },
       ),
-      row(9, [nodes, 14], [members, 10]),
-      row(6, [firingAlerts(OF), 24]),
-      row(9, [links, 14], [quorumDevice, 10]),
-      row(8, [causes, 24]),
+      row(9, { panel: nodes, width: 14 }, { panel: members, width: 10 }),
+      row(6, { panel: firingAlerts(THIS_CLUSTER), width: 24 }),
+      row(9, { panel: links, width: 14 }, { panel: quorumDevice, width: 10 }),
+      row(8, { panel: tokenHeadroom, width: 8 }, { panel: packetLoss, width: 8 }, { panel: latency, width: 8 }),
+      row(8, { panel: causes, width: 24 }),
       ...details,
     ],
   };
@@ -41,8 +45,9 @@ export function clusterDashboard(): Dashboard {
 const quorum = stat({
   title: "Quorum",
   description: clusterStatesExplained,
-  expr: clusterState(OF),
+  expr: clusterState(THIS_CLUSTER),
   states: clusterStates,
+  thresholds: { base: colours.unknown },
   isFilled: true,
   noValue: "Unknown",
 });
@@ -50,106 +55,108 @@ const quorum = stat({
 const missingNodes = stat({
   title: "Missing nodes",
   description:
-    "Nodes that are not members of the partition with quorum: they are off or cut off, or corosync does not run there.",
+    "Nodes that are not members of the partition with quorum: they are down or cut off, or corosync is not running on them.",
   expr: `
 (
-  max by (peer_name) (votequorum_node_state{${OF}, state="member"} and on (node_name) votequorum_quorate{${OF}} == 1)
-  or max by (peer_name) (votequorum_node_state{${OF}, state="member"})
+  max by (peer_name) (votequorum_node_state{${THIS_CLUSTER}, state="member"} and on (node_name) votequorum_quorate{${THIS_CLUSTER}} == 1)
+  or max by (peer_name) (votequorum_node_state{${THIS_CLUSTER}, state="member"})
 ) == 0
-or on () label_replace(max(votequorum_quorate{${OF}}) * 0 + 1, "peer_name", "none", "", "")
+or on () label_replace(max(votequorum_quorate{${THIS_CLUSTER}}) * 0 + 1, "peer_name", "None", "", "")
 or on () label_replace(vector(1), "peer_name", "Unknown", "", "")`,
   names: "{{peer_name}}",
-  limits: zeroIsBad,
+  thresholds: zeroIsBad,
 });
 
 const failuresTolerated = stat({
   title: "Failures tolerated",
   description:
     "How many nodes can fail at once without a quorum loss, starting with those that have the most votes. With 0, the next failure stops the cluster.",
-  expr: `max(votequorum_node_failures_tolerated{${OF}})`,
-  states: [[0, "0", colours.bad]],
+  expr: `max(votequorum_node_failures_tolerated{${THIS_CLUSTER}})`,
+  states: [{ value: 0, text: "0", colour: colours.bad }],
   noValue: "Unknown",
 });
 
 const lastLoss = stat({
-  title: "Last loss of quorum",
+  title: "Last quorum loss",
   description:
     "The last time that any node lost quorum. Booting without quorum is not a loss.",
-  expr: lastLosses(OF),
+  expr: lastLosses(THIS_CLUSTER),
   unit: "dateTimeFromNow",
-  states: [[0, "none known", colours.text]],
+  states: [{ value: 0, text: "None known", colour: colours.text }],
   noValue: "Unknown",
 });
 
+const BLOCKED = `votequorum_sync_blocked_seconds{${THIS_CLUSTER}}`;
+
+// The ranges keep a short outage visible in a view of a week, whose points are minutes apart.
 const nodes = timeline({
   title: "Quorum on each node",
   description:
-    "As reported by each node, or by the others if it does not answer. Services blocked: a change of members does not end. Down: no node sees it as a member. Not watched: it is a member, but its exporter does not answer. No answer: no node answers.",
+    "As reported by each node, or by the others if it is unreachable. Services blocked: cluster membership is stuck. Down: no node sees it as a member. Not monitored: it is a member, but its exporter is not responding. No response: no node reports anything.",
   expr: `
-(max by (node_name) (votequorum_sync_blocked_seconds{${OF}}) > 0) * 0 + 6
-or max by (node_name) (votequorum_quorate{${OF}})
-or max by (node_name) (votequorum_up{${OF}}) + 2
-or ${ofPeers(`votequorum_node_state{${OF}, state="member"}`)} + 3
-or group by (node_name) (last_over_time(votequorum_up{${OF}}[$__range])) * 5`,
+(max by (node_name) (max_over_time(${BLOCKED}[$__interval]) or ${BLOCKED}) > 0) * 0 + 6
+or min by (node_name) (min_over_time(votequorum_quorate{${THIS_CLUSTER}}[$__interval])) == 0
+or max by (node_name) (votequorum_quorate{${THIS_CLUSTER}})
+or max by (node_name) (votequorum_up{${THIS_CLUSTER}}) + 2
+or ${ofPeers(`votequorum_node_state{${THIS_CLUSTER}, state="member"}`)} + 3
+or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range])) * 5`,
   legend: "{{node_name}}",
   states: [
-    [1, "quorum", colours.good],
-    [0, "NO QUORUM", colours.bad],
-    [2, "corosync does not answer", colours.unknown],
-    [3, "down", colours.warning],
-    [4, "not watched", colours.unknown],
-    [5, "no answer", colours.unknown],
-    [6, "SERVICES BLOCKED", colours.bad],
+    { value: 1, text: "quorum", colour: colours.good },
+    { value: 0, text: "NO QUORUM", colour: colours.bad },
+    { value: 2, text: "corosync not responding", colour: colours.unknown },
+    { value: 3, text: "down", colour: colours.warning },
+    { value: 4, text: "not monitored", colour: colours.unknown },
+    { value: 5, text: "no response", colour: colours.unknown },
+    { value: 6, text: "SERVICES BLOCKED", colour: colours.bad },
   ],
 });
 
 const members = matrix({
   title: "Who sees whom",
   description:
-    "The members that each node sees now, which shows partitions. Nodes that do not answer have no row.",
-  expr: `max by (node_name, peer_name) (votequorum_node_state{${OF}, state="member"})`,
-  row: "node_name",
-  column: "peer_name",
+    "The members that each node sees now, which shows partitions. Unreachable nodes have no row.",
+  expr: `max by (node_name, peer_name) (votequorum_node_state{${THIS_CLUSTER}, state="member"})`,
+  rowLabel: "node_name",
+  columnLabel: "peer_name",
   heading: "Seen by",
   states: [
-    [1, "member", colours.transparent],
-    [0, "gone", colours.bad],
+    { value: 1, text: "member", colour: colours.transparent },
+    { value: 0, text: "missing", colour: colours.bad },
   ],
-  noValue: "No node answers",
+  noValue: "No node responds",
 });
 
 const links = timeline({
   title: "Links to each node",
   description:
-    "Whether the other nodes reach a node over each link. Only with the transport knet.",
+    "Whether the other nodes can reach a node over each link. Needs the knet transport.",
   expr: `
-min by (peer_name, link) (corosync_knet_link_connected{${OF}})
-+ max by (peer_name, link) (corosync_knet_link_connected{${OF}})`,
+min by (peer_name, link) (corosync_knet_link_connected{${THIS_CLUSTER}})
++ max by (peer_name, link) (corosync_knet_link_connected{${THIS_CLUSTER}})`,
   legend: "{{peer_name}} link {{link}}",
   states: [
-    [2, "up", colours.good],
-    [1, "up for some", colours.warning],
-    [0, "DOWN", colours.bad],
+    { value: 2, text: "up", colour: colours.good },
+    { value: 1, text: "up for some", colour: colours.warning },
+    { value: 0, text: "DOWN", colour: colours.bad },
   ],
-  noValue: "No data about links",
 });
 
 const quorumDevice = timeline({
-  title: "Quorum device",
+  title: "Quorum device, if configured",
   description:
-    "Whether each node has the vote of the quorum device. No vote: it votes for another partition, or cannot reach its server.",
+    "Whether each node has the quorum device's vote. No vote: the device votes for another partition, or cannot reach its server. Empty if the cluster has no quorum device.",
   expr: `
 max by (node_name) (
-  votequorum_qdevice_registered{${OF}} + votequorum_qdevice_alive{${OF}} + votequorum_qdevice_cast_vote{${OF}}
-) and on (node_name) corosync_qdevice_configured{${OF}} == 1`,
+  votequorum_qdevice_registered{${THIS_CLUSTER}} + votequorum_qdevice_alive{${THIS_CLUSTER}} + votequorum_qdevice_cast_vote{${THIS_CLUSTER}}
+) and on (node_name) corosync_qdevice_configured{${THIS_CLUSTER}} == 1`,
   legend: "{{node_name}}",
   states: [
-    [3, "votes", colours.good],
-    [2, "no vote", colours.warning],
-    [1, "does not answer", colours.bad],
-    [0, "does not run", colours.bad],
+    { value: 3, text: "voting", colour: colours.good },
+    { value: 2, text: "no vote", colour: colours.warning },
+    { value: 1, text: "not responding", colour: colours.bad },
+    { value: 0, text: "not running", colour: colours.bad },
   ],
-  noValue: "No quorum device is configured",
 });
 
 const causes = table({
@@ -163,8 +170,8 @@ const causes = table({
       ...count,
       heading: "Left",
       expr: ofPeers(`
-  increase(votequorum_node_leaves_total{${OF}}[$__range])
-  and on (node_name) min_over_time(votequorum_quorate{${OF}}[$__range]) == 1`),
+  increase(votequorum_node_leaves_total{${THIS_CLUSTER}}[$__range])
+  and on (node_name) min_over_time(votequorum_quorate{${THIS_CLUSTER}}[$__range]) == 1`),
     },
     counted(
       "Quorum lost",

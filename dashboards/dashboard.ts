@@ -1,5 +1,7 @@
 // Builds a dashboard from rows of panels, with variables, links and annotations.
-import { colours, datasource, type Json } from "./panels.ts";
+import { colours, type Json } from "./fields.ts";
+import { datasource } from "./panels.ts";
+import { THIS_CLUSTER } from "./queries.ts";
 
 export interface Dashboard {
   /** Never change it, because links and bookmarks contain it. */
@@ -18,7 +20,7 @@ export function row(height: number, ...panels: Row["panels"]): Row {
 
 interface Row {
   readonly height: number;
-  readonly panels: readonly (readonly [panel: Json, width: number])[];
+  readonly panels: readonly { readonly panel: Json; readonly width: number }[];
 }
 
 const TAG = "corosync";
@@ -27,14 +29,14 @@ const RUNBOOKS =
 
 /** For a column with names of alerts. */
 export const runbookLink = {
-  title: "What to do",
+  title: "Open the runbook",
   url: `${RUNBOOKS}\${__value.text}.md`,
 };
 
 /** For a column with names of clusters. */
 export const clusterLink = {
-  title: "This cluster",
-  url: "/d/votequorum-cluster?var-datasource=${datasource}&var-cluster_name=${__value.text}&${__url_time_range}",
+  title: "Open the cluster dashboard",
+  url: "/d/votequorum-cluster?var-datasource=${datasource}&var-cluster_name=${__value.text:percentencode}&${__url_time_range}",
 };
 
 export function dashboardJson(dashboard: Dashboard): Json {
@@ -72,7 +74,7 @@ export function dashboardJson(dashboard: Dashboard): Json {
       list: isOfOneCluster
         ? [
             mark("Quorum lost", "quorum_loss", colours.bad),
-            mark("Quorum back", "quorum_gain", colours.good),
+            mark("Quorum gained", "quorum_gain", colours.good),
             mark("Node reset", "reset", colours.unknown),
           ]
         : [],
@@ -102,7 +104,10 @@ const clusterVariable = {
   sort: 1,
 };
 
-/** An annotation at the time of the event, not of the scrape. */
+/**
+ * An annotation at the time of the event, not of the scrape. One series per node, because Grafana needs values that never
+ * fall, and the maximum of a cluster falls when a node is fenced.
+ */
 function mark(name: string, event: string, iconColor: string): Json {
   const metric = `votequorum_last_${event}_timestamp_seconds`;
   return {
@@ -110,9 +115,9 @@ function mark(name: string, event: string, iconColor: string): Json {
     datasource,
     enable: true,
     iconColor,
-    expr: `max(${metric}{cluster_name="$cluster_name"} > 0) * 1000`,
+    expr: `max by (node_name) (${metric}{${THIS_CLUSTER}} > 0) * 1000`,
     useValueForTime: true,
-    titleFormat: name,
+    titleFormat: `${name}: {{node_name}}`,
     step: "15s",
   };
 }
@@ -122,7 +127,7 @@ function place(rows: readonly Row[]): readonly Json[] {
   let y = 0;
   return rows.flatMap(({ height, panels }) => {
     let x = 0;
-    const placed = panels.map(([panel, width]) => {
+    const placed = panels.map(({ panel, width }) => {
       id += 1;
       const gridPos = { x, y, w: width, h: height };
       x += width;

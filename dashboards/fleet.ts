@@ -1,13 +1,18 @@
 // The dashboard of all clusters.
 import { firingAlerts } from "./alerts.ts";
 import { clusterLink, type Dashboard, row } from "./dashboard.ts";
-import { colours, stat, table, zeroIsBad, zeroIsGood } from "./panels.ts";
+import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
+import { colours, zeroIsBad, zeroIsGood } from "./fields.ts";
+import { stat } from "./panels.ts";
 import {
+  ALL_CLUSTERS,
   clusterState,
   clusterStates,
   clusterStatesExplained,
+  knownClusters,
   lastLosses,
 } from "./queries.ts";
+import { table } from "./tables.ts";
 
 export function fleetDashboard(): Dashboard {
   return {
@@ -16,87 +21,88 @@ export function fleetDashboard(): Dashboard {
     description: "All clusters, worst first.",
     isOfOneCluster: false,
     rows: [
-      row(4, [urgent, 12], [notWatched, 12]),
-      row(10, [clusters, 24]),
-      row(9, [firingAlerts(OF), 24]),
-      row(9, [quorumDevices, 24]),
+      row(4, { panel: urgent, width: 12 }, { panel: notMonitored, width: 12 }),
+      row(10, { panel: clusters, width: 24 }),
+      // Includes alerts that belong to no cluster.
+      row(9, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
+      row(9, { panel: clustersByHeadroom, width: 9 }, { panel: clustersByLinkQuality, width: 15 }),
+      row(9, { panel: quorumDevices, width: 24 }),
     ],
   };
 }
 
-const OF = 'cluster_name!=""';
-
-/** Members whose exporter does not answer. */
-const UNWATCHED_NODES = `
+/** Members whose exporter is not responding. */
+const UNMONITORED_NODES = `
 label_replace(
-  max by (cluster_name, peer_name) (votequorum_node_state{${OF}, state="member"}) == 1,
+  max by (cluster_name, peer_name) (votequorum_node_state{${ALL_CLUSTERS}, state="member"}) == 1,
   "node_name", "$1", "peer_name", "(.+)"
 ) unless on (cluster_name, node_name) votequorum_up == 1`;
 
 const urgent = stat({
-  title: "Clusters that need somebody now",
+  title: "Clusters that need attention now",
   description:
-    "Clusters that do not answer, have no quorum on all nodes or blocked services, or lose quorum with the next failure.",
-  expr: `count((${clusterState(OF)}) < 6) or vector(0)`,
-  limits: zeroIsGood,
+    "Clusters that are unreachable, split or blocked, have nodes without quorum, or are at risk of losing it.",
+  expr: `count((${clusterState(ALL_CLUSTERS)}) < 6) or vector(0)`,
+  thresholds: zeroIsGood,
 });
 
-const notWatched = stat({
-  title: "Nodes not watched",
+const notMonitored = stat({
+  title: "Nodes not monitored",
   description:
-    "Members whose exporter does not answer. A quorum loss there may go unnoticed.",
-  expr: `count(${UNWATCHED_NODES}) or vector(0)`,
-  limits: zeroIsGood,
+    "Members whose exporter is not responding. A quorum loss there may go unnoticed.",
+  expr: `count(${UNMONITORED_NODES}) or vector(0)`,
+  thresholds: zeroIsGood,
 });
 
 const clusters = table({
-  title: "Clusters, the worst first",
+  title: "Clusters, worst first",
   description: clusterStatesExplained,
   by: "cluster_name",
   columns: [
     { heading: "Cluster", label: "cluster_name", link: clusterLink },
     {
       heading: "Quorum",
-      expr: clusterState(OF),
-      states: clusterStates.map(([value, text, colour]) => {
+      expr: clusterState(ALL_CLUSTERS),
+      states: clusterStates.map((state) => {
         // Only problems have a colour, because there can be hundreds of rows.
-        const isGood = colour === colours.good;
-        return [value, text, isGood ? colours.transparent : colour];
+        const isGood = state.colour === colours.good;
+        return isGood ? { ...state, colour: colours.transparent } : state;
       }),
     },
     {
       heading: "Missing voters",
-      expr: `min by (cluster_name) (votequorum_missing_voters{${OF}})`,
-      limits: zeroIsGood,
+      expr: `min by (cluster_name) (votequorum_missing_voters{${ALL_CLUSTERS}})`,
+      thresholds: zeroIsGood,
     },
     {
       heading: "Failures tolerated",
-      expr: `max by (cluster_name) (votequorum_node_failures_tolerated{${OF}})`,
-      limits: zeroIsBad,
+      expr: `max by (cluster_name) (votequorum_node_failures_tolerated{${ALL_CLUSTERS}})`,
+      thresholds: zeroIsBad,
     },
     {
-      heading: "Nodes not watched",
+      heading: "Nodes not monitored",
       expr: `
-count by (cluster_name) (${UNWATCHED_NODES})
-or max by (cluster_name) (votequorum_up{${OF}}) * 0`,
-      limits: zeroIsGood,
+count by (cluster_name) (${UNMONITORED_NODES})
+or max by (cluster_name) (votequorum_up{${ALL_CLUSTERS}}) * 0`,
+      thresholds: zeroIsGood,
     },
     {
-      heading: "Last loss of quorum",
-      expr: lastLosses(OF),
+      heading: "Last quorum loss",
+      // A removed cluster would be a row without a state, which breaks the order.
+      expr: `${lastLosses(ALL_CLUSTERS)}\nand ${knownClusters(ALL_CLUSTERS)}`,
       unit: "dateTimeFromNow",
-      states: [[0, "none known", colours.transparent]],
+      states: [{ value: 0, text: "None known", colour: colours.transparent }],
     },
   ],
   sortBy: "Quorum",
 });
 
-const HAS_DEVICE = `group by (cluster_name) (corosync_qdevice_configured{${OF}} == 1)`;
+const HAS_DEVICE = `group by (cluster_name) (corosync_qdevice_configured{${ALL_CLUSTERS}} == 1)`;
 
 const quorumDevices = table({
-  title: "Who depends on which quorum device",
+  title: "Quorum devices and their clusters",
   description:
-    "No answer: corosync-qnetd or its host is down. Not watched: there is no exporter beside corosync-qnetd.",
+    "No response: corosync-qnetd or its host is down. Not monitored: no exporter runs on the quorum device's host.",
   by: "cluster_name",
   columns: [
     { heading: "Quorum device", label: "instance" },
@@ -104,20 +110,20 @@ const quorumDevices = table({
     {
       heading: "Connected nodes",
       expr: `
-topk by (cluster_name) (1, instance:corosync_qnetd_cluster:last{${OF}})
+topk by (cluster_name) (1, instance:corosync_qnetd_cluster:last{${ALL_CLUSTERS}})
 or on (cluster_name) ${HAS_DEVICE} * -2`,
       states: [
-        [-2, "Not watched", colours.transparent],
-        [-1, "No answer", colours.unknown],
-        [0, "None", colours.bad],
+        { value: -2, text: "Not monitored", colour: colours.transparent },
+        { value: -1, text: "No response", colour: colours.unknown },
+        { value: 0, text: "None", colour: colours.bad },
       ],
     },
     {
       heading: "Nodes without its vote",
       expr: `
-count by (cluster_name) (corosync_qdevice_configured{${OF}} == 1 and votequorum_qdevice_cast_vote == 0)
+count by (cluster_name) (corosync_qdevice_configured{${ALL_CLUSTERS}} == 1 and votequorum_qdevice_cast_vote == 0)
 or ${HAS_DEVICE} * 0`,
-      limits: zeroIsGood,
+      thresholds: zeroIsGood,
     },
   ],
   sortBy: "Quorum device",

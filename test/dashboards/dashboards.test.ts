@@ -5,7 +5,7 @@ import {
   clusterState,
   clusterStates,
   lastLosses,
-  OF,
+  THIS_CLUSTER,
 } from "../../dashboards/queries.ts";
 import { sections } from "../../src/metrics/metrics.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
@@ -69,8 +69,8 @@ test("during an incident every panel has data, and the first ones show what happ
       }
     }
   }
-  const partly = clusterStates.find(([, text]) => text === "Not on all nodes");
-  assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.[0]}`]);
+  const partly = clusterStates.find(({ text }) => text === "Not on all nodes");
+  assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.value}`]);
   assert.deepEqual(answers.get("cluster: Missing nodes"), ["node1 0"]);
   // Quorum, no quorum, and a member without an exporter.
   const nodes = ["node1 0", "node2 1", "node3 4"];
@@ -80,17 +80,17 @@ test("during an incident every panel has data, and the first ones show what happ
   assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
   assert.deepEqual(others, []);
 
-  const lastLoss = answers.get("cluster: Last loss of quorum");
+  const lastLoss = answers.get("cluster: Last quorum loss");
   await prometheus.powerOff(1);
   assert.deepEqual(
-    await prometheus.ask(lastLosses(OF)),
+    await prometheus.ask(lastLosses(THIS_CLUSTER)),
     lastLoss,
     "a loss is known after the watchdog has reset the node",
   );
   await prometheus.powerOff(2);
-  const noAnswer = clusterStates.find(([, text]) => text === "No answer");
-  const state = () => prometheus.ask(clusterState(OF));
-  assert.deepEqual(await state(), [`shop ${noAnswer?.[0]}`]);
+  const noAnswer = clusterStates.find(({ text }) => text === "No response");
+  const state = () => prometheus.ask(clusterState(THIS_CLUSTER));
+  assert.deepEqual(await state(), [`shop ${noAnswer?.value}`]);
   await prometheus.removeTargets();
   assert.deepEqual(await state(), [], "nobody is needed for what was removed");
 });

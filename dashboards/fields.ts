@@ -1,0 +1,83 @@
+// How Grafana shows a value: its unit, text and colour.
+
+export type Json = Readonly<Record<string, unknown>>;
+
+/** Distinguishable for colour-blind readers (Okabe and Ito). Each colour comes with a text. */
+export const colours = {
+  good: "#009E73",
+  /** Only for backgrounds, because it is too light for text. */
+  warning: "#F5BB00",
+  bad: "#D55E00",
+  unknown: "#B8609A",
+  text: "text",
+  transparent: "transparent",
+} as const;
+
+export interface ValueOptions {
+  /** One of https://github.com/grafana/grafana/blob/main/packages/grafana-data/src/valueFormats/categories.ts */
+  readonly unit?: string;
+  readonly decimals?: number;
+  readonly states?: readonly State[];
+  readonly thresholds?: Thresholds;
+  /** Shown if there is no data. */
+  readonly noValue?: string;
+}
+
+/** A number that is shown as a text. */
+export interface State {
+  readonly value: number;
+  readonly text: string;
+  readonly colour: string;
+}
+
+export interface Thresholds {
+  /** The colour below the first step, and of a missing value. */
+  readonly base: string;
+  readonly steps?: readonly { readonly from: number; readonly colour: string }[];
+}
+
+export const zeroIsGood: Thresholds = {
+  base: colours.text,
+  steps: [{ from: 0.5, colour: colours.bad }],
+};
+
+export const zeroIsBad: Thresholds = {
+  base: colours.bad,
+  steps: [{ from: 0.5, colour: colours.text }],
+};
+
+/** Always sets thresholds, because Grafana's default is green, and red from 80. */
+export function colouredByValue(options: ValueOptions): Json {
+  return {
+    color: { mode: "thresholds" },
+    ...fieldOptions({ thresholds: { base: colours.text }, ...options }),
+  };
+}
+
+export function fieldOptions(options: ValueOptions): Json {
+  const { states, thresholds, unit, decimals, noValue } = options;
+  return {
+    ...(unit !== undefined && { unit }),
+    ...(decimals !== undefined && { decimals }),
+    ...(noValue !== undefined && { noValue }),
+    ...(states && { mappings: [valueMapping(states)] }),
+    ...(thresholds && { thresholds: thresholdSteps(thresholds) }),
+  };
+}
+
+function valueMapping(states: readonly State[]): Json {
+  const options = Object.fromEntries(
+    states.map(({ value, text, colour }, index) => [value, { text, color: colour, index }]),
+  );
+  return { type: "value", options };
+}
+
+function thresholdSteps({ base, steps = [] }: Thresholds): Json {
+  return {
+    mode: "absolute",
+    steps: [
+      { value: null, color: base },
+      ...steps.map(({ from, colour }) => ({ value: from, color: colour })),
+    ],
+  };
+}

@@ -1,0 +1,157 @@
+// Table panels, and the transformations that build them from instant queries.
+import { colouredByValue, colours, fieldOptions, type Json, type State, type ValueOptions } from "./fields.ts";
+import { type Heading, panel, target } from "./panels.ts";
+
+export interface Column extends ValueOptions {
+  readonly heading: string;
+  /** One series per row. */
+  readonly expr?: string;
+  /** Shows this label instead of the value. */
+  readonly label?: string;
+  /** In pixels. */
+  readonly width?: number;
+  readonly link?: { readonly title: string; readonly url: string };
+}
+
+interface TableOptions extends Heading {
+  /** The label that joins the queries into rows. Not needed for a single query. */
+  readonly by?: string;
+  readonly columns: readonly Column[];
+  /** The heading of a column. Grafana sorts numbers correctly only if every row has one. */
+  readonly sortBy: string;
+  readonly isDescending?: boolean;
+  /** Shown if there are no rows. */
+  readonly noValue?: string;
+}
+
+interface MatrixOptions extends Heading {
+  readonly expr: string;
+  readonly rowLabel: string;
+  readonly columnLabel: string;
+  /** Of the first column. */
+  readonly heading: string;
+  readonly states: readonly State[];
+  /** Shown if there are no rows. */
+  readonly noValue: string;
+}
+
+/** Grafana's default of 150 pixels would push the last columns out of the panel. */
+const MIN_COLUMN_WIDTH = 75;
+
+const tableOptions = { showHeader: true, cellHeight: "sm" };
+
+/** Without this, Grafana repeats the text for an empty table in each empty cell. */
+const blankIfEmpty = { noValue: "" };
+
+const filledCells = {
+  "custom.cellOptions": { type: "color-background", mode: "basic" },
+  ...fieldOptions({ thresholds: { base: colours.transparent } }),
+};
+
+export function table(options: TableOptions): Json {
+  const { by, columns, sortBy, isDescending = false } = options;
+  const queries = columns.flatMap(({ expr }) => expr ?? []);
+  const join = { id: "joinByField", options: { byField: by, mode: "outer" } };
+  return {
+    ...panel("table", options),
+    targets: queries.map((expr, index) =>
+      target(expr, { refId: refId(index), instant: true, format: "table" }),
+    ),
+    transformations: [
+      ...(by === undefined ? [] : [join]),
+      ...selectColumns(columns, queries),
+      sort(sortBy, isDescending),
+    ],
+    fieldConfig: {
+      defaults: tableDefaults(options),
+      overrides: columns.map(columnOverride),
+    },
+    options: tableOptions,
+  };
+}
+
+/** One cell for each combination of two labels. */
+export function matrix(options: MatrixOptions): Json {
+  const { expr, rowLabel, columnLabel, heading, states, noValue } = options;
+  const firstColumn = `${rowLabel}\\${columnLabel}`;
+  return {
+    ...panel("table", options),
+    targets: [target(expr, { instant: true, format: "table" })],
+    transformations: [
+      sort(columnLabel),
+      {
+        id: "groupingToMatrix",
+        options: { rowField: rowLabel, columnField: columnLabel, valueField: "Value" },
+      },
+      sort(firstColumn),
+    ],
+    fieldConfig: {
+      defaults: tableDefaults({ noValue }),
+      overrides: [
+        override({ id: "byName", options: firstColumn }, { displayName: heading }),
+        // Only for the cells: a node without a name is labelled "1", which is also a state.
+        override(
+          { id: "byType", options: "number" },
+          { ...blankIfEmpty, ...filledCells, ...fieldOptions({ states }) },
+        ),
+      ],
+    },
+    options: tableOptions,
+  };
+}
+
+function selectColumns(columns: readonly Column[], queries: readonly string[]): readonly Json[] {
+  const fieldOf = ({ label, expr = "" }: Column): string => {
+    if (label !== undefined) return label;
+    if (queries.length === 1) return "Value";
+    return `Value #${refId(queries.indexOf(expr))}`;
+  };
+  const names = columns.map(fieldOf);
+  return [
+    { id: "filterFieldsByName", options: { include: { names } } },
+    {
+      id: "organize",
+      options: {
+        indexByName: Object.fromEntries(names.map((name, index) => [name, index])),
+        renameByName: Object.fromEntries(columns.map((column) => [fieldOf(column), column.heading])),
+      },
+    },
+  ];
+}
+
+function sort(field: string, isDescending = false): Json {
+  return { id: "sortBy", options: { sort: [{ field, desc: isDescending }] } };
+}
+
+function tableDefaults(options: ValueOptions): Json {
+  return {
+    ...colouredByValue(options),
+    custom: { align: "left", minWidth: MIN_COLUMN_WIDTH },
+  };
+}
+
+function columnOverride(column: Column): Json {
+  const { heading, states, thresholds, width, link } = column;
+  return override(
+    { id: "byName", options: heading },
+    {
+      ...blankIfEmpty,
+      ...(states && filledCells),
+      ...(thresholds && { "custom.cellOptions": { type: "color-text" } }),
+      ...fieldOptions(column),
+      ...(width !== undefined && { "custom.width": width }),
+      ...(link && { links: [link] }),
+    },
+  );
+}
+
+function override(matcher: Json, properties: Json): Json {
+  return {
+    matcher,
+    properties: Object.entries(properties).map(([id, value]) => ({ id, value })),
+  };
+}
+
+function refId(index: number): string {
+  return String.fromCharCode("A".charCodeAt(0) + index);
+}
