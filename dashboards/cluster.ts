@@ -35,7 +35,12 @@ export function clusterDashboard(): Dashboard {
       row(9, { panel: nodes, width: 14 }, { panel: members, width: 10 }),
       row(6, { panel: firingAlerts(THIS_CLUSTER), width: 24 }),
       row(9, { panel: links, width: 14 }, { panel: quorumDevice, width: 10 }),
-      row(8, { panel: tokenHeadroom, width: 8 }, { panel: packetLoss, width: 8 }, { panel: latency, width: 8 }),
+      row(
+        8,
+        { panel: tokenHeadroom, width: 8 },
+        { panel: packetLoss, width: 8 },
+        { panel: latency, width: 8 },
+      ),
       row(8, { panel: causes, width: 24 }),
       ...details,
     ],

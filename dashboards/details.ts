@@ -11,7 +11,10 @@ const configuration = table({
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
-    { heading: "Own votes", expr: ofPeers(`votequorum_node_votes{${THIS_CLUSTER}}`) },
+    {
+      heading: "Own votes",
+      expr: ofPeers(`votequorum_node_votes{${THIS_CLUSTER}}`),
+    },
     ofEachNode("Present", "votequorum_total_votes"),
     ofEachNode("Needed", "votequorum_quorum_votes"),
     ofEachNode("Expected", "votequorum_expected_votes"),
@@ -19,7 +22,10 @@ const configuration = table({
       ...ofEachNode("Token timeout", "corosync_totem_token_timeout_seconds"),
       unit: "s",
     },
-    { heading: "MTU", expr: `min by (node_name) (corosync_knet_link_mtu_bytes{${THIS_CLUSTER}})` },
+    {
+      heading: "MTU",
+      expr: `min by (node_name) (corosync_knet_link_mtu_bytes{${THIS_CLUSTER}})`,
+    },
     ofEachNode("Config version", "corosync_config_version"),
     { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 140 },
     {

@@ -33,7 +33,10 @@ export interface State {
 export interface Thresholds {
   /** The colour below the first step, and of a missing value. */
   readonly base: string;
-  readonly steps?: readonly { readonly from: number; readonly colour: string }[];
+  readonly steps?: readonly {
+    readonly from: number;
+    readonly colour: string;
+  }[];
 }
 
 export const zeroIsGood: Thresholds = {
@@ -67,7 +70,10 @@ export function fieldOptions(options: ValueOptions): Json {
 
 function valueMapping(states: readonly State[]): Json {
   const options = Object.fromEntries(
-    states.map(({ value, text, colour }, index) => [value, { text, color: colour, index }]),
+    states.map(({ value, text, colour }, index) => [
+      value,
+      { text, color: colour, index },
+    ]),
   );
   return { type: "value", options };
 }

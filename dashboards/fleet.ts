@@ -25,7 +25,11 @@ export function fleetDashboard(): Dashboard {
       row(10, { panel: clusters, width: 24 }),
       // Includes alerts that belong to no cluster.
       row(9, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
-      row(9, { panel: clustersByHeadroom, width: 9 }, { panel: clustersByLinkQuality, width: 15 }),
+      row(
+        9,
+        { panel: clustersByHeadroom, width: 9 },
+        { panel: clustersByLinkQuality, width: 15 },
+      ),
       row(9, { panel: quorumDevices, width: 24 }),
     ],
   };

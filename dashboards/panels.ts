@@ -1,5 +1,12 @@
 // Panels for Grafana 10 to 13, without plugins. test/dashboards/grafana.test.ts lists what Grafana requires of them.
-import { colouredByValue, colours, fieldOptions, type Json, type State, type ValueOptions } from "./fields.ts";
+import {
+  colouredByValue,
+  colours,
+  fieldOptions,
+  type Json,
+  type State,
+  type ValueOptions,
+} from "./fields.ts";
 
 /** The selected Prometheus. */
 export const datasource = { type: "prometheus", uid: "${datasource}" };
@@ -85,7 +92,12 @@ export function chart(options: ChartOptions): Json {
       defaults: {
         unit,
         color: { mode: "palette-classic" },
-        custom: { lineWidth: 2, showPoints: "never", axisSoftMin: 0, axisSoftMax: softMax },
+        custom: {
+          lineWidth: 2,
+          showPoints: "never",
+          axisSoftMin: 0,
+          axisSoftMax: softMax,
+        },
       },
       overrides: [],
     },

@@ -1,5 +1,12 @@
 // Table panels, and the transformations that build them from instant queries.
-import { colouredByValue, colours, fieldOptions, type Json, type State, type ValueOptions } from "./fields.ts";
+import {
+  colouredByValue,
+  colours,
+  fieldOptions,
+  type Json,
+  type State,
+  type ValueOptions,
+} from "./fields.ts";
 import { type Heading, panel, target } from "./panels.ts";
 
 export interface Column extends ValueOptions {
@@ -81,14 +88,21 @@ export function matrix(options: MatrixOptions): Json {
       sort(columnLabel),
       {
         id: "groupingToMatrix",
-        options: { rowField: rowLabel, columnField: columnLabel, valueField: "Value" },
+        options: {
+          rowField: rowLabel,
+          columnField: columnLabel,
+          valueField: "Value",
+        },
       },
       sort(firstColumn),
     ],
     fieldConfig: {
       defaults: tableDefaults({ noValue }),
       overrides: [
-        override({ id: "byName", options: firstColumn }, { displayName: heading }),
+        override(
+          { id: "byName", options: firstColumn },
+          { displayName: heading },
+        ),
         // Only for the cells: a node without a name is labelled "1", which is also a state.
         override(
           { id: "byType", options: "number" },
@@ -100,7 +114,10 @@ export function matrix(options: MatrixOptions): Json {
   };
 }
 
-function selectColumns(columns: readonly Column[], queries: readonly string[]): readonly Json[] {
+function selectColumns(
+  columns: readonly Column[],
+  queries: readonly string[],
+): readonly Json[] {
   const fieldOf = ({ label, expr = "" }: Column): string => {
     if (label !== undefined) return label;
     if (queries.length === 1) return "Value";
@@ -112,8 +129,12 @@ function selectColumns(columns: readonly Column[], queries: readonly string[]): 
     {
       id: "organize",
       options: {
-        indexByName: Object.fromEntries(names.map((name, index) => [name, index])),
-        renameByName: Object.fromEntries(columns.map((column) => [fieldOf(column), column.heading])),
+        indexByName: Object.fromEntries(
+          names.map((name, index) => [name, index]),
+        ),
+        renameByName: Object.fromEntries(
+          columns.map((column) => [fieldOf(column), column.heading]),
+        ),
       },
     },
   ];
@@ -148,7 +169,10 @@ function columnOverride(column: Column): Json {
 function override(matcher: Json, properties: Json): Json {
   return {
     matcher,
-    properties: Object.entries(properties).map(([id, value]) => ({ id, value })),
+    properties: Object.entries(properties).map(([id, value]) => ({
+      id,
+      value,
+    })),
   };
 }
 

@@ -1,9 +1,5 @@
 // Simulates incidents with the real metrics and rules in promtool.
-import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import {
   DEAD,
@@ -22,6 +18,11 @@ import {
   quorum,
   run,
 } from "../quorum/events.ts";
+import {
+  assertRuleTests,
+  type InputSeries,
+  type RuleTest,
+} from "./promtool.ts";
 
 /** The partitions. Other nodes are off. */
 interface Cluster {
@@ -51,8 +52,7 @@ const together: Cluster = { partitions: [five] };
 /** Incidents start after a minute. */
 const START = 60;
 
-const RULES = resolve("alerts/votequorum.rules.yml");
-const rules = readFileSync(RULES, "utf8");
+const rules = readFileSync("alerts/votequorum.rules.yml", "utf8");
 
 const incidents: readonly Incident[] = [
   {
@@ -154,6 +154,23 @@ const incidents: readonly Incident[] = [
     within: { CorosyncClusterDown: 150 },
   },
   {
+    name: "the whole cluster loses power, and its nodes boot 45 s apart",
+    minutes: 12,
+    cluster: (t) => ({
+      partitions: [five.filter((node) => t > 200 + node * 45)],
+    }),
+    fires: { CorosyncClusterDown: 1 },
+  },
+  {
+    name: "after a cold start, one node stays cut off",
+    minutes: 12,
+    cluster: (t) => ({
+      partitions: t < 200 ? [] : [[1], t < 350 ? [] : [2, 3, 4, 5]],
+    }),
+    fires: { CorosyncClusterDown: 1, CorosyncQuorumLost: 1 },
+    within: { CorosyncQuorumLost: 350 + 120 },
+  },
+  {
     name: "the whole site loses power, and Prometheus is back after 20 minutes",
     minutes: 30,
     cluster: (t) => ({ partitions: [], isTarget: t > 1200 }),
@@ -176,29 +193,9 @@ const incidents: readonly Incident[] = [
 
 for (const interval of [15, 30]) {
   test(`rules fire only for what needs a person, with scrapes every ${interval} s`, async () => {
-    const directory = mkdtempSync(join(tmpdir(), "incidents-"));
-    const path = join(directory, "test.yml");
     const tests = [];
     for (const each of incidents) tests.push(await ruleTest(each, interval));
-    try {
-      // JSON is YAML, too.
-      writeFileSync(
-        path,
-        JSON.stringify({
-          rule_files: [RULES],
-          evaluation_interval: "15s",
-          tests,
-        }),
-      );
-      const { status, stdout, stderr } = spawnSync(
-        "promtool",
-        ["test", "rules", path],
-        { encoding: "utf8" },
-      );
-      assert.equal(status, 0, `${stdout}${stderr}`);
-    } finally {
-      rmSync(directory, { recursive: true });
-    }
+    assertRuleTests(tests, "15s");
   });
 }
 
@@ -206,7 +203,7 @@ for (const interval of [15, 30]) {
 async function ruleTest(
   incident: Incident,
   interval: number,
-): Promise<unknown> {
+): Promise<RuleTest> {
   const end = `${incident.minutes}m`;
   const south = { ...incident, nodes: 5, cluster: () => together };
   const samples = (counts: Readonly<Record<string, number>>) =>
@@ -215,7 +212,6 @@ async function ruleTest(
       value,
     }));
   return {
-    name: incident.name,
     interval: `${interval}s`,
     input_series: [
       ...(await scrapes("north", incident, interval)),
@@ -252,7 +248,7 @@ async function scrapes(
   clusterName: string,
   { nodes = 5, minutes, cluster }: Incident,
   interval: number,
-): Promise<readonly { series: string; values: string }[]> {
+): Promise<readonly InputSeries[]> {
   const all = five.slice(0, nodes);
   const hasQdevice = cluster(0).qdevice !== undefined;
   const well = { partitions: [all], ...(hasQdevice && { qdevice: true }) };

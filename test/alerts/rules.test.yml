@@ -558,3 +558,145 @@ tests:
               summary: An exporter cannot write its journal.
               description: "The exporter on node n1 of cluster c cannot write its journal. Counters and firing alerts would not survive a restart."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md
+
+  - name: link 0 loses pings, and link 1 becomes slow
+    interval: 15s
+    input_series:
+      - series: 'corosync_knet_link_pings_sent_total{cluster_name="c",node_name="n1",peer_name="n2",link="0"}'
+        values: "0+20x80"
+      - series: 'corosync_knet_link_pings_answered_total{cluster_name="c",node_name="n1",peer_name="n2",link="0"}'
+        values: "0+18x80"
+      - series: 'corosync_knet_link_latency_seconds{cluster_name="c",node_name="n1",peer_name="n2",link="1"}'
+        values: "0.0002+0.0001x80"
+      - series: 'corosync_knet_link_recent_latency_seconds{cluster_name="c",node_name="n1",peer_name="n2",link="1"}'
+        values: "0.0002 0.02x80"
+    alert_rule_test:
+      - { eval_time: 10m, alertname: CorosyncLinkDegraded, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncLinkDegraded
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n2
+              peer_name: n2
+              link: "0"
+            exp_annotations:
+              summary: A link to a cluster node is losing packets or is slow.
+              description: "Link 0 of node n2 of cluster c has been degraded for 10 minutes or more. It lost up to 10% of its pings."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n2
+              peer_name: n2
+              link: "1"
+            exp_annotations:
+              summary: A link to a cluster node is losing packets or is slow.
+              description: "Link 1 of node n2 of cluster c has been degraded for 10 minutes or more. Its round-trip time rose to 20 ms."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
+
+  - name: a cluster retransmits constantly; the exporter of another one is too old to count messages
+    interval: 15s
+    input_series:
+      - series: 'corosync_totem_retransmits_total{cluster_name="c"}'
+        values: "0+30x80"
+      - series: 'corosync_totem_messages_received_total{cluster_name="c"}'
+        values: "0+300x80"
+      - series: 'corosync_totem_retransmits_total{cluster_name="old"}'
+        values: "0+30x80"
+    alert_rule_test:
+      - { eval_time: 10m, alertname: CorosyncRetransmitting, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncRetransmitting
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+            exp_annotations:
+              summary: A cluster is constantly retransmitting messages.
+              description: "Cluster c has been retransmitting up to 10% of its messages for 10 minutes or more. Packets between its nodes are being lost."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
+
+  - name: the token of one cluster is late three times, and another cluster loses it once
+    interval: 15s
+    input_series:
+      - series: 'corosync_totem_token_timeout_seconds{cluster_name="late"}'
+        values: "4x80"
+      - series: 'corosync_totem_token_longest_gap_seconds{cluster_name="late"}'
+        values: "0x4 3x30 0x50"
+      - series: 'corosync_totem_token_gaps_total{cluster_name="late",over="0.5"}'
+        values: "0x4 1x4 2x4 3x70"
+      - series: 'corosync_totem_token_timeout_seconds{cluster_name="lost"}'
+        values: "4x80"
+      - series: 'corosync_totem_token_longest_gap_seconds{cluster_name="lost"}'
+        values: "0x4 5x20 0x60"
+      - series: 'corosync_totem_token_gaps_total{cluster_name="lost",over="1"}'
+        values: "0x4 1x80"
+    alert_rule_test:
+      - { eval_time: 5m, alertname: CorosyncTokenLate, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncTokenLate
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: late
+            exp_annotations:
+              summary: A cluster stalled and came close to losing a node.
+              description: "The token of cluster late was late several times in the last hour. The longest stall took 75% of the token timeout. A longer one can get a node fenced."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
+          - exp_labels:
+              severity: warning
+              cluster_name: lost
+            exp_annotations:
+              summary: A cluster stalled and came close to losing a node.
+              description: "Cluster lost lost its token in the last hour, and re-formed with the same members. The longest stall took 125% of the token timeout. A longer one can get a node fenced."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
+
+  - name: ring 1 of corosync 2 is faulty; ring 0 recovers
+    interval: 15s
+    input_series:
+      - series: 'corosync_rrp_ring_faulty{cluster_name="c",node_name="n1",ring="0"}'
+        values: "1x4 0x60"
+      - series: 'corosync_rrp_ring_faulty{cluster_name="c",node_name="n1",ring="1"}'
+        values: "0x4 1x60"
+      - series: 'corosync_rrp_ring_faulty{cluster_name="c",node_name="n2",ring="1"}'
+        values: "0x4 1x60"
+    alert_rule_test:
+      - { eval_time: 11m, alertname: CorosyncRingFaulty, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: CorosyncRingFaulty
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              ring: "1"
+            exp_annotations:
+              summary: A redundant ring of a cluster is faulty.
+              description: "Corosync has marked ring 1 of cluster c as faulty. The cluster now depends on its other ring."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
+
+  - name: a webhook keeps failing; a heartbeat failed once; Alertmanagers have their own alert
+    interval: 15s
+    input_series:
+      - series: 'votequorum_receiver_healthy{cluster_name="c",node_name="n1",kind="webhook",receiver="https://ntfy"}'
+        values: "1x4 0x60"
+      - series: 'votequorum_receiver_healthy{cluster_name="c",node_name="n1",kind="heartbeat",receiver="https://ping"}'
+        values: "1x4 0x4 1x60"
+      - series: 'votequorum_receiver_healthy{cluster_name="c",node_name="n1",kind="alertmanager",receiver="http://am1"}'
+        values: "0x64"
+    alert_rule_test:
+      - { eval_time: 11m, alertname: VotequorumWebhookFailing, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: VotequorumWebhookFailing
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n1
+              kind: webhook
+              receiver: "https://ntfy"
+            exp_annotations:
+              summary: A cluster node cannot reach a webhook or heartbeat URL.
+              description: "The last request from node n1 of cluster c to the webhook at https://ntfy failed."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md

@@ -9,34 +9,46 @@ import {
 } from "../../dashboards/queries.ts";
 import { sections } from "../../src/metrics/metrics.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
+import { cluster, fleet, queriesOf } from "./shipped.ts";
 
-interface Panel {
-  readonly id: number;
-  readonly type: string;
-  readonly title: string;
-  readonly gridPos: Readonly<Record<"x" | "y" | "w" | "h", number>>;
-  readonly targets?: readonly { expr: string }[];
+const dashboards = [
+  { name: "cluster", panels: cluster.panels },
+  { name: "fleet", panels: fleet.panels },
+];
+
+/** The names of our metrics, recorded series and alert series in these queries. */
+function seriesIn(queries: readonly string[]): readonly string[] {
+  const name =
+    /\b(?:(?:\w+:)?(?:votequorum|corosync|process)_[\w:]+|ALERTS\w*)/g;
+  return queries.flatMap((expr) => expr.match(name) ?? []);
 }
 
-const dashboards = ["cluster", "fleet"].map((name) => {
-  const text = readFileSync(`dashboards/votequorum-${name}.json`, "utf8");
-  const { panels } = JSON.parse(text) as { readonly panels: readonly Panel[] };
-  return { name, panels };
-});
-
-test("queries use existing metrics", () => {
-  const existing = sections.flatMap(({ metrics }) => Object.keys(metrics));
-  const queries = dashboards.flatMap(({ panels }) =>
-    panels.flatMap(({ targets = [] }) => targets.map(({ expr }) => expr)),
+test("queries use existing metrics and recorded series", () => {
+  const recorded = ["votequorum", "qnetd"].flatMap(
+    (name) =>
+      readFileSync(`alerts/${name}.rules.yml`, "utf8").match(
+        /(?<=record: )\S+/g,
+      ) ?? [],
   );
-  // Colons are in the names of recorded series.
-  const asked = queries.flatMap(
-    (expr) =>
-      expr.match(/(?<![\w:])(votequorum|corosync|process)_\w+(?!:)\b/g) ?? [],
-  );
+  const exported = sections.flatMap(({ metrics }) => Object.keys(metrics));
+  const existing = [...exported, ...recorded, "ALERTS", "ALERTS_FOR_STATE"];
+  const queries = [cluster, fleet].flatMap(queriesOf);
+  const asked = seriesIn(queries);
   assert.ok(asked.length > queries.length);
   assert.deepEqual(
     asked.filter((name) => !existing.includes(name)),
+    [],
+  );
+});
+
+test("the documented federation has every series of the fleet dashboard", () => {
+  const page = readFileSync("docs/prometheus.md", "utf8");
+  const patterns = page.match(/(?<=- '\{__name__=~?")[^"]+/g) ?? [];
+  const federated = new RegExp(`^(${patterns.join("|")})$`);
+  const needed = seriesIn(queriesOf(fleet));
+  assert.ok(needed.includes("votequorum_sync_blocked_seconds"));
+  assert.deepEqual(
+    needed.filter((name) => !federated.test(name)),
     [],
   );
 });
@@ -60,7 +72,7 @@ test("during an incident every panel has data, and the first ones show what happ
   await using prometheus = await startPrometheusOfAnIncident();
   const answers = new Map<string, readonly string[]>();
   for (const { name, panels } of dashboards) {
-    for (const { title, targets = [] } of panels) {
+    for (const { title, targets } of panels) {
       for (const { expr } of targets) {
         const series = await prometheus.ask(expr);
         assert.notEqual(series.length, 0, `${name}, ${title}: ${expr}`);
@@ -92,5 +104,5 @@ test("during an incident every panel has data, and the first ones show what happ
   const state = () => prometheus.ask(clusterState(THIS_CLUSTER));
   assert.deepEqual(await state(), [`shop ${noAnswer?.value}`]);
   await prometheus.removeTargets();
-  assert.deepEqual(await state(), [], "nobody is needed for what was removed");
+  assert.deepEqual(await state(), [], "a removed cluster needs no attention");
 });

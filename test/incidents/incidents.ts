@@ -3,7 +3,7 @@
 //   lost N    wait until node N has no quorum; the time to a page starts here
 import type { ClusterOptions } from "../../lab/cluster.ts";
 import { PROFILES } from "../../lab/profiles.ts";
-import { END_AFTER_MS } from "../../src/alerting/alert.ts";
+import { RESOLVE_AFTER_MS } from "../../src/alerting/alert.ts";
 
 /** An expected number of notifications. */
 export type Count = number | { readonly min: number; readonly max: number };
@@ -32,7 +32,7 @@ export interface Incident {
 }
 
 // Alertmanager notifies within group_interval.
-const untilResolved = `wait ${END_AFTER_MS / 1000 + 90}`;
+const untilResolved = `wait ${RESOLVE_AFTER_MS / 1000 + 90}`;
 
 const restart = ["kill alertmanagers", "wait 3", "start alertmanagers"];
 
@@ -83,8 +83,13 @@ export const incidents: readonly Incident[] = [
     name: "fenced",
     what: "one node isolated, powered off by its watchdog 2 s later, back after 4 min",
     steps: [
-      "cut 1", "lost 1", "wait 2", "off 1", "wait 240",
-      "boot 1", untilTicket,
+      "cut 1",
+      "lost 1",
+      "wait 2",
+      "off 1",
+      "wait 240",
+      "boot 1",
+      untilTicket,
     ],
     pages: 1,
     within: [10],
@@ -95,8 +100,13 @@ export const incidents: readonly Incident[] = [
     name: "fenced-for-long",
     what: "the same, back after 13 min",
     steps: [
-      "cut 1", "lost 1", "wait 2", "off 1", "wait 780",
-      "boot 1", untilTicket,
+      "cut 1",
+      "lost 1",
+      "wait 2",
+      "off 1",
+      "wait 780",
+      "boot 1",
+      untilTicket,
     ],
     pages: 1,
     within: [10],
@@ -107,8 +117,13 @@ export const incidents: readonly Incident[] = [
     name: "fenced-unreachable",
     what: "the same, and it cannot reach Alertmanager",
     steps: [
-      "unplug 1", "lost 1", "wait 2", "off 1", "wait 780",
-      "boot 1", untilTicket,
+      "unplug 1",
+      "lost 1",
+      "wait 2",
+      "off 1",
+      "wait 780",
+      "boot 1",
+      untilTicket,
     ],
     pages: 0,
     tickets: 2,
@@ -137,7 +152,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "rolling-reboot-3",
     what: "every node of 3 rebooted in turn, 4 min each",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     steps: [...[1, 2, 3].flatMap((node) => reboot(node, 240)), "wait 120"],
     pages: 0,
     tickets: 0,
@@ -164,7 +179,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "qnetd",
     what: "qnetd dead",
-    cluster: { nodes: 4, qdevice: true, },
+    cluster: { nodes: 4, qdevice: true },
     steps: ["kill qnetd", "wait 780"],
     pages: 0,
     tickets: 1,
@@ -172,7 +187,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "qnetd-and-node",
     what: "qnetd dead and a node dead, no margin left",
-    cluster: { nodes: 4, qdevice: true, },
+    cluster: { nodes: 4, qdevice: true },
     steps: ["kill qnetd", "wait 30", "off 4", "wait 240"],
     pages: 1,
     tickets: 0,
@@ -181,7 +196,10 @@ export const incidents: readonly Incident[] = [
     name: "switch",
     what: "the whole switch dead for 5 min",
     steps: [
-      "cut 1 2 3 4 5", "lost 1", "wait 300", "heal 1 2 3 4 5",
+      "cut 1 2 3 4 5",
+      "lost 1",
+      "wait 300",
+      "heal 1 2 3 4 5",
       "wait 180",
     ],
     pages: 2,
@@ -215,7 +233,8 @@ export const incidents: readonly Incident[] = [
     name: "slow-cold-start",
     what: "the whole cluster loses power, and its nodes boot 45 s apart",
     steps: [
-      "off 1 2 3 4 5", "wait 180",
+      "off 1 2 3 4 5",
+      "wait 180",
       ...fiveNodes.flatMap((node) => [`boot ${node}`, "wait 45"]),
       "wait 180",
     ],
@@ -228,7 +247,11 @@ export const incidents: readonly Incident[] = [
     name: "prometheus-down",
     what: "Prometheus down while a node is isolated",
     steps: [
-      "kill prometheus", "cut 1", "lost 1", "wait 60", "heal 1",
+      "kill prometheus",
+      "cut 1",
+      "lost 1",
+      "wait 60",
+      "heal 1",
       untilResolved,
     ],
     pages: 1,
@@ -240,8 +263,14 @@ export const incidents: readonly Incident[] = [
     name: "alertmanager-down",
     what: "Alertmanager down for 3 min while a node is isolated and healed",
     steps: [
-      "kill alertmanagers", "cut 1", "lost 1", "wait 60", "heal 1",
-      "wait 120", "start alertmanagers", "wait 240",
+      "kill alertmanagers",
+      "cut 1",
+      "lost 1",
+      "wait 60",
+      "heal 1",
+      "wait 120",
+      "start alertmanagers",
+      "wait 240",
     ],
     pages: { min: 0, max: 1 },
     tickets: { min: 0, max: 1 },
@@ -250,8 +279,16 @@ export const incidents: readonly Incident[] = [
     name: "again",
     what: "the same node loses quorum again 80 s after the first loss ended, for 2 min",
     steps: [
-      "cut 1", "lost 1", "wait 30", "heal 1", "wait 80",
-      "cut 1", "lost 1", "wait 120", "heal 1", untilResolved,
+      "cut 1",
+      "lost 1",
+      "wait 30",
+      "heal 1",
+      "wait 80",
+      "cut 1",
+      "lost 1",
+      "wait 120",
+      "heal 1",
+      untilResolved,
     ],
     pages: 2,
     within: [10, 20],
@@ -260,40 +297,65 @@ export const incidents: readonly Incident[] = [
   {
     name: "fenced-and-restart",
     what: "a node is fenced, and Alertmanager is restarted while it is off",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     alertmanagers: 1,
     steps: [
-      "cut 1", "lost 1", "wait 10", "off 1", "wait 30",
-      "stop alertmanagers", "start alertmanagers", "wait 30",
-      "boot 1", untilTicket,
+      "cut 1",
+      "lost 1",
+      "wait 10",
+      "off 1",
+      "wait 30",
+      "stop alertmanagers",
+      "start alertmanagers",
+      "wait 30",
+      "boot 1",
+      untilTicket,
     ],
     pages: 1,
     resolved: 1,
     tickets: 1,
   },
   killed("before-page", "before the page", [
-    "wait 2", ...restart, "wait 90", "heal 1",
+    "wait 2",
+    ...restart,
+    "wait 90",
+    "heal 1",
   ]),
   killed("while-open", "while the page is open", [
-    "wait 45", ...restart, "wait 45", "heal 1",
+    "wait 45",
+    ...restart,
+    "wait 45",
+    "heal 1",
   ]),
   killed("before-end", "just before the end", [
-    "wait 60", "heal 1", "wait 28", ...restart,
+    "wait 60",
+    "heal 1",
+    "wait 28",
+    ...restart,
   ]),
   killed("after-end", "just after the end", [
-    "wait 60", "heal 1", "wait 35", ...restart,
+    "wait 60",
+    "heal 1",
+    "wait 35",
+    ...restart,
   ]),
   killed("minute-later", "a minute after the end", [
-    "wait 60", "heal 1", "wait 95", ...restart,
+    "wait 60",
+    "heal 1",
+    "wait 95",
+    ...restart,
   ]),
   {
     name: "three-alertmanagers",
     what: "eight incidents with three Alertmanagers",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     alertmanagers: 3,
     steps: [1, 2, 3, 1, 2, 3, 1, 2].flatMap((node, index) => [
-      `cut ${node}`, `lost ${node}`, `wait ${35 + 5 * index}`,
-      `heal ${node}`, "wait 130",
+      `cut ${node}`,
+      `lost ${node}`,
+      `wait ${35 + 5 * index}`,
+      `heal ${node}`,
+      "wait 130",
     ]),
     pages: 8,
     resolved: 8,
@@ -302,7 +364,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "no-path",
     what: "two nodes cannot reach each other, a third one reaches both: membership is stuck",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     steps: [
       "on 1 ip route add blackhole 10.0.0.3/32",
       "on 3 ip route add blackhole 10.0.0.1/32",
@@ -320,7 +382,7 @@ export const incidents: readonly Incident[] = [
   {
     name: "link-flapping",
     what: "one of two links goes down for 2 s again and again",
-    cluster: { nodes: 5, twoRings: true, },
+    cluster: { nodes: 5, twoRings: true },
     steps: [...flappingLink("ring1", 20, { down: 2, up: 13 }), "wait 120"],
     pages: 0,
     tickets: 1,
@@ -363,7 +425,11 @@ export const incidents: readonly Incident[] = [
     name: "token-late",
     what: "the token is late by more than half its timeout three times",
     cluster: { ...defaultTimers, totem: { token: 10_000 } },
-    steps: ["traffic 1", ...[1, 2, 3].flatMap(() => pause(7)), untilTokenTicket],
+    steps: [
+      "traffic 1",
+      ...[1, 2, 3].flatMap(() => pause(7)),
+      untilTokenTicket,
+    ],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
@@ -381,7 +447,13 @@ export const incidents: readonly Incident[] = [
     name: "link-lossy",
     what: "a node's link loses 3% of its packets without going down",
     // By default, a single lost ping can take a link down, which is the next incident.
-    cluster: { ...defaultTimers, totem: { "interface.0.knet_ping_interval": 900, "interface.0.knet_ping_timeout": 5000 } },
+    cluster: {
+      ...defaultTimers,
+      totem: {
+        "interface.0.knet_ping_interval": 900,
+        "interface.0.knet_ping_timeout": 5000,
+      },
+    },
     steps: ["traffic 1", "loss 3% 3", untilEarlyWarning],
     pages: 0,
     tickets: 1,
@@ -437,7 +509,10 @@ export const incidents: readonly Incident[] = [
       "traffic 1 2 3",
       "wait 900",
       ...[75, 20, 150, 45].flatMap((seconds) => [
-        ...[1, 2, 3].flatMap((node) => [...reboot(node, seconds), `traffic ${node}`]),
+        ...[1, 2, 3].flatMap((node) => [
+          ...reboot(node, seconds),
+          `traffic ${node}`,
+        ]),
         "wait 240",
       ]),
       "wait 540",
@@ -465,7 +540,7 @@ function killed(
   return {
     name: `killed-${name}`,
     what: `Alertmanager killed and started again ${when}`,
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     alertmanagers: 1,
     steps: ["cut 1", "lost 1", ...steps, untilResolved],
     pages: 1,
@@ -480,13 +555,18 @@ export function flappingLink(
   { down, up }: Readonly<Record<"down" | "up", number>>,
 ): readonly string[] {
   return Array.from({ length: times }, () => [
-    `on 2 ip link set ${network} down`, `wait ${down}`,
-    `on 2 ip link set ${network} up`, `wait ${up}`,
+    `on 2 ip link set ${network} down`,
+    `wait ${down}`,
+    `on 2 ip link set ${network} up`,
+    `wait ${up}`,
   ]).flat();
 }
 
 function flapping(nodes: string): readonly string[] {
   return Array.from({ length: 6 }, () => [
-    `cut ${nodes}`, "wait 10", `heal ${nodes}`, "wait 10",
+    `cut ${nodes}`,
+    "wait 10",
+    `heal ${nodes}`,
+    "wait 10",
   ]).flat();
 }

@@ -26,16 +26,24 @@ interface Check {
 export function judge(incident: Incident, recording: Recording): Outcome {
   const { notifications, startMs } = recording;
   const sentTo = (receiver: string, status: Notification["status"]) =>
-    notifications.filter((one) => one.receiver === receiver && one.status === status);
+    notifications.filter(
+      (one) => one.receiver === receiver && one.status === status,
+    );
   const pages = sentTo("pager", "firing");
   const tickets = sentTo("tickets", "firing");
-  const pagedNodes = pages[0]?.alerts.map(({ labels }) => labels["node_name"] ?? "");
+  const pagedNodes = pages[0]?.alerts.map(
+    ({ labels }) => labels["node_name"] ?? "",
+  );
   const ticketAlerts = tickets[0]?.alerts.map(({ labels }) =>
     [labels["alertname"], labels["node_name"]].join(" ").trim(),
   );
   const checks = [
     checkCount("pages", pages.length, incident.pages),
-    checkCount("resolved", sentTo("pager", "resolved").length, incident.resolved),
+    checkCount(
+      "resolved",
+      sentTo("pager", "resolved").length,
+      incident.resolved,
+    ),
     checkCount("tickets", tickets.length, incident.tickets),
     ...checkDelays(pages, incident.within ?? [], recording),
     ...checkNames("the page names", pagedNodes, incident.names),
@@ -48,9 +56,15 @@ export function judge(incident: Incident, recording: Recording): Outcome {
   };
 }
 
-function checkCount(what: string, count: number, expected: Count | undefined): Check {
-  if (expected === undefined) return { isRight: true, text: `${what} ${count}` };
-  const { min, max } = typeof expected === "number" ? { min: expected, max: expected } : expected;
+function checkCount(
+  what: string,
+  count: number,
+  expected: Count | undefined,
+): Check {
+  if (expected === undefined)
+    return { isRight: true, text: `${what} ${count}` };
+  const { min, max } =
+    typeof expected === "number" ? { min: expected, max: expected } : expected;
   const range = min === max ? `${min}` : `${min} to ${max}`;
   return {
     isRight: count >= min && count <= max,
@@ -66,7 +80,8 @@ function checkDelays(
   return pages.flatMap(({ receivedMs }, index) => {
     const limit = limits[index];
     if (limit === undefined) return [];
-    const sinceMs = lossesMs.filter((lossMs) => lossMs <= receivedMs).at(-1) ?? startMs;
+    const sinceMs =
+      lossesMs.filter((lossMs) => lossMs <= receivedMs).at(-1) ?? startMs;
     const seconds = (receivedMs - sinceMs) / 1000;
     return {
       isRight: seconds <= limit,
@@ -82,7 +97,9 @@ function checkNames(
 ): readonly Check[] {
   if (names === undefined || expected === undefined) return [];
   const list = [...new Set(names)].sort().join(" and ");
-  return [{ isRight: list === expected.join(" and "), text: `${what} ${list}` }];
+  return [
+    { isRight: list === expected.join(" and "), text: `${what} ${list}` },
+  ];
 }
 
 function describe(notification: Notification, startMs: number): string {

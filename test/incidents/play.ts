@@ -11,7 +11,12 @@ import { judge, type Outcome } from "./judge.ts";
 /** @param speed divides the durations in rules and routes, but not those of the incident */
 export async function play(incident: Incident, speed = 1): Promise<Outcome> {
   const { name: clusterName, alertmanagers } = incident;
-  await using cluster = await startCluster({ nodes: 5, ...incident.cluster, clusterName, start: false });
+  await using cluster = await startCluster({
+    nodes: 5,
+    ...incident.cluster,
+    clusterName,
+    start: false,
+  });
   for (const step of incident.setup ?? []) {
     await perform({ cluster, exporters: [], monitoring: undefined }, step);
   }

@@ -26,7 +26,7 @@ const incidents: readonly Incident[] = [
   {
     name: "power",
     what: "a whole cluster without power pages once, is resolved, and is one ticket for the reset",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     steps: ["off 1 2 3", "wait 20", "boot 1 2 3", "wait 60"],
     pages: 1,
     resolved: 1,
@@ -35,11 +35,17 @@ const incidents: readonly Incident[] = [
   {
     name: "fenced",
     what: "a fenced node pages once and is resolved, although Alertmanager was restarted meanwhile",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     alertmanagers: 1,
     steps: [
-      "cut 1", "lost 1", "wait 8", "off 1",
-      "stop alertmanagers", "start alertmanagers", "boot 1", "wait 70",
+      "cut 1",
+      "lost 1",
+      "wait 8",
+      "off 1",
+      "stop alertmanagers",
+      "start alertmanagers",
+      "boot 1",
+      "wait 70",
     ],
     pages: 1,
     resolved: 1,
@@ -48,10 +54,14 @@ const incidents: readonly Incident[] = [
   {
     name: "three-alertmanagers",
     what: "two losses of quorum are two pages and two resolved notifications with three Alertmanagers",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     alertmanagers: 3,
     steps: [1, 2].flatMap((node) => [
-      `cut ${node}`, `lost ${node}`, "wait 5", `heal ${node}`, "wait 60",
+      `cut ${node}`,
+      `lost ${node}`,
+      "wait 5",
+      `heal ${node}`,
+      "wait 60",
     ]),
     pages: 2,
     resolved: 2,
@@ -60,7 +70,7 @@ const incidents: readonly Incident[] = [
   {
     name: "no-path",
     what: "a stuck membership pages",
-    cluster: { nodes: 3, },
+    cluster: { nodes: 3 },
     steps: [
       "on 1 ip route add blackhole 10.0.0.3/32",
       "on 3 ip route add blackhole 10.0.0.1/32",
@@ -73,7 +83,7 @@ const incidents: readonly Incident[] = [
   {
     name: "link-flapping",
     what: "one of two links that goes down again and again is a ticket",
-    cluster: { nodes: 3, twoRings: true, },
+    cluster: { nodes: 3, twoRings: true },
     steps: [...flappingLink("ring1", 10, { down: 1, up: 4 }), "wait 20"],
     pages: 0,
     tickets: 1,

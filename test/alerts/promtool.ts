@@ -1,0 +1,55 @@
+// Runs generated unit tests of the shipped rules in promtool.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+
+export interface InputSeries {
+  readonly series: string;
+  readonly values: string;
+}
+
+export interface QueryTest {
+  readonly expr: string;
+  readonly eval_time: string;
+  readonly exp_samples: readonly {
+    readonly labels: string;
+    readonly value: number;
+  }[];
+}
+
+/** In the format of promtool. */
+export interface RuleTest {
+  readonly interval: string;
+  readonly input_series: readonly InputSeries[];
+  readonly promql_expr_test: readonly QueryTest[];
+}
+
+const RULE_FILES = ["alerts/votequorum.rules.yml", "alerts/qnetd.rules.yml"];
+
+/** @param evaluationInterval of all groups, because promtool ignores their own */
+export function assertRuleTests(
+  tests: readonly RuleTest[],
+  evaluationInterval = "1m",
+): void {
+  const directory = mkdtempSync(join(tmpdir(), "rule-tests-"));
+  const path = join(directory, "test.yml");
+  const content = {
+    rule_files: RULE_FILES.map((file) => resolve(file)),
+    evaluation_interval: evaluationInterval,
+    tests,
+  };
+  try {
+    // JSON is YAML.
+    writeFileSync(path, JSON.stringify(content));
+    const { status, stdout, stderr } = spawnSync(
+      "promtool",
+      ["test", "rules", path],
+      { encoding: "utf8" },
+    );
+    assert.equal(status, 0, `${stdout}${stderr}`);
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}

@@ -1,0 +1,156 @@
+// What Grafana requires of the JSON. Each comment names the part of Grafana's source that the requirement comes from.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as v from "valibot";
+import { colours } from "../../dashboards/fields.ts";
+import { cluster, fleet, type Panel } from "./shipped.ts";
+
+const panels = [...cluster.panels, ...fleet.panels];
+
+// prepareTimelineFields replaces values by threshold steps, and getFieldLegendItem has no legend for a gradient.
+test("state timelines show their states and colours", () => {
+  for (const { title, fieldConfig } of panelsOf("state-timeline")) {
+    assert.equal(fieldConfig.defaults.color.mode, "fixed", title);
+    assert.equal(fieldConfig.defaults.mappings.length, 1, title);
+  }
+});
+
+// getFieldLegendItem lists noValue as a state as soon as one node has a gap.
+test("the gap that a fenced node leaves in a timeline is not labelled", () => {
+  for (const { title, fieldConfig } of panelsOf("state-timeline")) {
+    assert.equal(fieldConfig.defaults.noValue, undefined, title);
+  }
+});
+
+// transformDFToTable makes a row of each sample, and lastNotNull would show an old value of a range as current.
+test("tables and stats ask for the present, timelines and charts for a range", () => {
+  for (const { type, title, targets } of panels) {
+    const isOverTime = type === "state-timeline" || type === "timeseries";
+    for (const { instant, range, format, legendFormat } of targets) {
+      assert.deepEqual(
+        { instant, range },
+        { instant: !isOverTime, range: isOverTime },
+        title,
+      );
+      assert.equal(format === "table", type === "table", title);
+      if (isOverTime) assert.notEqual(legendFormat, "", title);
+    }
+  }
+});
+
+// createNoValuesFieldDisplay takes the colour of the lowest threshold, which is green by default.
+test("a stat without data does not look healthy", () => {
+  for (const { title, fieldConfig, options } of panelsOf("stat")) {
+    const base = fieldConfig.defaults.thresholds?.steps[0]?.color;
+    assert.ok(base !== undefined && base !== colours.good, title);
+    if (options["colorMode"] === "background_solid")
+      assert.equal(base, colours.unknown, title);
+  }
+});
+
+// TablePanel shows only the first of several frames, and getValueText names the values of several queries "Value #A".
+test("a table shows all of its queries", () => {
+  for (const { title, targets, transformations } of panelsOf("table")) {
+    if (targets.length === 1) continue;
+    const [join, filter] = transformations;
+    assert.equal(join?.id, "joinByField", title);
+    assert.equal(filter?.id, "filterFieldsByName", title);
+    const values = targets.map(({ refId }) => `Value #${refId}`);
+    const shown = filter.options.include.names.filter((name) =>
+      name.startsWith("Value"),
+    );
+    assert.deepEqual(shown, values.slice(0, shown.length), title);
+  }
+});
+
+// sortBy and byName match display names, and silently do nothing if there is no such field.
+test("the order and the overrides of a table name its columns", () => {
+  for (const panel of panelsOf("table")) {
+    const sort = panel.transformations.at(-1);
+    assert.equal(sort?.id, "sortBy", panel.title);
+    const overridden = panel.fieldConfig.overrides
+      .filter(({ matcher }) => matcher.id === "byName")
+      .map(({ matcher }) => matcher.options);
+    for (const name of [sort.options.sort[0].field, ...overridden]) {
+      assert.ok(namedColumns(panel).includes(name), `${panel.title}: ${name}`);
+    }
+  }
+});
+
+// getDisplayProcessor maps strings too, and setDynamicConfigValue adds to default mappings instead of replacing them.
+test('a node named "1" is not shown as the state with that number', () => {
+  for (const { title, fieldConfig } of panelsOf("table")) {
+    assert.deepEqual(fieldConfig.defaults.mappings, [], title);
+  }
+});
+
+// getDisplayProcessor shows noValue in each empty cell.
+test("the text for an empty table does not appear in empty cells", () => {
+  for (const { title, fieldConfig } of panelsOf("table")) {
+    for (const { matcher, properties } of fieldConfig.overrides) {
+      const isRowHeading = matcher.options.includes("\\");
+      const noValue = properties.find(({ id }) => id === "noValue");
+      assert.ok(isRowHeading || noValue?.value === "", title);
+    }
+  }
+});
+
+// The table panel's minWidth is 150 pixels by default.
+test("all columns fit a screen of 1280 pixels, with five nodes", () => {
+  for (const panel of panelsOf("table")) {
+    const { title, gridPos, fieldConfig, transformations } = panel;
+    const isMatrix = transformations.some(
+      ({ id }) => id === "groupingToMatrix",
+    );
+    const columns = namedColumns(panel).length + (isMatrix ? 5 : 0);
+    const { minWidth = 150 } = fieldConfig.defaults.custom;
+    assert.ok(columns * minWidth < (1280 * gridPos.w) / 24, title);
+  }
+});
+
+// getLinksSupplier encodes variables like encodeURI, which leaves & and + as they are.
+test("a link opens the right cluster, whatever its name", () => {
+  const urls = panelsOf("table")
+    .flatMap(({ fieldConfig }) => fieldConfig.overrides)
+    .flatMap(({ properties }) => properties.filter(({ id }) => id === "links"))
+    .flatMap(({ value }) =>
+      v.parse(v.array(v.object({ url: v.string() })), value),
+    )
+    .map(({ url }) => url)
+    .filter((url) => url.startsWith(`/d/${cluster.uid}?`));
+  assert.notEqual(urls.length, 0);
+  for (const url of urls) {
+    assert.ok(
+      url.includes("var-cluster_name=${__value.text:percentencode}"),
+      url,
+    );
+  }
+});
+
+// processEvents reads each value as milliseconds, and makes a lower value the end of the previous mark.
+test("annotations have one series per node, so that a fenced node's mark does not end before it starts", () => {
+  assert.equal(cluster.annotations.list.length, 3);
+  for (const { expr, useValueForTime } of cluster.annotations.list) {
+    assert.ok(useValueForTime);
+    assert.match(
+      expr,
+      /^max by \(node_name\) \(\w+_timestamp_seconds\{.+\} > 0\) \* 1000$/,
+    );
+  }
+});
+
+function panelsOf(type: Panel["type"]): readonly Panel[] {
+  const found = panels.filter((panel) => panel.type === type);
+  assert.notEqual(found.length, 0);
+  return found;
+}
+
+/** The columns whose names do not depend on the data. */
+function namedColumns({ transformations }: Panel): readonly string[] {
+  return transformations.flatMap(({ id, options }) => {
+    if (id === "organize") return Object.values(options.renameByName);
+    if (id === "groupingToMatrix")
+      return `${options.rowField}\\${options.columnField}`;
+    return [];
+  });
+}

@@ -1,0 +1,98 @@
+// The queries that depend on rules or on history, in promtool.
+import { test } from "node:test";
+import { assertRuleTests } from "../alerts/promtool.ts";
+import { cluster, fleet, interpolate, queryOf } from "./shipped.ts";
+
+/** Series with one value per minute, and what a query returns for them after 20 minutes. */
+function assertQuery(
+  expr: string,
+  input: Readonly<Record<string, string>>,
+  expected: Readonly<Record<string, number>>,
+): void {
+  assertRuleTests([
+    {
+      interval: "1m",
+      input_series: Object.entries(input).map(([series, values]) => ({
+        series,
+        values,
+      })),
+      promql_expr_test: [
+        {
+          expr: interpolate(expr, "10m"),
+          eval_time: "20m",
+          exp_samples: Object.entries(expected).map(([labels, value]) => ({
+            labels,
+            value,
+          })),
+        },
+      ],
+    },
+  ]);
+}
+
+test("the fleet lists every quorum device that is down, and a cluster only its own", () => {
+  const input = {
+    'up{instance="used"}': "1x20",
+    'corosync_qnetd_up{instance="used"}': "1 0x19",
+    'corosync_qnetd_cluster_connected_nodes{instance="used",cluster_name="shop"}':
+      "2 stale",
+    'corosync_qnetd_up{instance="other"}': "1 0x19",
+  };
+  const down = (instance: string) => ({
+    [`{alertname="CorosyncQnetdDown",instance="${instance}",severity="warning"}`]: 60_000,
+  });
+  assertQuery(queryOf(fleet, "Firing alerts"), input, {
+    ...down("used"),
+    ...down("other"),
+  });
+  assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
+});
+
+test("a quorum loss between two points of a timeline is shown", () => {
+  assertQuery(
+    queryOf(cluster, "Quorum on each node"),
+    {
+      'votequorum_quorate{cluster_name="shop",node_name="n1"}': "1x14 0 1x5",
+      'votequorum_quorate{cluster_name="shop",node_name="n2"}': "1x20",
+    },
+    { '{node_name="n1"}': 0, '{node_name="n2"}': 1 },
+  );
+});
+
+test("the fleet shows the lowest token headroom of the time range, and none for exporters that do not measure it", () => {
+  assertQuery(
+    queryOf(fleet, "Token headroom, lowest first"),
+    {
+      'corosync_totem_token_timeout_seconds{cluster_name="old"}': "4x20",
+      'corosync_totem_token_timeout_seconds{cluster_name="calm"}': "4x20",
+      'corosync_totem_token_timeout_seconds{cluster_name="late"}': "4x20",
+      'corosync_totem_token_timeout_seconds{cluster_name="lost"}': "4x20",
+      'corosync_totem_token_longest_gap_seconds{cluster_name="calm"}': "0x20",
+      'corosync_totem_token_longest_gap_seconds{cluster_name="late"}':
+        "0 3x4 0x15",
+      'corosync_totem_token_longest_gap_seconds{cluster_name="lost"}':
+        "0 5x4 0x15",
+    },
+    {
+      '{cluster_name="calm"}': 0.75,
+      '{cluster_name="late"}': 0.25,
+      '{cluster_name="lost"}': 0,
+    },
+  );
+});
+
+// Grafana's numericComparer returns NaN for an empty cell, which leaves the whole table unsorted.
+test("a cluster whose link is only slow has a packet loss to be sorted by", () => {
+  assertQuery(
+    queryOf(fleet, "Degraded links, worst first"),
+    {
+      'corosync_knet_link_pings_sent_total{cluster_name="lossy"}': "0+60x20",
+      'corosync_knet_link_pings_answered_total{cluster_name="lossy"}':
+        "0+45x20",
+      'corosync_knet_link_latency_seconds{cluster_name="slow"}': "0.001x20",
+      'corosync_knet_link_recent_latency_seconds{cluster_name="slow"}':
+        "0.02x20",
+    },
+    { '{cluster_name="lossy"}': 0.25, '{cluster_name="slow"}': 0 },
+  );
+});

@@ -1,0 +1,131 @@
+// The shipped dashboards. Parsing fails for a type of panel or transformation that grafana.test.ts does not cover.
+import { readFileSync } from "node:fs";
+import * as v from "valibot";
+
+const transformationSchema = v.variant("id", [
+  v.object({
+    id: v.literal("joinByField"),
+    // An inner join has no rows as soon as one query has none.
+    options: v.strictObject({ byField: v.string(), mode: v.literal("outer") }),
+  }),
+  v.object({
+    id: v.literal("filterFieldsByName"),
+    options: v.strictObject({
+      include: v.object({ names: v.array(v.string()) }),
+    }),
+  }),
+  v.object({
+    id: v.literal("organize"),
+    options: v.strictObject({
+      indexByName: v.record(v.string(), v.number()),
+      renameByName: v.record(v.string(), v.string()),
+    }),
+  }),
+  v.object({
+    id: v.literal("sortBy"),
+    // Grafana ignores all entries but the first.
+    options: v.strictObject({
+      sort: v.strictTuple([v.object({ field: v.string() })]),
+    }),
+  }),
+  v.object({
+    id: v.literal("groupingToMatrix"),
+    options: v.strictObject({
+      rowField: v.string(),
+      columnField: v.string(),
+      valueField: v.literal("Value"),
+    }),
+  }),
+]);
+
+const panelSchema = v.object({
+  id: v.number(),
+  type: v.picklist(["stat", "state-timeline", "timeseries", "table"]),
+  title: v.string(),
+  gridPos: v.object({
+    x: v.number(),
+    y: v.number(),
+    w: v.number(),
+    h: v.number(),
+  }),
+  targets: v.array(
+    v.object({
+      refId: v.string(),
+      expr: v.string(),
+      instant: v.optional(v.boolean(), false),
+      range: v.optional(v.boolean(), false),
+      format: v.optional(v.string()),
+      legendFormat: v.optional(v.string(), ""),
+    }),
+  ),
+  transformations: v.optional(v.array(transformationSchema), []),
+  fieldConfig: v.object({
+    defaults: v.object({
+      color: v.object({ mode: v.string() }),
+      noValue: v.optional(v.string()),
+      mappings: v.optional(v.array(v.unknown()), []),
+      thresholds: v.optional(
+        v.object({ steps: v.array(v.object({ color: v.string() })) }),
+      ),
+      custom: v.optional(v.object({ minWidth: v.optional(v.number()) }), {}),
+    }),
+    overrides: v.array(
+      v.object({
+        matcher: v.object({
+          id: v.picklist(["byName", "byType"]),
+          options: v.string(),
+        }),
+        properties: v.array(v.object({ id: v.string(), value: v.unknown() })),
+      }),
+    ),
+  }),
+  options: v.record(v.string(), v.unknown()),
+});
+
+const dashboardSchema = v.object({
+  uid: v.string(),
+  panels: v.array(panelSchema),
+  annotations: v.object({
+    list: v.array(
+      v.object({
+        name: v.string(),
+        expr: v.string(),
+        useValueForTime: v.boolean(),
+      }),
+    ),
+  }),
+});
+
+export type Panel = v.InferOutput<typeof panelSchema>;
+export type ShippedDashboard = v.InferOutput<typeof dashboardSchema>;
+
+export const cluster = read("dashboards/votequorum-cluster.json");
+export const fleet = read("dashboards/votequorum-fleet.json");
+
+export function queriesOf({
+  panels,
+  annotations,
+}: ShippedDashboard): readonly string[] {
+  const targets = panels.flatMap((panel) => panel.targets);
+  return [...targets, ...annotations.list].map(({ expr }) => expr);
+}
+
+/** The first query of a panel. */
+export function queryOf({ panels }: ShippedDashboard, title: string): string {
+  const expr = panels.find((panel) => panel.title === title)?.targets[0]?.expr;
+  if (expr === undefined) throw new Error(`There is no panel "${title}"`);
+  return expr;
+}
+
+/** Replaces the variables as Grafana does, for the cluster "shop". */
+export function interpolate(expr: string, step = "1s"): string {
+  return expr
+    .replaceAll("$cluster_name", "shop")
+    .replaceAll("$__range", "1h")
+    .replaceAll("$__rate_interval", "1m")
+    .replaceAll("$__interval", step);
+}
+
+function read(path: string): ShippedDashboard {
+  return v.parse(dashboardSchema, JSON.parse(readFileSync(path, "utf8")));
+}
