@@ -227,7 +227,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Corosync is repeatedly starved of CPU time.
-          description: "Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times in the last hour."
+          description: |-
+            Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times in the last hour.
+            {{- with query (printf "round(100 * max_over_time(cluster:corosync_totem_token_gap:max_ratio{cluster_name=%q}[1h])) > 0" $labels.cluster_name) }} The cluster's longest stall took {{ . | first | value }}% of the timeout.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
       # ---- Early warnings, for exporters 0.2.0 and newer -------------------------------------------------------------

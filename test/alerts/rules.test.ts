@@ -6,21 +6,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
 import { sections } from "../../src/metrics/metrics.ts";
+import { RULES, rules } from "./shipped.ts";
 
-interface Rule {
-  readonly alert?: string;
-  readonly expr: string;
-  readonly annotations?: Readonly<Record<string, string>>;
-}
-
-const RULES = "alerts/votequorum.rules.yml";
 const RULE_TESTS = "test/alerts/rules.test.yml";
 const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 
-const { groups } = readYaml(RULES) as {
-  groups: readonly { rules: readonly Rule[] }[];
-};
-const rules = groups.flatMap((group) => group.rules);
 const alerts = rules.filter((rule) => rule.alert !== undefined);
 
 test("promtool accepts the rules and their tests", () => {
@@ -76,6 +66,9 @@ test("critical alerts page and all others are tickets, also after the example wa
     assert.equal(receiver("CorosyncQuorumLost", "critical"), "pager");
     assert.equal(receiver("CorosyncNodeReset", "warning"), "tickets");
     assert.equal(receiver("VotequorumExporterDown", "warning"), "tickets");
+    assert.equal(receiver("CorosyncPeerVanished", "warning"), "tickets");
+    assert.equal(receiver("VotequorumWebhookFailing", "warning"), "tickets");
+    assert.equal(receiver("CorosyncTestAlert", "critical"), "pager");
     const notDelivered = receiver("VotequorumAlertsNotDelivered", "warning");
     assert.equal(notDelivered, "tickets");
   }

@@ -16,15 +16,22 @@ import type { Section } from "./measure.ts";
 const CLUSTERS = 1_000;
 const NODES = 5;
 const INTERVAL_SECONDS = 15;
+const RUN_SECONDS = 300;
 const RULES = resolve("alerts/votequorum.rules.yml");
 const PAST = "build/past.txt";
 
+const PAGES =
+  'prometheus_rule_group_last_duration_seconds{rule_group=~".*;corosync"}[3m]';
+const TICKETS =
+  'prometheus_rule_group_last_duration_seconds{rule_group=~".*;corosync-tickets"}[3m]';
+
 /** Metrics of Prometheus itself. */
 const figures = {
-  "all rules, median s":
-    "quantile_over_time(0.5, sum(prometheus_rule_group_last_duration_seconds)[3m:15s])",
-  "all rules, longest s":
-    "max_over_time(sum(prometheus_rule_group_last_duration_seconds)[3m:15s])",
+  "rules due every 15 s, median s": `quantile_over_time(0.5, ${PAGES})`,
+  "rules due every 15 s, longest s": `max_over_time(${PAGES})`,
+  "rules due every minute, median s": `quantile_over_time(0.5, ${TICKETS})`,
+  "rules due every minute, longest s": `max_over_time(${TICKETS})`,
+  "failed evaluations": "sum(prometheus_rule_evaluation_failures_total)",
   "samples per second": "rate(prometheus_tsdb_head_samples_appended_total[3m])",
   "series in memory": "prometheus_tsdb_head_series",
   "memory, GiB": 'process_resident_memory_bytes{job="prometheus"} / 2^30',
@@ -34,7 +41,11 @@ const figures = {
 
 export async function measureFleet(): Promise<Section> {
   const clusterName = "fleet";
-  await using cluster = await startCluster({ nodes: NODES, clusterName });
+  await using cluster = await startCluster({
+    nodes: NODES,
+    clusterName,
+    timers: "default",
+  });
   const startSeconds = Math.floor(Date.now() / 1000);
   const targets = Array.from({ length: CLUSTERS }, (_, index) =>
     cluster.nodes.map(({ name }) => `${name}.c${index}:10064`),
@@ -66,13 +77,13 @@ export async function measureFleet(): Promise<Section> {
   await sleep(2 * INTERVAL_SECONDS * 1000);
   await addPast(prometheus, cluster, startSeconds);
   // Do not measure the start.
-  await sleep(300_000);
+  await sleep(RUN_SECONDS * 1000);
   const rows = Object.entries(figures).map(async ([what, expression]) => {
     return [what, await ask(expression)] as const;
   });
   return {
     title: `${CLUSTERS} clusters of ${NODES} nodes`,
-    text: `In one Prometheus with the shipped rules, scraped every ${INTERVAL_SECONDS} s. All rules: one evaluation of both groups, of which one is due every 15 s and the other every minute. Includes the history that the rules need.`,
+    text: `In one Prometheus with the shipped rules, scraped every ${INTERVAL_SECONDS} s. Times are for one evaluation of a rule group, with the history that the rules read.`,
     table: [["", ""], ...(await Promise.all(rows))],
   };
 }
@@ -116,16 +127,15 @@ async function addPast(
   endSeconds: number,
 ): Promise<void> {
   rmSync(PAST, { force: true });
-  const rules = readFileSync(RULES, "utf8");
-  const ranges = rules.matchAll(/([\w:]+)(?:{[^}]*})?\[(\d+)h\]/g);
-  for (const [, name = "", hours] of ranges) {
-    for (const { metric, value } of await query(name)) {
+  for (const { selector, fromSeconds, toSeconds } of pastReadByRules()) {
+    for (const { metric, value } of await query(selector)) {
+      const name = metric["__name__"] ?? "";
       const labels = Object.entries(metric)
         .filter(([label]) => label !== "__name__")
         .map(([label, text]) => `${label}="${text}"`);
       let lines = "";
-      let at = endSeconds - Number(hours) * 3_600;
-      for (; at < endSeconds; at += INTERVAL_SECONDS) {
+      let at = endSeconds - fromSeconds;
+      for (; at < endSeconds - toSeconds; at += INTERVAL_SECONDS) {
         lines += `${name}{${labels.join(",")}} ${value[1]} ${at}\n`;
       }
       appendFileSync(PAST, lines);
@@ -138,4 +148,28 @@ async function addPast(
   );
   rmSync(PAST);
   await service.start();
+}
+
+/** A period before the start of the benchmark, in seconds ago. */
+interface Past {
+  readonly selector: string;
+  readonly fromSeconds: number;
+  readonly toSeconds: number;
+}
+
+/** The ranges and offsets in the rules that reach back further than the benchmark runs, oldest first. */
+function pastReadByRules(): readonly Past[] {
+  const reference =
+    /([\w:]*(?:corosync|votequorum)_[\w:]+(?:{[^}]*})?)(\[| offset )(\d+)([mh])\b/g;
+  const periods = new Map<string, Past>();
+  for (const match of readFileSync(RULES, "utf8").matchAll(reference)) {
+    const [text, selector = "", operator, count, unit] = match;
+    const fromSeconds = Number(count) * (unit === "h" ? 3_600 : 60);
+    // An offset moves along with the benchmark, which takes up to half an hour with its preparation.
+    const toSeconds = operator === "[" ? 0 : fromSeconds - 1_800;
+    periods.set(text, { selector, fromSeconds, toSeconds });
+  }
+  return [...periods.values()]
+    .filter(({ fromSeconds }) => fromSeconds > RUN_SECONDS)
+    .sort((a, b) => b.fromSeconds - a.fromSeconds);
 }

@@ -68,8 +68,8 @@ test("panels have unique IDs and places", () => {
   }
 });
 
-test("during an incident every panel has data, and the first ones show what happened", async () => {
-  await using prometheus = await startPrometheusOfAnIncident();
+test("during an incident every panel has data, and the first ones show what happened", async (t) => {
+  const prometheus = await startPrometheusOfAnIncident(t);
   const answers = new Map<string, readonly string[]>();
   for (const { name, panels } of dashboards) {
     for (const { title, targets } of panels) {

@@ -1,15 +1,17 @@
 // A real Prometheus that scrapes an incident: node1 is cut off without quorum, node2 and node3 have quorum, and node3
-// has no exporter.
+// has no exporter. A link is losing pings and getting slower.
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { TestContext } from "node:test";
 import { startPrometheus } from "../../lab/monitoring.ts";
 import { startNetwork } from "../../lab/network.ts";
 import { until } from "../../lab/until.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import { flagBits } from "../../src/quorum/flags.ts";
 import type { State } from "../../src/quorum/state.ts";
+import { rules } from "../alerts/shipped.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
 import {
   at,
@@ -19,9 +21,26 @@ import {
   membership,
   run,
 } from "../quorum/events.ts";
+import { interpolate } from "./shipped.ts";
 
-export async function startPrometheusOfAnIncident() {
+export interface PrometheusOfAnIncident {
+  /** The labels and the value of each series, sorted. */
+  readonly ask: (expr: string) => Promise<readonly string[]>;
+  /** Resolves when Prometheus has noticed. */
+  readonly powerOff: (node: 1 | 2) => Promise<void>;
+  readonly removeTargets: () => Promise<void>;
+}
+
+/** Only these rules are loaded, because the rest of the dashboards must work without any. */
+const earlyWarnings = rules.filter(({ record = "" }) =>
+  /^(path|cluster):corosync_.*(ratio|seconds)$/.test(record),
+);
+
+export async function startPrometheusOfAnIncident(
+  t: TestContext,
+): Promise<PrometheusOfAnIncident> {
   const network = await startNetwork();
+  t.after(() => network.hub.end());
   const exporters = [
     await serve(stateOf(1, [1]), network.hostAddress),
     await serve(stateOf(2, [2, 3]), network.hostAddress),
@@ -29,19 +48,20 @@ export async function startPrometheusOfAnIncident() {
   const targetsFile = network.hub.path("/run/targets.json");
   const targets = exporters.map(address);
   await writeFile(targetsFile, JSON.stringify([{ targets }]));
+  await writeFile(
+    network.hub.path("/run/rules.yml"),
+    JSON.stringify({ groups: [{ name: "early", rules: earlyWarnings }] }),
+  );
   const prometheus = await startPrometheus(network, {
-    global: { scrape_interval: "1s" },
+    global: { scrape_interval: "1s", evaluation_interval: "1s" },
+    rule_files: ["rules.yml"],
     scrape_configs: [
       { job_name: "any", file_sd_configs: [{ files: ["targets.json"] }] },
     ],
   });
 
-  /** The labels and the value of each series, sorted. */
   async function ask(expr: string): Promise<readonly string[]> {
-    const query = expr
-      .replaceAll("$cluster_name", "shop")
-      .replaceAll(/\$__(range|rate_interval)/g, "60s");
-    const series = await prometheus.query(query);
+    const series = await prometheus.query(interpolate(expr));
     return series
       .map(({ metric, value }) =>
         [...Object.values(metric), value[1]].join(" "),
@@ -53,9 +73,14 @@ export async function startPrometheusOfAnIncident() {
     const scraped = await ask("count_over_time(up[1m]) >= 2 and up == 1");
     return scraped.length === 2;
   });
+  for (const { record = "" } of earlyWarnings) {
+    await until(
+      `${record} is recorded`,
+      async () => (await ask(record)).length > 0,
+    );
+  }
   return {
     ask,
-    /** Resolves when Prometheus has scraped it. */
     async powerOff(node: 1 | 2): Promise<void> {
       const exporter = exporters[node - 1];
       if (exporter === undefined) return;
@@ -72,7 +97,6 @@ export async function startPrometheusOfAnIncident() {
         return (await ask("up")).length === 0;
       });
     },
-    [Symbol.asyncDispose]: () => network.hub.end(),
   };
 }
 
@@ -106,12 +130,55 @@ function stateOf(ownNodeId: number, members: readonly number[]): State {
       },
       stats: stats && { ...stats, pauses },
     },
+    {
+      kind: "token",
+      at: at(2000),
+      sample: {
+        hasArrived: true,
+        seenAt: at(2000),
+        awayMs: 0,
+        memberships: 1,
+        gathers: 1,
+        timeouts: 0,
+        lagMs: 0,
+      },
+    },
   ];
   return run(events.map(asSeen)).state;
 }
 
-async function serve(state: State, host: string): Promise<Server> {
+/** The state after one more read of cmap. */
+function degrade(state: State, reads: number): State {
+  const read = cmap(2000, {
+    latencySeconds: 0.001 + 0.0001 * reads,
+    pings: { sent: 10 * reads, answered: 5 * reads },
+  });
+  const stats = read.stats && {
+    ...read.stats,
+    totem: {
+      ...read.stats.totem,
+      retransmits: 5 * reads,
+      messagesReceived: 10 * reads,
+    },
+  };
+  return run([{ ...read, config: state.config ?? read.config, stats }], state)
+    .state;
+}
+
+async function serve(initial: State, host: string): Promise<Server> {
+  let state = initial;
+  let scrapes = 0;
   const metrics = metricsOf(() => state, 2500, {
+    receivers: () => [
+      {
+        kind: "webhook",
+        name: "https://ntfy",
+        pending: 0,
+        error: null,
+        sent: 1,
+        failed: 0,
+      },
+    ],
     alertmanagers: () => [
       {
         url: "http://alertmanager:9093",
@@ -124,6 +191,8 @@ async function serve(state: State, host: string): Promise<Server> {
     ],
   });
   const server = createServer((_, response) => {
+    scrapes += 1;
+    state = degrade(state, scrapes);
     response.setHeader("Content-Type", "text/plain; version=0.0.4");
     void metrics.render().then((text) => response.end(text));
   }).listen(0, host);

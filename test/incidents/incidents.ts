@@ -48,6 +48,8 @@ const untilTokenTicket = "wait 480";
 /** The token timeout is 3.65 s. */
 const defaultTimers: ClusterOptions = { nodes: 3, timers: "default" };
 
+const PATIENT_LINK = String.raw`interface {\nlinknumber: 0\nknet_ping_interval: 500\nknet_ping_timeout: 3000\n}`;
+
 const fiveNodes = [1, 2, 3, 4, 5];
 
 export const incidents: readonly Incident[] = [
@@ -423,16 +425,25 @@ export const incidents: readonly Incident[] = [
   },
   {
     name: "token-late",
-    what: "the token is late by more than half its timeout three times",
-    cluster: { ...defaultTimers, totem: { token: 10_000 } },
+    what: "the network stalls three times for more than half the token timeout",
+    cluster: { ...defaultTimers, totem: { token: 10_000, transport: "udpu" } },
     steps: [
       "traffic 1",
-      ...[1, 2, 3].flatMap(() => pause(7)),
+      ...[1, 2, 3].flatMap(() => ["split 2", "wait 6", "heal 2", "wait 30"]),
       untilTokenTicket,
     ],
     pages: 0,
     tickets: 1,
     firstTicket: ["CorosyncTokenLate"],
+  },
+  {
+    name: "host-pauses",
+    what: "a host pauses three times for most of the token timeout",
+    cluster: { ...defaultTimers, totem: { token: 10_000 } },
+    steps: [...[1, 2, 3].flatMap(() => pause(9)), untilTokenTicket],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncNotScheduled node2"],
   },
   {
     name: "token-lost",
@@ -446,14 +457,12 @@ export const incidents: readonly Incident[] = [
   {
     name: "link-lossy",
     what: "a node's link loses 3% of its packets without going down",
+    cluster: defaultTimers,
     // By default, a single lost ping can take a link down, which is the next incident.
-    cluster: {
-      ...defaultTimers,
-      totem: {
-        "interface.0.knet_ping_interval": 900,
-        "interface.0.knet_ping_timeout": 5000,
-      },
-    },
+    setup: [1, 2, 3].map(
+      (node) =>
+        `on ${node} sed -i '/^totem {/a ${PATIENT_LINK}' /etc/corosync/corosync.conf`,
+    ),
     steps: ["traffic 1", "loss 3% 3", untilEarlyWarning],
     pages: 0,
     tickets: 1,
