@@ -5,10 +5,10 @@ import type { Notification } from "../../lab/monitoring.ts";
 export interface Incident {
   readonly name: string;
   readonly nodes: number;
-  readonly mode?: "two_node" | "qdevice";
+  readonly mode?: "two_node" | "qdevice" | "udpu";
   /**
    * Commands of the lab, and: `wait SECONDS`, `receiver down|up`, `crash NODE` and `restart NODE` for an exporter, and
-   * `block|unblock` for the path between the last two nodes.
+   * `block|unblock` for a membership change that hangs (udpu only).
    */
   readonly steps: readonly string[];
   /** As `lineOf` writes them, in any order. */
@@ -111,7 +111,8 @@ export const incidents: readonly Incident[] = [
   {
     name: "membership is stuck",
     nodes: 5,
-    steps: ["block", "wait 70", "unblock", "wait 20", UNTIL_RESOLVED],
+    mode: "udpu",
+    steps: ["block", "wait 45", "unblock", "wait 20", UNTIL_RESOLVED],
     expected: firedAndResolved([1, 2], "CorosyncMembershipStuck"),
   },
   {

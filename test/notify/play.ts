@@ -24,6 +24,7 @@ async function play(incident: Incident): Promise<void> {
     nodes,
     timers: "default",
     ...(mode === "two_node" && { quorum: { two_node: 1 } }),
+...(mode === "udpu" && { totem: { transport: "udpu", fail_recv_const: 100_000_000 } }),
     ...(mode === "qdevice" && { qdevice: "ffsplit" }),
   });
   using receiver = await startRecorder(cluster.hostAddress);
@@ -62,20 +63,24 @@ async function act(
       await exporter?.kill();
       return exporter?.start();
     case "block":
-      return blackhole("add", lab.cluster);
+      return block(lab.cluster);
     case "unblock":
-      return blackhole("del", lab.cluster);
+      return lab.cluster.node(1).run("nft delete table ip block");
     default:
       return perform(lab, step);
   }
 }
 
-function blackhole(
-  verb: "add" | "del",
-  { node, nodes }: Cluster,
-): Promise<string> {
-  const [address] = node(nodes.length).ringAddresses;
-  return node(nodes.length - 1).run(`ip route ${verb} blackhole ${address}`);
+/** A node joins while the first one gets the token but no messages, which have type 1 in the fourth byte. */
+async function block({ node, nodes }: Cluster): Promise<void> {
+  const joining = node(nodes.length);
+  await joining.corosync.stop();
+  await until("it has left", async () => (await node(1).quorumtool()).totalVotes < nodes.length);
+  await node(1).run(`nft add table ip block
+    nft 'add chain ip block input { type filter hook input priority 0; }'
+    nft add rule ip block input udp dport 5405 @th,88,8 1 drop`);
+  // It does not answer until the membership change is complete.
+  void joining.corosync.start();
 }
 
 function report(
