@@ -25,7 +25,7 @@ import {
 import { createStore } from "./store.ts";
 
 /** State kept in the journal. */
-export interface Saved {
+interface Saved {
   readonly state: SavedState;
   readonly alert: SavedPager;
 }
@@ -140,7 +140,6 @@ export async function startExporter(
     state: store.state,
     history: journal.events,
     subscribe: (listener) => journal.subscribe(listener),
-    testAlert: () => pager.test("info"),
   };
   server = await startServer(
     { ...config, controlSocket: deps.controlSocket },

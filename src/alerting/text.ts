@@ -205,12 +205,12 @@ export function describeReset(
   { state, history }: Facts,
 ): string {
   const lastSeen = dateText((boot.since ?? boot.at).realtimeMs);
-  const sentences = [
-    `was reset after ${lastSeen} UTC: it booted without a clean shutdown.`,
-  ];
+  const sentences = [`was reset after ${lastSeen} UTC.`];
   if (lostAtMs !== undefined)
     sentences.push(`It had lost quorum at ${dateText(lostAtMs)} UTC.`);
-  return [...sentences, explainReset(state, history)].join(" ").trim();
+  const cause =
+    explainReset(state, history) || "It went down without a clean shutdown.";
+  return [...sentences, cause].join(" ");
 }
 
 function describeVanished(

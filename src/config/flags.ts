@@ -38,7 +38,6 @@ const logFormat = oneOf(["logfmt", "json"]);
 export function readServerFlags(
   line: CommandLine,
   env: Environment,
-  defaultAddress?: string,
 ): ServerConfig {
   const isCheck = line.flags.has("config.check");
   // systemd passes its sockets only to the service, not to --config.check.
@@ -47,12 +46,7 @@ export function readServerFlags(
     isCheck,
     listen: isSocketUnit
       ? systemdSockets(env)
-      : valuesOf(
-          line,
-          "web.listen-address",
-          listenAddress,
-          defaultAddress ? [defaultAddress] : undefined,
-        ),
+      : valuesOf(line, "web.listen-address", listenAddress),
     telemetryPath: valueOf(line, "web.telemetry-path", path, "/metrics"),
     webConfigFile: textOf(line, "web.config.file"),
     logLevel: valueOf(line, "log.level", logLevel, "info"),

@@ -19,9 +19,6 @@ import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
 import { startWebhook } from "./webhook.ts";
 
-type Released = Pick<TestResult, "url" | "error">;
-export type { Released as TestResult };
-
 export interface PagerDeps extends ReceiverDeps {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;

@@ -197,7 +197,7 @@ test("a node that was reset sends one ticket when it is back, which ends after a
   const [page] = node.alertmanager.pages;
   assert.match(
     page?.annotations["description"] ?? "",
-    /^Node node1 of cluster prod was reset after 2027-01-15 08:0.:.. UTC: it booted without/,
+    /^Node node1 of cluster prod was reset after 2027-01-15 08:0.:.. UTC\. .* without a (clean )?shutdown/,
   );
   await node.pass(61 * MINUTE);
   assert.equal(node.alertmanager.outcome(RESET), "1 page, ended");

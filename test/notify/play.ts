@@ -24,7 +24,9 @@ async function play(incident: Incident): Promise<void> {
     nodes,
     timers: "default",
     ...(mode === "two_node" && { quorum: { two_node: 1 } }),
-...(mode === "udpu" && { totem: { transport: "udpu", fail_recv_const: 100_000_000 } }),
+    ...(mode === "udpu" && {
+      totem: { transport: "udpu", fail_recv_const: 100_000_000 },
+    }),
     ...(mode === "qdevice" && { qdevice: "ffsplit" }),
   });
   using receiver = await startRecorder(cluster.hostAddress);
@@ -75,7 +77,10 @@ async function act(
 async function block({ node, nodes }: Cluster): Promise<void> {
   const joining = node(nodes.length);
   await joining.corosync.stop();
-  await until("it has left", async () => (await node(1).quorumtool()).totalVotes < nodes.length);
+  await until(
+    "it has left",
+    async () => (await node(1).quorumtool()).totalVotes < nodes.length,
+  );
   await node(1).run(`nft add table ip block
     nft 'add chain ip block input { type filter hook input priority 0; }'
     nft add rule ip block input udp dport 5405 @th,88,8 1 drop`);

@@ -1,7 +1,13 @@
 // When webhooks and heartbeats are sent and retried, in simulated time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { endpointUrl } from "../../src/config/webhook-config.ts";
+import { startHeartbeat } from "../../src/notify/heartbeat.ts";
 import { emptyOutbox, enqueue } from "../../src/notify/outbox.ts";
+import { current } from "../../src/quorum/current.ts";
+import { at, healthy } from "../quorum/events.ts";
+import { realDeps } from "./receivers.ts";
+import { respond } from "./simulation.ts";
 import { SimulatedCluster } from "./simulated-cluster.ts";
 
 const FIRING = "node1: firing CorosyncQuorumLost";
@@ -150,6 +156,29 @@ for (const [fault, repair] of [
     assert.equal(cluster.heartbeats.length, 4);
   });
 }
+
+test("no heartbeat is sent while the token is lost, although corosync still reports quorum", (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const quorate = current(healthy, at(1_000)) ?? assert.fail();
+  const requests = (["circulating", "lost"] as const).map((state) => {
+    const send = t.mock.fn(() => respond());
+    const heartbeat = startHeartbeat(
+      endpointUrl.parse("http://receiver") ?? assert.fail(),
+      {
+        ...realDeps,
+        createClient: () => send,
+        quorum: () => ({
+          ...quorate,
+          token: { state, ageSeconds: 5, timeoutSeconds: 3 },
+        }),
+      },
+    );
+    t.mock.timers.tick(1_000);
+    void heartbeat.close();
+    return send.mock.callCount();
+  });
+  assert.deepEqual(requests, [1, 0]);
+});
 
 test("a failed heartbeat is retried, but not once quorum is lost", async () => {
   using cluster = await startOne();

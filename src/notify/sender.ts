@@ -1,1 +1,0 @@
-export type { AlertmanagerStatus } from "../api/status.ts";
