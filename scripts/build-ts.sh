@@ -18,7 +18,7 @@ find dist -name '*.js.map' | while read -r map; do
 done
 cp src/http/*.js dist/http/
 cp src/web/*.js src/web/*.css dist/web/
-# Both files, because the compiler leaves out what it finds by itself in a folder called node_modules.
-tsc scripts/docs.ts src/web/html.ts --noCheck --ignoreConfig --target es2023 --module nodenext \
+# All three files, because the compiler leaves out what it finds by itself in a folder called node_modules.
+tsc scripts/docs.ts src/web/html.ts src/web/layout.ts --noCheck --ignoreConfig --target es2023 --module nodenext \
   --rewriteRelativeImportExtensions --rootDir . --outDir build/docs
 node build/docs/scripts/docs.js

@@ -24,7 +24,7 @@ const VOLATILE_METRICS =
   /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_retransmits_/;
 /** Times, measurements and sentences for people, of which only the type has to stay. */
 const VOLATILE_FIELDS =
-  /\.(version|time|summary|causes|reason|advice|token|latencySeconds|recentLatencySeconds|sent|pending|\w+Ms)$/;
+  /\.(version|time|summary|causes|reason|advice|findings|token|sent|pending|\w+Seconds|\w+Ms)$/;
 
 for (const { commit, commands } of releases) {
   const skip = await run(`git cat-file -e ${commit}`).then(
