@@ -1,4 +1,5 @@
 // Settings that should be the same on all nodes, and are not.
+import { hasFinding } from "../api/findings.ts";
 import type { Severity } from "../quorum/finding.ts";
 import {
   type Conclusion,
@@ -99,7 +100,14 @@ export function compareSettings(
     ...nodes.map(ringAddressesOf),
     ...linkNumbers(views).map(mtuOf),
   ].flatMap((setting) => compare(setting, views));
-  return [...differences, ...suspectAuthkey(views)];
+  const hasLikelierCause =
+    differences.some(
+      ({ code }) =>
+        code === "ring-addresses-differ" || code === "transports-differ",
+    ) || views.some(({ status }) => hasFinding(status, "bound-to-loopback"));
+  return hasLikelierCause
+    ? differences
+    : [...differences, ...suspectAuthkey(views)];
 }
 
 function compare(

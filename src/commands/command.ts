@@ -2,13 +2,12 @@
 import type {
   CommandLine,
   Environment,
-  KnownFlags,
   Syntax,
 } from "../config/command-line.ts";
 
 export interface Command {
   /** Its entry in `flagTable`. */
-  readonly flags: Syntax | KnownFlags;
+  readonly flags: Syntax;
   /** Returns the exit code. */
   readonly run: (line: CommandLine, deps: CommandDeps) => Promise<number>;
   /** Whether Nagios and Icinga run it: then a usage error is UNKNOWN, because exit code 2 would mean CRITICAL. */

@@ -41,9 +41,8 @@ export interface CommandLine {
 /** Throws a `UsageError` with the flag and what is accepted. */
 export function readCommandLine(
   argv: readonly string[],
-  known: Syntax | KnownFlags,
+  syntax: Syntax,
 ): CommandLine {
-  const syntax = "flags" in known ? known : syntaxOf(known);
   const flags = new Map<string, string[]>();
   const words: string[] = [];
   const rest = [...argv];
@@ -70,16 +69,6 @@ export function readCommandLine(
     flags.delete(opposite(name));
   }
   return { flags, words, syntax };
-}
-
-function syntaxOf({ values, switches, ...rest }: KnownFlags): Syntax {
-  return {
-    ...rest,
-    flags: [
-      ...values.map((name) => ({ name, value: "VALUE", summary: "" })),
-      ...switches.map((name) => ({ name, summary: "" })),
-    ],
-  };
 }
 
 function spellings({ name }: Flag): readonly string[] {

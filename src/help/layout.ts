@@ -8,12 +8,16 @@ export type Row = readonly (string | number)[];
 /** Columns as wide as their longest cell, two spaces apart. */
 export function table(rows: readonly Row[]): readonly string[] {
   const texts = rows.map((row) => row.map((cell) => printable(String(cell))));
-  // The last cell of a row does not count.
-  const widthOf = (column: number) =>
-    Math.max(...texts.map((row) => row.slice(0, -1)[column]?.length ?? 0));
+  const widths: number[] = [];
+  for (const row of texts) {
+    // The last cell of a row does not count.
+    for (const [column, cell] of row.slice(0, -1).entries()) {
+      widths[column] = Math.max(widths[column] ?? 0, cell.length);
+    }
+  }
   return texts.map((row) =>
     row
-      .map((cell, column) => cell.padEnd(widthOf(column)))
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
       .join("  ")
       .trimEnd(),
   );

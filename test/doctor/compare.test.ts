@@ -133,11 +133,19 @@ test("the node with the small MTU is named, and jumbo frames on a whole link are
   );
 });
 
-test("the authkey is suspected only if one is used and the nodes have never met", () => {
-  function isSuspected(authenticated: boolean, votesOfMissing: number | null) {
+test("the authkey is suspected only if one is used, the nodes have never met, and nothing else explains it", () => {
+  function isSuspected(
+    authenticated: boolean,
+    votesOfMissing: number | null,
+    lastTransport = "knet",
+  ) {
     const nodes = clusterOf((id) => {
       const status = withConfig(seenBy(id, id === 5 ? [5] : [1, 2, 3, 4]), {
-        totem: { ...TOTEM, authenticated },
+        totem: {
+          ...TOTEM,
+          authenticated,
+          transport: id === 5 ? lastTransport : "knet",
+        },
       });
       return withQuorum(status, {
         nodes: (status.quorum?.nodes ?? []).map((node) =>
@@ -150,6 +158,7 @@ test("the authkey is suspected only if one is used and the nodes have never met"
     );
   }
   assert.equal(isSuspected(true, null), true);
+  assert.equal(isSuspected(true, null, "udpu"), false);
   assert.equal(isSuspected(true, 1), false);
   assert.equal(isSuspected(false, null), false);
 });
