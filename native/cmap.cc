@@ -206,6 +206,8 @@ class Sampler {
     last_ = values;
     if (has_moved) moved_at_ = at;
     must_report_ = is_stalled;
+    // To find the end of a stall more exactly.
+    if (is_stalled) due_ms_ = at.monotonic_ms + sampling_.interval_ms / 3;
     if (!is_reported) return std::nullopt;
     return Event{"sample", at, [=](Napi::Object& event) {
                    event["values"] = ToObject(event.Env(), values);

@@ -100,12 +100,19 @@ class Connection {
   static void OnQuorum(votequorum_handle_t, std::uint64_t,
                        std::uint32_t quorate, std::uint32_t count,
                        votequorum_node_t list[]) {
-    // Ignore the states, because during a sync new members are still listed as dead.
+    // During a sync, new members are listed as dead or not at all.
+    auto unheard = current->members_;
     for (std::uint32_t i = 0; i < count; i++) {
       current->node_ids_.insert(list[i].nodeid);
+      if (list[i].state != VOTEQUORUM_NODESTATE_DEAD)
+        unheard.erase(list[i].nodeid);
     }
-    current->Report("quorum", [quorate](Napi::Object& event) {
+    // Only the answer to trackstart can come during a sync.
+    const bool is_first = !std::exchange(current->has_called_back_, true);
+    const bool is_provisional = is_first && !unheard.empty();
+    current->Report("quorum", [quorate, is_provisional](Napi::Object& event) {
       event["quorate"] = quorate != 0;
+      event["isProvisional"] = is_provisional;
     });
   }
   static void OnNodeList(votequorum_handle_t, std::uint64_t,
@@ -113,6 +120,7 @@ class Connection {
                          std::uint32_t list[]) {
     const std::vector<std::uint32_t> members(list, list + count);
     current->node_ids_.insert(members.begin(), members.end());
+    current->members_ = {members.begin(), members.end()};
     current->Report("nodelist", [ring, members](Napi::Object& event) {
       event["ringNodeId"] = ring.nodeid;
       event["members"] =
@@ -181,6 +189,9 @@ class Connection {
   double next_poll_ms_ = 0;
   // Nodes from callbacks. For unknown nodes the library would return uninitialized memory. 0 is this node.
   std::set<std::uint32_t> node_ids_{0};
+  // Of the last node list callback.
+  std::set<std::uint32_t> members_;
+  bool has_called_back_ = false;
   // Answers of the last poll. Empty after a callback.
   std::vector<votequorum_info> infos_;
 };

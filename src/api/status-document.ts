@@ -92,7 +92,10 @@ export function statusDocument(
 }
 
 /** Why there is no current state. */
-export function whyUnknown({ connection }: State): string {
+export function whyUnknown({ connection, isUndeclared }: State): string {
+  if (connection.kind === "answering" && isUndeclared) {
+    return "corosync is forming a new membership";
+  }
   switch (connection.kind) {
     case "connecting":
     case "connected":

@@ -9,19 +9,10 @@ import {
   type CmapThread,
   loadAddon,
 } from "./addon.ts";
-import {
-  boundAddressesName,
-  clusterConfig,
-  type CmapValues,
-  configNames,
-} from "../quorum/cluster-config.ts";
-import {
-  type CmapName,
-  cmapStats,
-  statsNames,
-  statsSource,
-} from "../quorum/cmap-stats.ts";
+import type { CmapValues } from "../quorum/cluster-config.ts";
+import type { CmapName } from "../quorum/cmap-stats.ts";
 import { tokenSample, tokenSampling } from "../quorum/token-sample.ts";
+import { checkQuickly, readCompletely, type Reading } from "./cmap-reading.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";
 
 export interface CorosyncDeps {
@@ -32,8 +23,10 @@ export interface CorosyncDeps {
 }
 
 export interface CmapReader {
-  /** Starts a read, or another one after the current one. */
+  /** Starts a complete read, or another one after the current one. */
   readonly read: () => void;
+  /** The same, but a quick check may do. */
+  readonly refresh: () => void;
   readonly stop: () => void;
   readonly isRunning: () => boolean;
 }
@@ -48,6 +41,8 @@ export function createCmapReader(
   let answer: (answer: CmapAnswer) => void = () => undefined;
   /** The configuration for which the token is sampled. */
   let sampled: CmapValues = {};
+  let last: Reading | undefined;
+  let mustReadCompletely = false;
   const failures = createFailureLog(
     log,
     "Cannot read names and links from cmap",
@@ -57,41 +52,18 @@ export function createCmapReader(
     const timer = setTimeout(() => {
       apply([{ kind: "cmap-timeout", at: now() }]);
     }, TIMEOUT_MS);
-    const event = await read();
+    const previous = mustReadCompletely ? undefined : last;
+    mustReadCompletely = false;
+    last =
+      (previous && (await checkQuickly(ask, previous))) ??
+      (await readCompletely(ask, options.collectCmap));
     clearTimeout(timer);
-    if (event !== undefined) apply([event]);
+    if (last === undefined) return;
+    const { at, settings, config, stats } = last;
+    if (stats !== undefined || !options.collectCmap) failures.clear();
+    if (stats !== undefined) sampleToken(settings);
+    apply([{ kind: "cmap", at, config, stats }]);
   });
-
-  async function read(): Promise<CorosyncEvent | undefined> {
-    const config = await readConfig();
-    if (config.kind === "failed") {
-      warn(config);
-      return undefined;
-    }
-    const stats = options.collectCmap
-      ? await ask(statsSource(config.values).map, statsNames(config.values))
-      : undefined;
-    if (stats?.kind === "failed") warn(stats);
-    else failures.clear();
-    if (stats?.kind === "read") sampleToken(config.values);
-    return {
-      kind: "cmap",
-      at: (stats ?? config).at,
-      config: clusterConfig(config.values),
-      stats:
-        stats?.kind === "read"
-          ? cmapStats(config.values, stats.values)
-          : undefined,
-    };
-  }
-
-  async function readConfig(): Promise<CmapAnswer> {
-    const config = await ask("icmap", configNames);
-    if (config.kind === "failed") return config;
-    const bound = await ask("icmap", [boundAddressesName(config.values)]);
-    if (bound.kind === "failed") return bound;
-    return { ...bound, values: { ...config.values, ...bound.values } };
-  }
 
   function sampleToken(config: CmapValues): void {
     sampled = config;
@@ -99,8 +71,22 @@ export function createCmapReader(
     if (sampling !== undefined) thread?.sample(sampling);
   }
 
+  async function ask(
+    map: CmapName,
+    names: readonly string[],
+  ): Promise<CmapAnswer> {
+    const answered = await askThread(map, names);
+    // CS_ERR_LIBRARY means that corosync has exited, which watch.ts logs.
+    if (answered.kind === "failed" && answered.code !== "CS_ERR_LIBRARY")
+      failures.warn(answered);
+    return answered;
+  }
+
   /** Does not settle while corosync is frozen. */
-  function ask(map: CmapName, names: readonly string[]): Promise<CmapAnswer> {
+  function askThread(
+    map: CmapName,
+    names: readonly string[],
+  ): Promise<CmapAnswer> {
     return new Promise((resolve) => {
       try {
         // As a microtask, for the same reason as in watch.ts.
@@ -127,13 +113,12 @@ export function createCmapReader(
     if (sample !== undefined) apply([{ kind: "token", at: event.at, sample }]);
   }
 
-  function warn(failure: CmapAnswer & { readonly kind: "failed" }): void {
-    // CS_ERR_LIBRARY means that corosync has ended, which watch.ts logs.
-    if (failure.code !== "CS_ERR_LIBRARY") failures.warn(failure);
-  }
-
   return {
-    read: reading.start,
+    read() {
+      mustReadCompletely = true;
+      reading.start();
+    },
+    refresh: reading.start,
     stop: () => thread?.stop(),
     isRunning: () => thread?.isRunning() ?? false,
   };

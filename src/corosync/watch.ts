@@ -39,7 +39,8 @@ export function watchCorosync(
   const failures = createFailureLog(log, "Cannot monitor corosync");
   const cmap = createCmapReader(options, deps);
   const cmapTimer = setInterval(() => {
-    if (hasAnswered || isRefused) cmap.read();
+    if (hasAnswered) cmap.refresh();
+    else if (isRefused) cmap.read();
   }, CMAP_INTERVAL_MS);
   let thread: NativeThread<CorosyncEvent> | undefined;
   let loadTimer: NodeJS.Timeout | undefined;

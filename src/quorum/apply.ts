@@ -7,20 +7,15 @@ import { type ClusterConfig, totemSettings } from "./cluster-config.ts";
 import {
   CMAP_INTERVAL_MS,
   type CorosyncEvent,
-  DEAD,
   type Instant,
-  MEMBER,
-  type NodeInfo,
 } from "./corosync-event.ts";
-import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { applyStats, statsChanges } from "./links.ts";
-import { blockedSince, followChange, isChanging } from "./member-change.ts";
+import { followChange } from "./member-change.ts";
 import { nodeName } from "./names.ts";
+import { applyPoll } from "./poll.ts";
 import { followRing } from "./ring.ts";
 import { nothingKnown, type State, type Transition } from "./state.ts";
 import { unseenToken } from "./token.ts";
-
-type EventOf<Kind> = Extract<CorosyncEvent, { readonly kind: Kind }>;
 
 export function apply(before: State, event: CorosyncEvent): Transition {
   const ring = followRing(before, applyEvent(before, event), event);
@@ -54,8 +49,10 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         sync: "none",
       };
     case "quorum":
+      if (event.isProvisional === true) return { ...state, isUndeclared: true };
       return {
         ...state,
+        isUndeclared: false,
         known: { ...state.known, quorate: event.quorate },
         sync: "ended",
         calledBackAt: at,
@@ -72,7 +69,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         isGathering: false,
       };
     case "poll":
-      return applyPoll(state, event);
+      return applyPoll(state, event.nodes, at);
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
@@ -100,36 +97,9 @@ function applyEvent(state: State, event: CorosyncEvent): State {
   }
 }
 
-function applyPoll(state: State, { nodes, at }: EventOf<"poll">): State {
-  const [own] = nodes;
-  const { known } = state;
-  const members = known.members?.filter(
-    (nodeId) => !hasLeft(nodeId, state, nodes),
-  );
-  // During a sync, votequorum recalculates as the nodes report in: the flag can drop and return without corosync ever
-  // declaring it. So the quorum callback decides, unless membership is stuck and it may never come.
-  const isProvisional = isChanging(state) && blockedSince(state) === undefined;
-  const declared = isProvisional ? known.quorate : undefined;
-  return {
-    ...state,
-    known: {
-      ...(members && { members }),
-      quorate: declared ?? hasFlag(own.flags, "quorate"),
-      expectedVotes: own.expectedVotes,
-      totalVotes: own.totalVotes,
-      isQdeviceVoting: isQdeviceVoting(own.flags),
-    },
-    connection: { kind: "answering" },
-    isLost: false,
-    polledAt: at,
-    infos: nodes,
-    sync: state.sync === "running" ? "running" : "none",
-  };
-}
-
 function applyCmap(
   state: State,
-  { config, stats, at }: EventOf<"cmap">,
+  { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>,
 ): State {
   // The node was removed from its cluster while running. Keep the last known names.
   const isUnlisted =
@@ -145,18 +115,6 @@ function applyCmap(
     isUnlisted,
     isCmapSilent: false,
   };
-}
-
-/** Whether a node left without a callback: there is none while totem forms one membership after the other. */
-function hasLeft(
-  id: number,
-  { infos, polledAt, calledBackAt }: State,
-  nodes: readonly NodeInfo[],
-): boolean {
-  const isSilent = calledBackAt.monotonicMs < Number(polledAt?.monotonicMs);
-  const has = (all: readonly NodeInfo[], expected: number) =>
-    all.some(({ nodeId, state }) => nodeId === id && state === expected);
-  return isSilent && has(infos, MEMBER) && has(nodes, DEAD);
 }
 
 /** Whether the node list contains this node. */
@@ -240,10 +198,13 @@ function settingsChanges(
 
 function observationChanges(
   before: State,
-  { known }: State,
+  { known, isUndeclared }: State,
   { kind, at }: CorosyncEvent,
 ): readonly Change[] {
-  if (kind !== "poll" || isAnswering(before, at)) return [];
+  const wasUnknown = isAnswering(before, at)
+    ? before.isUndeclared
+    : kind === "poll";
+  if (!wasUnknown || isUndeclared) return [];
   const { quorate = false, members = [] } = known;
   return [
     {

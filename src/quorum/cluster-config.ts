@@ -71,14 +71,15 @@ const quorumNames: readonly string[] = [
   "device.net.tie_breaker",
 ].map((name) => `quorum.${name}`);
 
-/** Keys and prefixes of the map ICMAP. */
-export const configNames: readonly string[] = [
+export const NODE_LIST = "nodelist.node.";
+
+/** The other keys and prefixes of the map ICMAP. */
+export const settingNames: readonly string[] = [
   "totem.cluster_name",
   "totem.config_version",
   "totem.transport",
   "totem.secauth",
   "totem.crypto_hash",
-  "nodelist.node.",
   ...quorumNames,
   "runtime.config.totem.token",
   "runtime.config.totem.consensus",
@@ -157,7 +158,7 @@ export function transport(values: CmapValues): string {
   );
 }
 
-/** The key with the addresses that this node uses. Its name depends on the values of `configNames`. */
+/** The key with the addresses that this node uses. Its name depends on the values of `settingNames`. */
 export function boundAddressesName(values: CmapValues): string {
   const members = isCorosync2(values)
     ? "runtime.totem.pg.mrp.srp.members"

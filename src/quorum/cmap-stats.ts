@@ -10,7 +10,7 @@ import {
 
 /** A value is undefined if this version of corosync lacks it. */
 export interface CmapStats {
-  /** Only the transport knet has statistics for each link. */
+  /** Only the transport knet has statistics for each link. The same array as before if they were not read again. */
   readonly links: readonly KnetLink[];
   /** Only corosync 2 has redundant rings. */
   readonly rings: readonly RedundantRing[];
@@ -90,13 +90,13 @@ const COROSYNC_2: StatsSource = {
 
 const LINK_KEYS = [
   "connected",
+  "down_count",
+  "up_count",
   "latency_ave",
   "latency_samples",
   "tx_ping_packets",
   "rx_pong_packets",
   "mtu",
-  "down_count",
-  "up_count",
   "rx_total_bytes",
   "tx_total_bytes",
   "tx_total_errors",
@@ -120,26 +120,48 @@ export function statsSource(config: CmapValues): StatsSource {
   return isCorosync2(config) ? COROSYNC_2 : COROSYNC_3;
 }
 
-/**
- * Keys and prefixes of the statistics. The links are read by name, because iterating over `stats.knet.` costs corosync as
- * much as reading forty links.
- */
-export function statsNames(config: CmapValues): readonly string[] {
+/** The links are read by name, because iterating over `stats.knet.` costs corosync as much as reading forty links. */
+export function linkNames(config: CmapValues): readonly string[] {
+  return knetLinks(config)
+    .map(linkPrefix)
+    .flatMap((prefix) => LINK_KEYS.map((key) => `${prefix}.${key}`));
+}
+
+/** Keys and prefixes of the other statistics. */
+export function totemNames(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [
-    ...knetLinks(config).flatMap((link) =>
-      LINK_KEYS.map((key) => `${linkPrefix(link)}.${key}`),
-    ),
     ...TOTEM_KEYS.map((key) => `${totem}.${key}`),
     isCorosync2(config) ? RINGS : PAUSES,
   ];
 }
 
-/** @param stats the values of `statsNames(config)` */
+/** For each link, the counter that moves with its next change of state. */
+export function linkCounters(
+  links: readonly KnetLink[],
+): readonly { readonly name: string; readonly value: number }[] {
+  return links.map((link) =>
+    link.connected
+      ? { name: `${linkPrefix(link)}.down_count`, value: link.downCount }
+      : { name: `${linkPrefix(link)}.up_count`, value: link.upCount },
+  );
+}
+
+/** @param stats the values of `linkNames()` and `totemNames()` */
 export function cmapStats(config: CmapValues, stats: CmapValues): CmapStats {
+  const links = knetLinks(config).flatMap((id) => knetLink(id, stats) ?? []);
+  return withLinks(links, config, stats);
+}
+
+/** @param stats the values of `totemNames()` */
+export function withLinks(
+  links: readonly KnetLink[],
+  config: CmapValues,
+  stats: CmapValues,
+): CmapStats {
   const source = statsSource(config);
   return {
-    links: knetLinks(config).flatMap((link) => knetLink(link, stats) ?? []),
+    links,
     rings: redundantRings(stats),
     totem: totemStats(source, stats),
     pauses: isCorosync2(config) ? undefined : schedulingPauses(stats),

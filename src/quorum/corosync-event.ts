@@ -51,7 +51,12 @@ export type CorosyncEvent = { readonly at: Instant } &
   (
     | { readonly kind: "connected"; readonly life: string }
     /** Quorum callback: a sync has ended, or the quorum state changed. */
-    | { readonly kind: "quorum"; readonly quorate: boolean }
+    | {
+        readonly kind: "quorum";
+        readonly quorate: boolean;
+        /** Tracking has started during a sync, so corosync has not declared this state. */
+        readonly isProvisional?: boolean;
+      }
     /** Node list callback: a sync has begun, with these members. */
     | {
         readonly kind: "nodelist";

@@ -33,6 +33,7 @@ export interface Current {
     readonly votes: number;
   };
   readonly ringNodeId: number | undefined;
+  /** Whether membership is changing, so that members and votes are provisional. */
   readonly isSyncing: boolean;
   /** Since when membership has been stuck. undefined while a membership change takes no longer than normal. */
   readonly blockedSince: Instant | undefined;
@@ -61,7 +62,7 @@ export interface SeenNode {
 export function current(state: State, now: Instant): Current | undefined {
   const { known, infos } = state;
   const [own, ...others] = infos;
-  const { quorate } = known;
+  const quorate = state.isUndeclared ? undefined : known.quorate;
   if (!isAnswering(state, now) || own === undefined || quorate === undefined) {
     return undefined;
   }
@@ -84,7 +85,10 @@ export function current(state: State, now: Instant): Current | undefined {
       votes: own.qdeviceVotes,
     },
     ringNodeId: state.ringNodeId,
-    isSyncing: isChanging(state),
+    isSyncing:
+      isChanging(state) ||
+      state.areInfosProvisional ||
+      state.token.loss !== undefined,
     blockedSince: blockedSince(state),
     observedSeconds:
       Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,

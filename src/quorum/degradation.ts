@@ -3,6 +3,7 @@ import type { Change, DegradationSign } from "./change.ts";
 import { type CmapStats, findLink, type KnetLink } from "./cmap-stats.ts";
 import { earlier, type Instant } from "./corosync-event.ts";
 import {
+  highestMtuBytes,
   type LinkQuality,
   type Loss,
   lossRatio,
@@ -25,7 +26,7 @@ export interface JudgedLink {
   readonly link: KnetLink;
   readonly loss: Loss;
   readonly recentLatencySeconds: number | undefined;
-  /** The MTU that links with this number have, or had. */
+  /** The MTU that links with this number have, or recently had. */
   readonly usualMtuBytes: number;
   readonly signs: readonly DegradationSign[];
 }
@@ -51,6 +52,8 @@ export function followTraffic(
   at: Instant,
 ): readonly Traffic[] {
   const kept = recentTraffic(traffic, at);
+  // Resending is a normal part of a membership change.
+  if (previous?.totem.gathers !== totem.gathers) return kept;
   const received = increase(
     previous?.totem.messagesReceived,
     totem.messagesReceived,
@@ -82,14 +85,15 @@ export function judgeLinks(
   lossWindowMs: number,
   now: Instant,
 ): readonly JudgedLink[] {
+  const usualMtus = highestMtus(linkQualities);
   return (stats?.links ?? []).flatMap((link) => {
     const quality = findLink(linkQualities, link);
     if (quality === undefined) return [];
     const loss = lossWithin(quality, lossWindowMs, now);
-    const usualMtuBytes = usualMtu(linkQualities, link);
+    const usualMtuBytes = usualMtus.get(link.link) ?? 0;
     const signs: DegradationSign[] = [];
     if (isLossy(loss)) signs.push("loss");
-    if (isSlow(quality, now)) signs.push("latency");
+    if (isSlow(quality)) signs.push("latency");
     if ((link.mtuBytes ?? Infinity) < usualMtuBytes) signs.push("mtu");
     return [
       {
@@ -138,18 +142,22 @@ function isLossy(loss: Loss): boolean {
   );
 }
 
-function isSlow(quality: LinkQuality, now: Instant): boolean {
-  const limitSeconds = 2 * quality.lowestLatencySeconds + SLOW_SECONDS;
-  return (sustainedLatencySeconds(quality, now) ?? 0) > limitSeconds;
+function isSlow(quality: LinkQuality): boolean {
+  const limitSeconds =
+    2 * (quality.usualLatency?.seconds ?? Infinity) + SLOW_SECONDS;
+  return (sustainedLatencySeconds(quality) ?? 0) > limitSeconds;
 }
 
-/** Links with other numbers are other networks, which may have other MTUs on purpose. */
-function usualMtu(
+/** By link number. Links with other numbers are other networks, which may have other MTUs on purpose. */
+function highestMtus(
   qualities: readonly LinkQuality[],
-  { link }: KnetLink,
-): number {
-  const sameNetwork = qualities.filter((each) => each.link === link);
-  return Math.max(...sameNetwork.map((each) => each.highestMtuBytes));
+): ReadonlyMap<number, number> {
+  const highest = new Map<number, number>();
+  for (const quality of qualities) {
+    const known = highest.get(quality.link) ?? 0;
+    highest.set(quality.link, Math.max(known, highestMtuBytes(quality)));
+  }
+  return highest;
 }
 
 function recentTraffic(
@@ -157,7 +165,7 @@ function recentTraffic(
   now: Instant,
 ): readonly Traffic[] {
   return traffic.filter(
-    ({ at }) => now.monotonicMs - at.monotonicMs <= RECENT_MS,
+    ({ at }) => now.monotonicMs - at.monotonicMs < RECENT_MS,
   );
 }
 

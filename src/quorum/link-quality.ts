@@ -11,15 +11,21 @@ export interface LinkQuality extends LinkId {
   readonly answeredUntil: Pings | undefined;
   /** The pings up to that read. They count after the next answer, because their last ones may begin an outage. */
   readonly unconfirmed: Pings;
-  /** The highest MTU since the exporter started. */
-  readonly highestMtuBytes: number;
-  /** The lowest that knet's average latency has been since the exporter started. */
-  readonly lowestLatencySeconds: number;
+  readonly usualLatency: UsualLatency | undefined;
+}
+
+/** The lowest that knet's average has been. */
+interface UsualLatency {
+  readonly seconds: number;
+  /** CLOCK_MONOTONIC at which the average was last near it. */
+  readonly seenMs: number;
 }
 
 interface Period extends Loss, Latency {
   /** CLOCK_MONOTONIC */
   readonly startMs: number;
+  /** 0 if unknown. */
+  readonly highestMtuBytes: number;
 }
 
 export interface Loss {
@@ -46,6 +52,8 @@ export interface LinkReads {
 const PERIOD_MS = 30_000;
 export const RECENT_MS = 60_000;
 export const HISTORY_MS = 600_000;
+/** A latency that outlasts any backup is the new normal. */
+const USUAL_AFTER_MS = 6 * 3_600_000;
 /** More unanswered pings in a row are an outage, not loss. */
 const OUTAGE_PINGS = 10;
 /** knet rounds its average down to whole microseconds with each answer. */
@@ -74,6 +82,7 @@ export function followLink(
     },
     periods: addToPeriods(before?.periods ?? [], {
       startMs: at.monotonicMs,
+      highestMtuBytes: link.mtuBytes ?? 0,
       sent: confirmed.sent,
       lost,
       lossyReads: Math.sign(lost),
@@ -82,11 +91,7 @@ export function followLink(
     }),
     answeredUntil,
     unconfirmed,
-    highestMtuBytes: Math.max(before?.highestMtuBytes ?? 0, link.mtuBytes ?? 0),
-    lowestLatencySeconds: Math.min(
-      before?.lowestLatencySeconds ?? Infinity,
-      link.latencySeconds ?? Infinity,
-    ),
+    usualLatency: followUsualLatency(before?.usualLatency, reads),
   };
 }
 
@@ -117,15 +122,33 @@ export function recentLatencySeconds(
   return Math.round(seconds * 1e6) / 1e6;
 }
 
-/** The lowest mean round trip in the periods of the last minute, which one late answer cannot raise. */
-export function sustainedLatencySeconds(
-  quality: LinkQuality,
-  now: Instant,
-): number | undefined {
-  const means = periodsWithin(quality, RECENT_MS, now).flatMap(
-    (period) => meanSeconds(period) ?? [],
-  );
+/** The lower mean round trip of the last two periods, which one late answer cannot raise. */
+export function sustainedLatencySeconds({
+  periods,
+}: LinkQuality): number | undefined {
+  const means = periods
+    .slice(-2)
+    .flatMap((period) => meanSeconds(period) ?? []);
   return means.length > 1 ? Math.min(...means) : undefined;
+}
+
+/** Of the last ten minutes; 0 if unknown. */
+export function highestMtuBytes({ periods }: LinkQuality): number {
+  return sum(periods).highestMtuBytes;
+}
+
+function followUsualLatency(
+  usual: UsualLatency | undefined,
+  { link, at }: LinkReads,
+): UsualLatency | undefined {
+  const { latencySeconds: seconds } = link;
+  const seenMs = at.monotonicMs;
+  if (seconds === undefined) return usual;
+  if (usual === undefined || seenMs - usual.seenMs > USUAL_AFTER_MS)
+    return { seconds, seenMs };
+  return seconds > 2 * usual.seconds
+    ? usual
+    : { seconds: Math.min(seconds, usual.seconds), seenMs };
 }
 
 interface PingStep extends Pick<LinkQuality, "answeredUntil" | "unconfirmed"> {
@@ -207,9 +230,10 @@ function periodsWithin(
   );
 }
 
-function sum(periods: readonly Period[]): Loss & Latency {
+function sum(periods: readonly Period[]): Period {
   return periods.reduce(merge, {
     startMs: 0,
+    highestMtuBytes: 0,
     sent: 0,
     lost: 0,
     lossyReads: 0,
@@ -221,6 +245,7 @@ function sum(periods: readonly Period[]): Loss & Latency {
 function merge(first: Period, second: Period): Period {
   return {
     startMs: first.startMs,
+    highestMtuBytes: Math.max(first.highestMtuBytes, second.highestMtuBytes),
     sent: first.sent + second.sent,
     lost: first.lost + second.lost,
     lossyReads: first.lossyReads + second.lossyReads,

@@ -15,16 +15,13 @@ import type { State } from "./state.ts";
 
 export function applyStats(state: State, stats: CmapStats, at: Instant): State {
   const pauses = newPauses(state, stats);
-  const isCleared = stats.links.some((link) =>
-    wasCleared(findLink(state.stats?.links, link) ?? link, link),
-  );
   return {
-    ...state,
+    ...(stats.links === state.stats?.links
+      ? state
+      : applyLinks(state, stats.links, at)),
     stats,
     statsAt: at,
-    linkQualities: stats.links.map((link) => linkQuality(state, link, at)),
     traffic: followTraffic(state, stats, at),
-    areLinksCleared: state.areLinksCleared || isCleared,
     isGathering: isGathering(state, stats),
     pauseCount: state.pauseCount + pauses.length,
     newestPauseMs: Math.max(
@@ -34,18 +31,34 @@ export function applyStats(state: State, stats: CmapStats, at: Instant): State {
   };
 }
 
+function applyLinks(
+  state: State,
+  links: readonly KnetLink[],
+  at: Instant,
+): State {
+  const isCleared = links.some((link) =>
+    wasCleared(findLink(state.stats?.links, link) ?? link, link),
+  );
+  return {
+    ...state,
+    areLinksCleared: state.areLinksCleared || isCleared,
+    linkQualities: links.map((link) => linkQuality(state, link, at)),
+  };
+}
+
 export function statsChanges(
   before: State,
   { stats }: State,
   at: Instant,
 ): readonly Change[] {
   if (stats === undefined || stats === before.stats) return [];
+  const links = stats.links === before.stats?.links ? [] : stats.links;
   return [
     ...newPauses(before, stats).map(({ realtimeMs, delaySeconds }): Change => {
       const end = instantAt(realtimeMs, at);
       return { kind: "corosync-paused", at: end, seconds: delaySeconds };
     }),
-    ...stats.links.flatMap((link) => linkChanges(before, link, at)),
+    ...links.flatMap((link) => linkChanges(before, link, at)),
   ];
 }
 

@@ -64,12 +64,9 @@ export function blockedSince(state: State): Instant | undefined {
 }
 
 /** Whether the members are changing now. */
-export function isChanging({
-  sync,
-  isGathering,
-  isCmapSilent,
-}: State): boolean {
-  return sync === "running" || isGathering || isCmapSilent;
+export function isChanging(state: State): boolean {
+  const { sync, isGathering, isCmapSilent, isUndeclared } = state;
+  return sync === "running" || isGathering || isCmapSilent || isUndeclared;
 }
 
 function consensusMs({ config }: State): number {

@@ -57,5 +57,6 @@ function followToken(
 function hasExtraMember({ known }: State, other: State): boolean {
   const { members } = other.known;
   if (members === undefined || known.members === undefined) return false;
+  if (members === known.members) return false;
   return known.members.some((nodeId) => !members.includes(nodeId));
 }

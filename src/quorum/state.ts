@@ -41,6 +41,10 @@ interface LifeState {
   readonly known: LastKnown;
   /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the local node. */
   readonly infos: readonly NodeInfo[];
+  /** Whether that answer was given during a membership change. */
+  readonly areInfosProvisional: boolean;
+  /** Whether the exporter has connected during a sync, and does not know yet what corosync declares. */
+  readonly isUndeclared: boolean;
   readonly ringNodeId: number | undefined;
   /** Whether cmap has not answered the latest read in time. */
   readonly isCmapSilent: boolean;
@@ -111,6 +115,8 @@ export interface Transition {
 export const nothingKnown: LifeState = {
   known: {},
   infos: [],
+  isUndeclared: false,
+  areInfosProvisional: false,
   ringNodeId: undefined,
   isCmapSilent: false,
   isGathering: false,

@@ -8,6 +8,7 @@ import type { Instant } from "./corosync-event.ts";
 export interface Sampling {
   readonly map: CmapName;
   readonly names: readonly string[];
+  /** During a stall it is a third of this. */
   readonly intervalMs: number;
   /** How long the first key may stay the same without being reported. */
   readonly restMs: number;
@@ -39,7 +40,8 @@ export interface TokenSample {
 }
 
 const SAMPLES_PER_TIMEOUT = 20;
-const SHORTEST_INTERVAL_MS = 50;
+/** That of the default timeout. Shorter ones would cost too much CPU time. */
+const SHORTEST_INTERVAL_MS = 150;
 const LONGEST_INTERVAL_MS = 1_000;
 /** An idle ring holds the token for `hold`, by default 19% of the timeout. */
 const HOLD_TOLERANCE = 1.25;

@@ -47,6 +47,17 @@ test("a quorum loss is reported even if corosync freezes right after it, and shu
   await corosync.close();
 });
 
+test("the first quorum callback is provisional if a member has not reported in yet", async () => {
+  await using standin = await startStandin();
+  standin.answers["votequorum_trackstart"] = () => {
+    standin.send("nodelist 1 1 2", "quorum 0 1 1 2 2", "quorum 0 1 1 2 2");
+    return CS_OK;
+  };
+  const corosync = watch(standin);
+  assert.equal((await corosync.next("quorum")).isProvisional, true);
+  assert.equal((await corosync.next("quorum")).isProvisional, false);
+});
+
 test("the end of corosync is reported before the cleanup", async () => {
   await using standin = await startStandin();
   const corosync = watch(standin);

@@ -182,6 +182,6 @@ test("the scrape is valid for any name of cluster and nodes", async () => {
       );
       assert.equal(unescaped, clusterName);
     }),
-    { numRuns: 25 },
+    { seed: 1, numRuns: 25 },
   );
 });

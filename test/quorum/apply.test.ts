@@ -294,3 +294,143 @@ test("a pause of corosync is recorded once, with its own time", () => {
     { kind: "corosync-paused", at: at(4000), seconds: 2.5 },
   ]);
 });
+
+test("a quorate flag that drops and returns during a sync is no quorum loss", () => {
+  const during = run(
+    [nodelist(2000, [1, 2, 3]), poll(2001, [1, 2, 3], { flags: 0 })],
+    healthy,
+  ).state;
+  assert.equal(current(during, at(2001))?.quorate, true);
+  const { state } = run([quorum(2100, true), poll(2100, [1, 2, 3])], during);
+  assert.deepEqual(state.counters, healthy.counters);
+});
+
+test("a quorate flag that appears during a sync is no gain until corosync declares it", () => {
+  const events = [
+    ...membership(2000, [1]),
+    nodelist(3000, [1, 2]),
+    poll(3001, [1, 2]),
+    ...membership(3100, [1]),
+  ];
+  const { quorumLost, quorumGained } = run(events, healthy).state.counters;
+  assert.deepEqual(
+    { quorumLost, quorumGained },
+    { quorumLost: 1, quorumGained: 0 },
+  );
+});
+
+test("a sync without quorum that never ends is a quorum loss", () => {
+  const polls = Array.from({ length: 15 }, (_, second) =>
+    poll(2000 + second * 1000, [1]),
+  );
+  const { state } = run([nodelist(2000, [1]), ...polls], healthy);
+  assert.equal(state.counters.quorumLost, 1);
+  assert.equal(current(state, at(16_000))?.quorate, false);
+});
+
+test("members and votes that were read during a sync are marked as provisional until they are read again", () => {
+  const isSyncing = (...events: readonly CorosyncEvent[]) =>
+    current(run(events, healthy).state, at(3000))?.isSyncing;
+  const ended = [
+    nodelist(1500, [1, 2, 3]),
+    poll(1501, [1, 2]),
+    quorum(1600, true),
+  ];
+  assert.equal(isSyncing(...ended), true);
+  assert.equal(isSyncing(...ended, poll(1601, [1, 2, 3])), false);
+  const withoutCallback = [
+    poll(1500, [1, 2, 3]),
+    poll(2000, [1, 2]),
+    poll(2500, [1, 2]),
+  ];
+  assert.equal(isSyncing(...withoutCallback), true);
+  assert.equal(
+    isSyncing(...withoutCallback, ...membership(2600, [1, 2])),
+    false,
+  );
+});
+
+test("the totem settings are recorded at the first read of each exporter, and when they change", () => {
+  const read = (ms: number, tokenTimeoutSeconds: number): CorosyncEvent => ({
+    ...cmap(ms),
+    config: {
+      ...config([1, 2, 3]),
+      transport: "knet",
+      links: [0, 1],
+      tokenTimeoutSeconds,
+    },
+  });
+  const { state, changes } = run(
+    [read(2000, 1), read(3000, 1), read(4000, 3)],
+    healthy,
+  );
+  const settings = {
+    kind: "totem-configured",
+    transport: "knet",
+    links: [0, 1],
+    consensusTimeoutSeconds: 3.6,
+  };
+  assert.deepEqual(changes, [
+    { ...settings, at: at(2000), tokenTimeoutSeconds: 1 },
+    { ...settings, at: at(4000), tokenTimeoutSeconds: 3 },
+  ]);
+  const next = run([read(6000, 3)], restarted(state, 5000));
+  assert.deepEqual(kinds(next.changes), ["totem-configured"]);
+});
+
+test("the first state after unobserved time is recorded", () => {
+  const { changes } = run(
+    [poll(9000, [1, 2, 3]), poll(10_000, [1, 2, 3])],
+    healthy,
+  );
+  assert.deepEqual(changes, [
+    {
+      kind: "observation-started",
+      since: at(1000),
+      at: at(9000),
+      quorate: true,
+      members: [1, 2, 3],
+    },
+  ]);
+});
+
+test("votes that arrive before the first callback of a sync are provisional", () => {
+  const { state } = run(
+    [...membership(2000, [1]), poll(3000, [1, 2])],
+    healthy,
+  );
+  const shown = current(state, at(3000));
+  assert.deepEqual([shown?.quorate, shown?.isSyncing], [false, true]);
+});
+
+test("an exporter that connects during a sync shows no state until corosync declares one, or membership is stuck", () => {
+  const provisional: CorosyncEvent = {
+    kind: "quorum",
+    at: at(5000),
+    quorate: false,
+    isProvisional: true,
+  };
+  const waiting = run(
+    [connected(5000), nodelist(5000, [1, 2, 3]), provisional, poll(5000, [1])],
+    restarted(healthy, 4000),
+  ).state;
+  assert.equal(current(waiting, at(5000)), undefined);
+
+  const ended = run([quorum(5100, true), poll(5100, [1, 2, 3])], waiting);
+  assert.equal(current(ended.state, at(5100))?.quorate, true);
+  assert.equal(ended.state.counters.quorumLost, 0);
+  assert.ok(kinds(ended.changes).includes("observation-started"));
+
+  const polls = Array.from({ length: 60 }, (_, second) =>
+    poll(6000 + second * 1000, [1]),
+  );
+  const stuck = run(
+    [{ kind: "cmap-timeout", at: at(5500) }, ...polls],
+    waiting,
+  ).state;
+  assert.equal(stuck.counters.quorumLost, 1);
+  assert.deepEqual(current(stuck, at(65_000))?.blockedSince, at(5000));
+
+  const withoutSync = run([cmap(5010), poll(6000, [1])], waiting).state;
+  assert.equal(current(withoutSync, at(6000))?.isSyncing, false);
+});

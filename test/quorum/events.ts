@@ -19,6 +19,7 @@ import {
   save,
   type State,
 } from "../../src/quorum/state.ts";
+import type { TokenSample } from "../../src/quorum/token-sample.ts";
 
 /** Poll interval plus timeout. */
 export const FRESH_MS = 3_000;
@@ -134,6 +135,38 @@ export function cmap(
     lagMs: 0,
   };
   return { kind: "cmap", at: at(ms), config: config([1, 2, 3]), stats };
+}
+
+/** A sample with a new token. The one before was seen at `seenMs`. */
+export function tokenArrived(
+  ms: number,
+  seenMs: number,
+  fields: Partial<TokenSample> = {},
+): CorosyncEvent {
+  const sample: TokenSample = {
+    hasArrived: true,
+    seenAt: at(seenMs),
+    awayMs: 0,
+    memberships: 1,
+    gathers: 1,
+    timeouts: 0,
+    lagMs: 0,
+    ...fields,
+  };
+  return { kind: "token", at: at(ms), sample };
+}
+
+/** A sample without a token since `seenMs`. */
+export function tokenAway(
+  ms: number,
+  seenMs: number,
+  fields: Partial<TokenSample> = {},
+): CorosyncEvent {
+  return tokenArrived(ms, seenMs, {
+    hasArrived: false,
+    awayMs: ms - seenMs,
+    ...fields,
+  });
 }
 
 /** The state of a process that starts at `ms`. */

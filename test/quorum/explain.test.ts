@@ -163,3 +163,33 @@ test("two_node with more than two nodes is reported, because two partitions can 
   assert.equal(isTold([1, 2, 3]), true);
   assert.equal(isTold([1, 2]), false);
 });
+
+test("corosync-qdevice that is not running is told apart from one that gets no vote", () => {
+  const facts = {
+    config: { hasQdevice: true },
+    options: { "quorum.device.net.host": "arbiter" },
+  };
+  assert.match(said(facts), /corosync-qdevice is not running/);
+  const flags = flagBits.quorate | flagBits.qdevice_registered;
+  assert.match(
+    said({ ...facts, own: { flags } }),
+    /not connected.*on arbiter, TCP port 5403/,
+  );
+});
+
+test("for a node that cannot join, the authkey and a loopback address are named where they apply", () => {
+  const unnamed = { nodeId: 4, name: "4", votes: 1, addresses: ["db4"] };
+  const nodes = [...config([1, 2, 3]).nodes, unnamed];
+  assert.doesNotMatch(
+    said({ config: { nodes, boundAddresses: ["10.0.0.1"] } }),
+    /authkey|loopback/,
+  );
+  assert.match(
+    said({ config: { nodes, isAuthenticated: true } }),
+    /db4 never joined.*authkey/,
+  );
+  assert.match(
+    said({ config: { boundAddresses: ["127.0.1.1"] } }),
+    /loopback address 127\.0\.1\.1/,
+  );
+});

@@ -81,6 +81,7 @@ test("node failures tolerated equals the result of an exhaustive search", () => 
       assert.ok(isKeptWithout(failures));
       assert.ok(!isKeptWithout(failures + 1));
     }),
+    { seed: 1 },
   );
 });
 

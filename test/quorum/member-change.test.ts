@@ -1,4 +1,4 @@
-// A change of members that does not end, while corosync reports quorum.
+// Membership that is stuck, while corosync reports quorum.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { current } from "../../src/quorum/current.ts";
@@ -19,10 +19,11 @@ import {
 const members = [1, 2, 3];
 
 /** A read of cmap after totem has begun to gather members so often. */
-function gathered(ms: number, gathers: number): CorosyncEvent {
+function gathered(ms: number, gathers: number, lagMs = 0): CorosyncEvent {
   const read = cmap(ms);
   const stats = read.stats && {
     ...read.stats,
+    lagMs,
     totem: { ...read.stats.totem, gathers },
   };
   return { ...read, stats };
@@ -124,4 +125,22 @@ test("nodes that join or restart one after another do not block services", () =>
       : [],
   );
   assert.equal(blockedSinceMs(state, 120_000), undefined);
+});
+
+test("cleared statistics are no membership change", () => {
+  const state = watched(healthy, [2000, 60_000], (ms) =>
+    ms % 5000 === 0 ? [gathered(ms, ms < 15_000 ? 7 : 0)] : [],
+  );
+  assert.equal(blockedSinceMs(state, 60_000), undefined);
+});
+
+test("a membership change that corosync 2 counts only after it has ended is not stuck", () => {
+  const ended = run(
+    [nodelist(1500, members), quorum(1510, true), gathered(1520, 1, 2000)],
+    healthy,
+  ).state;
+  const state = watched(ended, [2000, 60_000], (ms) =>
+    ms % 5000 === 0 ? [gathered(ms, 2, 2000)] : [],
+  );
+  assert.equal(blockedSinceMs(state, 60_000), undefined);
 });

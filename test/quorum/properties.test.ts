@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import { parseEvent } from "../../src/api/events.ts";
+import { record } from "../../src/quorum/change.ts";
 import { apply } from "../../src/quorum/apply.ts";
 import { current, unobservedMs } from "../../src/quorum/current.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
@@ -18,6 +20,8 @@ import {
   quorum,
   shownCounters,
   started,
+  tokenArrived,
+  tokenAway,
 } from "./events.ts";
 
 const members = fc.subarray([1, 2, 3]);
@@ -43,8 +47,23 @@ function eventAt(ms: number): fc.Arbitrary<CorosyncEvent> {
       { kind: "cmap-timeout", at: at(ms) } as const,
     ),
     fc
-      .record({ connected: fc.boolean(), downCount: number })
+      .record({
+        connected: fc.boolean(),
+        downCount: number,
+        pings: fc.record({ sent: number, answered: number }),
+      })
       .map((link) => cmap(ms, link)),
+    fc
+      .record({
+        sample: fc.constantFrom(tokenArrived, tokenAway),
+        awayMs: fc.nat(2000),
+        counters: fc.record({
+          memberships: number,
+          gathers: number,
+          timeouts: number,
+        }),
+      })
+      .map(({ sample, awayMs, counters }) => sample(ms, ms - awayMs, counters)),
   );
 }
 
@@ -68,6 +87,8 @@ test("any event is valid in any state, and counters never decrease", () => {
       given.forEach((event, index) => {
         const applied = apply(state, event);
         state = applied.state;
+        for (const change of applied.changes)
+          assert.ok(parseEvent(record(change, 1)).isValid, change.kind);
         reported.push(...kinds(applied.changes));
         const nextMs = given[index + 1]?.at.monotonicMs ?? Infinity;
         for (const laterMs of [0, 1, FRESH_MS, FRESH_MS + 1, 30_000]) {
@@ -88,7 +109,7 @@ test("any event is valid in any state, and counters never decrease", () => {
       assert.equal(counters.quorumGained, count("quorum-gained"));
       assert.ok(Math.abs(count("corosync-lost") - count("corosync-back")) <= 1);
     }),
-    { numRuns: 300 },
+    { seed: 1, numRuns: 300 },
   );
 });
 
@@ -104,5 +125,6 @@ test("there is no current state if the last answer is older than poll interval p
         assert.equal(current(state, now), undefined);
       }
     }),
+    { seed: 1 },
   );
 });

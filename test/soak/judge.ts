@@ -1,6 +1,12 @@
 // Compares what the exporter showed with what corosync declared. Each function returns what is wrong.
 import type { Labels, Scrape } from "../../lab/samples.ts";
-import type { Declared, Span, TimedScrape, Witness } from "./witness.ts";
+import type {
+  Checkpoint,
+  Declared,
+  Span,
+  TimedScrape,
+  Witness,
+} from "./witness.ts";
 
 /** The promise: poll interval plus timeout. */
 const FRESH_MS = 3000;
@@ -61,6 +67,8 @@ interface Counter {
   readonly step: (before: Declared, after: Declared) => number;
   /** Whether the exporter may also count what a new corosync reports first, compared with the old one. */
   readonly spansRestarts?: boolean;
+  /** totem also logs memberships that end before votequorum calls back. The exporter counts those that a poll shows. */
+  readonly logged?: keyof Checkpoint["logged"];
 }
 
 export const quorumLosses: Counter = {
@@ -78,10 +86,11 @@ const counters: readonly Counter[] = [
     step: (before, after) => quorumLosses.step(after, before),
     spansRestarts: true,
   },
-  { name: "votequorum_node_leaves_total", step: leaves },
+  { name: "votequorum_node_leaves_total", step: leaves, logged: "left" },
   {
     name: "votequorum_node_joins_total",
     step: (before, after) => leaves(after, before),
+    logged: "joined",
   },
   { name: "votequorum_expected_votes_changes_total", step: () => 0 },
 ];
@@ -103,8 +112,8 @@ export function shownCount(
 
 /** Between two scrapes of a settled cluster, counts are exact. Only what was declared during a restart may be missing. */
 export function judgeCounters(
-  first: TimedScrape,
-  last: TimedScrape,
+  first: Checkpoint,
+  last: Checkpoint,
   { declared, restarts }: Witness,
 ): readonly string[] {
   const states = during(declared, {
@@ -123,6 +132,12 @@ export function judgeCounters(
       const step = counter.step(states[index - 1] ?? state, state);
       most += step;
       if (isWatched(state.ms)) least += step;
+    }
+    if (counter.logged !== undefined) {
+      most = Math.max(
+        most,
+        last.logged[counter.logged] - first.logged[counter.logged],
+      );
     }
     const counted = shownCount(counter, last) - shownCount(counter, first);
     if (counted >= least && counted <= most) return [];

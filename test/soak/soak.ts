@@ -17,8 +17,9 @@ import {
   clockMs,
   compileListener,
   startWitness,
+  takeCheckpoint,
   takeScrape,
-  type TimedScrape,
+  type Checkpoint,
   type Witness,
 } from "./witness.ts";
 
@@ -86,12 +87,10 @@ async function keepScraping(
 }
 
 /** Resolves with a scrape of each node, with all nodes as members and no callback shortly before or after it. */
-function settle(
-  witnesses: readonly Witness[],
-): Promise<readonly TimedScrape[]> {
+function settle(witnesses: readonly Witness[]): Promise<readonly Checkpoint[]> {
   return until("the cluster has settled", async () => {
     const quietFromMs = clockMs() - 2 * LAG_MS;
-    const scrapes = await Promise.all(witnesses.map(takeScrape));
+    const scrapes = await Promise.all(witnesses.map(takeCheckpoint));
     await sleep(LAG_MS);
     const isQuiet = witnesses.every(({ declared }) => {
       const last = declared.at(-1);
@@ -109,8 +108,8 @@ function settle(
 
 function judge(
   witnesses: readonly Witness[],
-  before: readonly TimedScrape[],
-  after: readonly TimedScrape[],
+  before: readonly Checkpoint[],
+  after: readonly Checkpoint[],
 ): Pick<Round, "scrapes" | "losses" | "wrong"> {
   let scrapes = 0;
   let losses = 0;

@@ -1,5 +1,6 @@
 // What happened on one node: the callbacks of listener.c, the scrapes, and the faults. Times are CLOCK_MONOTONIC.
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { ClusterNode } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
@@ -21,6 +22,11 @@ export interface Declared {
 
 export interface TimedScrape extends Span {
   readonly scrape: Scrape;
+}
+
+/** A scrape of a settled cluster, and how many joins and leaves totem had logged by then. */
+export interface Checkpoint extends TimedScrape {
+  readonly logged: Readonly<Record<"joined" | "left", number>>;
 }
 
 export interface Witness {
@@ -75,4 +81,21 @@ export async function takeScrape({ exporter }: Witness): Promise<TimedScrape> {
   const fromMs = clockMs();
   const scrape = await exporter.scrape();
   return { fromMs, untilMs: clockMs(), scrape };
+}
+
+export async function takeCheckpoint(witness: Witness): Promise<Checkpoint> {
+  const scrape = await takeScrape(witness);
+  const log = readFileSync(
+    witness.node.path("/var/log/corosync/corosync.log"),
+    "utf8",
+  );
+  // "A new membership (1.1d) was formed. Members joined: 2 3 left: 4"
+  const count = (word: string) =>
+    [
+      ...log.matchAll(new RegExp(`was formed\\..* ${word}: ([\\d ]*\\d)`, "g")),
+    ].flatMap(([, nodeIds = ""]) => nodeIds.split(" ")).length;
+  return {
+    ...scrape,
+    logged: { joined: count("joined"), left: count("left") },
+  };
 }

@@ -1,0 +1,117 @@
+// What differs between versions of corosync, with the stand-in.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { test } from "node:test";
+import { parseSamples } from "../../lab/samples.ts";
+import { metricsOf } from "../metrics/metrics-of.ts";
+import {
+  CS_ERR_NOT_EXIST,
+  CS_OK,
+  type Standin,
+  startStandin,
+} from "../native/standin.ts";
+import { at, healthy, run } from "../quorum/events.ts";
+import { watchArguments, watched } from "./watched.ts";
+
+const CMAP_UINT64 = 8;
+const timers = {
+  "runtime.config.totem.token": 1000,
+  "runtime.config.totem.consensus": 1200,
+};
+
+function totemCounters(prefix: string): Record<string, number> {
+  return {
+    [`${prefix}.mtt_rx_token`]: 180,
+    [`${prefix}.orf_token_rx`]: 2 ** 33,
+    [`${prefix}.operational_entered`]: 4,
+    [`${prefix}.gather_entered`]: 5,
+    [`${prefix}.operational_token_lost`]: 3,
+  };
+}
+
+function serveCmap(
+  { answers }: Standin,
+  values: Readonly<Record<string, number>>,
+): void {
+  answers["cmap_iter_init"] = (prefix) =>
+    [
+      CS_OK,
+      ...Object.keys(values).filter((key) => key.startsWith(prefix)),
+    ].join(" ");
+  answers["cmap_get"] = (key) => {
+    const value = values[key];
+    if (value === undefined) return CS_ERR_NOT_EXIST;
+    const bytes = new Uint8Array(BigUint64Array.of(BigInt(value)).buffer);
+    return [CS_OK, CMAP_UINT64, ...bytes].join(" ");
+  };
+}
+
+test("the addon loads with the libcmap of corosync 2, which lacks cmap_initialize_map", () => {
+  const needed = execFileSync(
+    "nm",
+    ["--dynamic", "--undefined-only", "native/build/Release/cmap.node"],
+    { encoding: "utf8" },
+  );
+  assert.match(needed, /\bcmap_initialize\b/);
+  assert.doesNotMatch(needed, /cmap_initialize_map/);
+});
+
+test("corosync 2 is never asked for the statistics map, and what it lacks is absent", async () => {
+  await using standin = await startStandin();
+  serveCmap(standin, {
+    ...timers,
+    ...totemCounters("runtime.totem.pg.mrp.srp"),
+    "runtime.totem.pg.mrp.rrp.0.faulty": 0,
+    "runtime.totem.pg.mrp.rrp.1.faulty": 1,
+  });
+  const corosync = watched(standin.start(watchArguments));
+  const read = await corosync.next("cmap");
+  const token = await corosync.next("token");
+  await corosync.close();
+  assert.ok(
+    !standin.calls.some((call) => call.startsWith("cmap_initialize_map")),
+  );
+  assert.equal(read.config.transport, "udp");
+
+  const { state } = run(
+    [
+      { ...read, at: at(1000) },
+      { ...token, at: at(1000) },
+    ],
+    healthy,
+  );
+  const scrape = parseSamples(await metricsOf(() => state, 1000).render());
+  assert.equal(scrape.value("corosync_totem_token_losses_total"), 3);
+  assert.deepEqual(
+    scrape.all("corosync_rrp_ring_faulty").map(({ value }) => value),
+    [0, 1],
+  );
+  assert.deepEqual(
+    scrape.samples.filter(({ name }) => /knet|gap|pauses/.test(name)),
+    [],
+  );
+});
+
+test("the token's age is measured, because corosync's own is wrong after 50 days of uptime", async () => {
+  await using standin = await startStandin();
+  const values: Record<string, number> = {
+    ...timers,
+    ...totemCounters("stats.srp"),
+    "stats.srp.time_since_token_last_received": 2 ** 32 + 100,
+  };
+  serveCmap(standin, values);
+  const corosync = watched(standin.start(watchArguments));
+  const first = await corosync.next("token");
+  assert.equal(first.sample.awayMs, 0);
+  const stalled = await corosync.next(
+    "token",
+    ({ sample }) => sample.awayMs > 500,
+  );
+  assert.deepEqual(stalled.sample.seenAt, first.at);
+  assert.ok(
+    stalled.sample.awayMs <= stalled.at.monotonicMs - first.at.monotonicMs,
+  );
+  values["stats.srp.orf_token_rx"] = 2 ** 33 + 1;
+  await corosync.next("token", ({ sample }) => sample.hasArrived);
+  await corosync.close();
+});
