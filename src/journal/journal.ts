@@ -23,12 +23,12 @@ import {
   replaceJournal,
 } from "./file.ts";
 
-export interface Journal<Saved = unknown> {
+export interface Journal {
   /**
    * Resolves with the last readable state, or undefined if there is none or the disk did not answer within 5 s.
    * Rejects with a UsageError if the file is not a journal.
    */
-  readonly restored: Promise<Saved | undefined>;
+  readonly restored: Promise<unknown>;
   /** Whether the previous exporter had a newer state than the restored one, which is lost. */
   readonly wasStale: () => boolean;
   /** Returns immediately. Call it every 10 s, even if nothing changed. */
@@ -62,10 +62,10 @@ const DISK_TIMEOUT_MS = 5_000;
 const NO_ANSWER = "the disk does not answer";
 const CLOSE_TIMEOUT_MS = 1_000;
 
-export function openJournal<Saved = unknown>(
+export function openJournal(
   { path }: { readonly path: string },
   { log, now, lock }: JournalDeps,
-): Journal<Saved> {
+): Journal {
   let events: readonly RecordedEvent[] = [];
   let history: readonly RecordedChange[] = [];
   const listeners = new Set<Listener>();
@@ -121,14 +121,8 @@ export function openJournal<Saved = unknown>(
   }
 
   async function restore(): Promise<unknown> {
-    const timeout = delay(DISK_TIMEOUT_MS, undefined, { ref: false });
     try {
-      return await Promise.race([
-        firstRead,
-        timeout.then(() => {
-          throw new Error(NO_ANSWER);
-        }),
-      ]);
+      return await Promise.race([firstRead, diskTimeout()]);
     } catch (error) {
       if (error instanceof UsageError) throw error;
       fail("Cannot read the journal, counters begin at 0", error);
@@ -185,7 +179,7 @@ export function openJournal<Saved = unknown>(
   }
 
   return {
-    restored: restore() as Promise<Saved | undefined>,
+    restored: restore(),
     wasStale: () => wasStale,
     write(changes, saved) {
       const added = add(changes);
@@ -222,6 +216,15 @@ export function openJournal<Saved = unknown>(
       ]);
     },
   };
+}
+
+/** In steps, so that time in which this process gets no CPU is not blamed on the disk: that would cost the counters. */
+async function diskTimeout(): Promise<never> {
+  const stepMs = 20;
+  for (let waitedMs = 0; waitedMs < DISK_TIMEOUT_MS; waitedMs += stepMs) {
+    await delay(stepMs, undefined, { ref: false });
+  }
+  throw new Error(NO_ANSWER);
 }
 
 function newest<Event>(events: readonly Event[]): readonly Event[] {

@@ -81,7 +81,7 @@ async function start(
   log: Log,
 ): Promise<Service> {
   const lock = (fd: number) => addon.flock(fd);
-  const journal = openJournal<unknown>({ path }, { log, now, lock });
+  const journal = openJournal({ path }, { log, now, lock });
   const { clusters: known, skipped } = parseSavedClusters(
     await journal.restored,
   );

@@ -233,6 +233,16 @@ test("a full disk is logged once and counted, and nothing is lost once there is 
   await next.close();
 });
 
+test("an exporter that gets no CPU time at its start still restores its counters", async (context) => {
+  const path = join(folder(context), "journal");
+  writeFileSync(path, `${HEADER}\n{"saved":1}`);
+  const journal = openAt(path);
+  // Longer than it waits for a disk.
+  execFileSync("sleep", ["5.5"]);
+  assert.equal(await journal.restored, 1);
+  await journal.close();
+});
+
 test("a stuck disk delays neither start nor exit, and its journal is not overwritten", async (context) => {
   const directory = folder(context);
   const path = join(directory, "journal");
