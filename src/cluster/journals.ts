@@ -10,7 +10,7 @@ import {
 } from "../why/records.ts";
 import { askStatus, type Exporter } from "./exporter.ts";
 import type { Failure } from "./failure.ts";
-import { readJournal } from "./journal.ts";
+import { readJournal } from "./journal-paging.ts";
 import { memberIds } from "./members.ts";
 import type { NodeAnswer } from "./peers.ts";
 

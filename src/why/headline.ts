@@ -4,11 +4,13 @@ import type { Incident } from "./incidents.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { durationText, listText } from "./wording.ts";
 
+const ONGOING = " (still going on)";
+
 export function headline(incident: Incident, nameOf: NameOf): string {
   const text = impactText(incident, (nodes) => listText(nodes.map(nameOf)));
-  return incident.endMs === Infinity
-    ? `${text} (${ongoingText(incident)})`
-    : text;
+  // A fault can outlast its impact: a node is still off, or a link still down.
+  const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
+  return isFaultLeft ? `${text} (not everything is back yet)` : text;
 }
 
 function impactText(
@@ -16,17 +18,20 @@ function impactText(
   names: (nodes: readonly NodeId[]) => string,
 ): string {
   const { impact, quorumLost, isKept, blockedMs } = incident;
+  const isOnce = incident.faults.every(({ times }) => times === 1);
   switch (impact.kind) {
     case "split-brain": {
       const { nodes, reset, lengthMs } = impact;
       const length =
         reset.length > 0
           ? ` until the reset of ${names(reset)}`
-          : forText(lengthMs);
+          : forText(lengthMs, isOnce ? "" : "up to ");
       return `Split brain: ${names(nodes)} were separated, and both sides had quorum${length}`;
     }
     case "all-down":
-      return "All nodes were down: corosync ran on none of them";
+      return impact.isOngoing
+        ? `All nodes are down: corosync runs on none of them${ONGOING}`
+        : "All nodes were down: corosync ran on none of them";
     case "quorum-moved":
       return `Quorum moved from ${names(impact.from)} to ${names(impact.to)} with the vote of the quorum device`;
     case "quorum-lost": {
@@ -34,18 +39,18 @@ function impactText(
         impact.isEverywhere && quorumLost.length > 1
           ? "All nodes"
           : names(quorumLost);
-      const isOnce =
-        quorumLost.length === 1 &&
-        incident.faults.every(({ times }) => times === 1);
-      const lost = `${who} lost quorum${forText(incident.lostMs, isOnce ? "" : "up to ")}`;
-      if (!isKept) return lost;
-      const blocked =
-        blockedMs > 0 ? `, but were blocked${blockedFor(incident)}` : "";
-      return `${lost}; other nodes kept it${blocked}`;
+      const isExact = impact.isEndObserved && quorumLost.length === 1 && isOnce;
+      const lost = `${who} lost quorum${forText(incident.lostMs, isExact ? "" : "up to ")}`;
+      if (blockedMs === 0)
+        return isKept ? `${lost}; other nodes kept it` : lost;
+      const others = isKept
+        ? "other nodes kept it, but were"
+        : "the cluster was also";
+      return `${lost}; ${others} blocked${blockedFor(incident)}`;
     }
     case "quorum-kept":
       if (blockedMs === Infinity)
-        return "The cluster is blocked although it reports quorum";
+        return `The cluster is blocked although it reports quorum${ONGOING}`;
       return blockedMs > 0
         ? `The cluster was blocked${blockedFor(incident)}, but kept quorum`
         : "Quorum was kept";
@@ -56,15 +61,19 @@ function impactText(
   }
 }
 
-/** A fault can outlast its impact: a node is still off, or a link still down. */
-function ongoingText({ impact, lostMs, blockedMs }: Incident): string {
-  const lengthMs =
-    impact.kind === "split-brain"
-      ? impact.lengthMs
-      : Math.max(lostMs, blockedMs);
-  return lengthMs === Infinity
-    ? "still going on"
-    : "not everything is back yet";
+function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolean {
+  switch (impact.kind) {
+    case "split-brain":
+      return impact.lengthMs === Infinity;
+    case "all-down":
+      return impact.isOngoing;
+    case "quorum-lost":
+    case "quorum-kept":
+      return Math.max(lostMs, blockedMs) === Infinity;
+    case "quorum-moved":
+    case "unknown":
+      return false;
+  }
 }
 
 /** Only the longest stall is known, and there can have been more. */
@@ -76,5 +85,5 @@ function blockedFor({ blockedMs, faults }: Incident): string {
 }
 
 function forText(ms: number, qualifier = ""): string {
-  return ms === Infinity ? "" : ` for ${qualifier}${durationText(ms)}`;
+  return ms === Infinity ? ONGOING : ` for ${qualifier}${durationText(ms)}`;
 }

@@ -57,13 +57,18 @@ export type Impact =
       /** The nodes whose reset ended it. */
       readonly reset: readonly NodeId[];
     }
-  | { readonly kind: "all-down" }
+  | { readonly kind: "all-down"; readonly isOngoing: boolean }
   | {
       readonly kind: "quorum-moved";
       readonly from: readonly NodeId[];
       readonly to: readonly NodeId[];
     }
-  | { readonly kind: "quorum-lost"; readonly isEverywhere: boolean }
+  | {
+      readonly kind: "quorum-lost";
+      readonly isEverywhere: boolean;
+      /** False if quorum may have come back while the exporter was not running. */
+      readonly isEndObserved: boolean;
+    }
   | { readonly kind: "quorum-kept" }
   /** No node is known to have lost or kept quorum. `down` lists the nodes that answer, if all of them were down. */
   | { readonly kind: "unknown"; readonly down: readonly NodeId[] };
@@ -198,7 +203,7 @@ function wasQuorumKept(
 function worstImpact(
   effects: Effects,
   isKept: boolean,
-  { nodeIds, answering }: Timeline,
+  { nodeIds, answering, gaps }: Timeline,
 ): Impact {
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
   const areAll = (nodes: readonly NodeId[]) =>
@@ -213,7 +218,8 @@ function worstImpact(
       reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
     };
   }
-  if (isAllDown) return { kind: "all-down" };
+  if (isAllDown)
+    return { kind: "all-down", isOngoing: lastEnd(blackouts) === Infinity };
   if (moves[0]) {
     const { from } = moves[0];
     return {
@@ -222,8 +228,14 @@ function worstImpact(
       to: nodesOf(moves).filter((node) => !from.includes(node)),
     };
   }
+  const endsAfterGap = ({ nodes, endMs }: Period) =>
+    nodes.some((node) => gaps.of(node, endMs - JITTER_MS, endMs).length > 0);
   if (quorumLosses.length > 0)
-    return { kind: "quorum-lost", isEverywhere: areAll(nodesOf(quorumLosses)) };
+    return {
+      kind: "quorum-lost",
+      isEverywhere: areAll(nodesOf(quorumLosses)),
+      isEndObserved: !quorumLosses.some(endsAfterGap),
+    };
   if (isKept) return { kind: "quorum-kept" };
   return { kind: "unknown", down: blackouts.length > 0 ? answering : [] };
 }

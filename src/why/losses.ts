@@ -1,7 +1,7 @@
 // Pairs the events that begin and end a loss: of contact or a link between two nodes, of quorum, or of a device's vote.
 // Either event can be missing, because the first value after a restart is not a change.
 import type { Report } from "./clocks.ts";
-import { maxOf, type Period } from "./periods.ts";
+import { getOrAdd, maxOf, type Period } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 
 export interface Loss extends Period {
@@ -9,9 +9,16 @@ export interface Loss extends Period {
   readonly reports: readonly Report[];
 }
 
+/** All losses of one node, or of one pair. */
+export interface LossHistory {
+  readonly nodes: readonly NodeId[];
+  /** Oldest first. */
+  readonly losses: readonly Loss[];
+}
+
 /** Takes events in the order of their time. `peer` is the other node of a loss between two. */
 export interface LossTracker {
-  readonly losses: readonly Loss[];
+  readonly histories: () => readonly LossHistory[];
   readonly begin: (report: Report, peer?: NodeId) => void;
   readonly end: (report: Report, peer?: NodeId) => void;
   /** Takes a state that a node sees without having seen it change. */
@@ -23,17 +30,28 @@ interface OpenLoss extends Loss {
   readonly reports: Report[];
 }
 
+interface OpenHistory extends LossHistory {
+  readonly losses: OpenLoss[];
+}
+
 /** @param startsOf when corosync or the exporter of a node has started so far, oldest first */
 export function trackLosses(
   startsOf: (node: NodeId) => readonly number[],
 ): LossTracker {
-  const losses: OpenLoss[] = [];
-  const latest = new Map<string, OpenLoss>();
+  const histories = new Map<NodeId, Map<NodeId | undefined, OpenHistory>>();
   const lastStart = (node: NodeId) => startsOf(node).at(-1) ?? 0;
 
-  function add(loss: OpenLoss): void {
-    losses.push(loss);
-    latest.set(loss.nodes.join(), loss);
+  function historyOf(node: NodeId, peer: NodeId | undefined): OpenHistory {
+    if (peer !== undefined && peer < node) return historyOf(peer, node);
+    const byPeer = getOrAdd(
+      histories,
+      node,
+      () => new Map<NodeId | undefined, OpenHistory>(),
+    );
+    return getOrAdd(byPeer, peer, () => ({
+      nodes: peer === undefined ? [node] : [node, peer],
+      losses: [],
+    }));
   }
 
   /** The restart that hid the end of a loss. */
@@ -46,20 +64,21 @@ export function trackLosses(
   }
 
   function addSinceStart(
-    nodes: readonly NodeId[],
+    { nodes, losses }: OpenHistory,
     by: NodeId,
     endMs: number,
   ): void {
     const startMs = lastStart(by);
-    const isCovered = (latest.get(nodes.join())?.endMs ?? -1) >= startMs;
-    if (!isCovered) add({ nodes, startMs, endMs, reports: [] });
+    const isCovered = (losses.at(-1)?.endMs ?? -1) >= startMs;
+    if (!isCovered) losses.push({ nodes, startMs, endMs, reports: [] });
   }
 
   return {
-    losses,
+    histories: () =>
+      [...histories.values()].flatMap((byPeer) => [...byPeer.values()]),
     begin(report, peer) {
-      const nodes = sorted(report.by, peer);
-      const last = latest.get(nodes.join());
+      const { nodes, losses } = historyOf(report.by, peer);
+      const last = losses.at(-1);
       if (last?.endMs === Infinity) {
         const isWatched = last.reports.some(
           ({ by, atMs }) => atMs >= lastStart(by),
@@ -70,31 +89,31 @@ export function trackLosses(
         }
         last.endMs = hiddenEnd(last) ?? report.atMs;
       }
-      add({ nodes, startMs: report.atMs, endMs: Infinity, reports: [report] });
+      losses.push({
+        nodes,
+        startMs: report.atMs,
+        endMs: Infinity,
+        reports: [report],
+      });
     },
     end({ by, atMs }, peer) {
-      const nodes = sorted(by, peer);
-      const last = latest.get(nodes.join());
+      const { nodes, losses } = historyOf(by, peer);
+      const last = losses.at(-1);
       // Of two nodes that watched it, the later one ends it.
       const hasWatched = last?.reports.some(
         (each) => each.by === by && each.atMs >= lastStart(by),
       );
       if (last && (last.endMs === Infinity || hasWatched)) last.endMs = atMs;
-      else addSinceStart(nodes, by, atMs);
+      else addSinceStart({ nodes, losses }, by, atMs);
     },
     settle(isLost, node, peer) {
-      const nodes = sorted(node, peer);
-      const last = latest.get(nodes.join());
-      if (isLost) addSinceStart(nodes, node, Infinity);
+      const { nodes, losses } = historyOf(node, peer);
+      const last = losses.at(-1);
+      if (isLost) addSinceStart({ nodes, losses }, node, Infinity);
       else if (last?.endMs === Infinity)
         last.endMs = hiddenEnd(last) ?? Infinity;
     },
   };
-}
-
-function sorted(node: NodeId, peer: NodeId | undefined): readonly NodeId[] {
-  if (peer === undefined) return [node];
-  return node < peer ? [node, peer] : [peer, node];
 }
 
 export function isReported({ reports }: Loss): boolean {
@@ -103,4 +122,8 @@ export function isReported({ reports }: Loss): boolean {
 
 export function isReportedBy({ reports }: Loss, node: NodeId): boolean {
   return reports.some(({ by }) => by === node);
+}
+
+export function allLosses(histories: readonly LossHistory[]): readonly Loss[] {
+  return histories.flatMap(({ losses }) => losses);
 }

@@ -2,8 +2,8 @@
 import type { DegradationSign, DegradedLink } from "../quorum/change.ts";
 import type { Failure } from "../quorum/corosync-event.ts";
 import type { Entry } from "./clocks.ts";
-import { type Loss, type LossTracker, trackLosses } from "./losses.ts";
-import { lengthOf, type Period } from "./periods.ts";
+import { type LossHistory, type LossTracker, trackLosses } from "./losses.ts";
+import { getOrAdd, lengthOf, type Period } from "./periods.ts";
 import type { ClusterRecords, CurrentView, NodeId } from "./records.ts";
 import {
   JITTER_MS,
@@ -44,11 +44,11 @@ export interface Observations {
   readonly stalls: readonly Stall[];
   readonly degradations: readonly Degradation[];
   readonly expectedVotes: readonly VotesChange[];
-  readonly contactLosses: readonly Loss[];
-  readonly quorumLosses: readonly Loss[];
-  readonly qdeviceLosses: readonly Loss[];
+  readonly contactLosses: readonly LossHistory[];
+  readonly quorumLosses: readonly LossHistory[];
+  readonly qdeviceLosses: readonly LossHistory[];
   /** By link number. */
-  readonly linkLosses: ReadonlyMap<number, readonly Loss[]>;
+  readonly linkLosses: ReadonlyMap<number, readonly LossHistory[]>;
 }
 
 type Open<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
@@ -115,10 +115,12 @@ export function observe(
     stalls,
     degradations,
     expectedVotes,
-    contactLosses: reading.contact.losses,
-    quorumLosses: reading.quorum.losses,
-    qdeviceLosses: reading.qdevice.losses,
-    linkLosses: new Map([...links].map(([link, { losses }]) => [link, losses])),
+    contactLosses: reading.contact.histories(),
+    quorumLosses: reading.quorum.histories(),
+    qdeviceLosses: reading.qdevice.histories(),
+    linkLosses: new Map(
+      [...links].map(([link, { histories }]) => [link, histories()]),
+    ),
   };
 }
 
@@ -324,14 +326,4 @@ function endingAt({ by, atMs }: Entry, startMs: number): Period {
     startMs: Math.min(Math.max(0, Math.round(startMs)), atMs),
     endMs: atMs,
   };
-}
-
-function getOrAdd<Key, Value>(
-  map: Map<Key, Value>,
-  key: Key,
-  create: () => Value,
-): Value {
-  const value = map.get(key) ?? create();
-  map.set(key, value);
-  return value;
 }

@@ -36,9 +36,9 @@ export function indexPeriods<Item extends Period>(
     all,
     during: createSearch(all),
     of(node, fromMs, untilMs) {
-      const search =
-        byNode.get(node) ?? createSearch(all.filter(concerns(node)));
-      byNode.set(node, search);
+      const search = getOrAdd(byNode, node, () =>
+        createSearch(all.filter(concerns(node))),
+      );
       return search(fromMs, untilMs);
     },
   };
@@ -126,6 +126,18 @@ export function groupBy<Item, Key>(
     else groups.set(key, [item]);
   }
   return groups;
+}
+
+export function getOrAdd<Key, Value>(
+  map: Map<Key, Value>,
+  key: Key,
+  create: () => Value,
+): Value {
+  const known = map.get(key);
+  if (known !== undefined) return known;
+  const value = create();
+  map.set(key, value);
+  return value;
 }
 
 export function concerns(node: NodeId): (period: Period) => boolean {

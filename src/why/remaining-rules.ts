@@ -86,10 +86,10 @@ function ringInterrupted(known: Known): readonly Fault[] {
     const failures = linkFailuresDuring(stalls, known.timeline);
     if (failures.length === 0) return [];
     // With another link left, the token only waited for the failover.
-    const isCutOff = failures.some(
-      ({ nodes, startMs }) =>
-        known.timeline.linksAt(nodes, startMs).kind !== "up",
-    );
+    const isCutOff = failures.some(({ nodes, startMs }) => {
+      const links = known.timeline.linksOf(nodes)(startMs);
+      return "downMs" in links && links.downMs < lastEnd(stalls) + TOLERANCE_MS;
+    });
     return {
       ...linkFault(isCutOff ? "interrupted" : "link", failures),
       startMs: firstStart([...stalls, ...failures]),

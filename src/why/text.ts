@@ -56,29 +56,45 @@ export function explainIncident(
   facts: readonly LogFact[] = [],
 ): ExplainedIncident {
   const { startMs, endMs, faults } = incident;
-  const factsOf = groupBy(facts, (fact) => faultOfFact(fact, faults));
+  const factsOf = groupBy(facts, (fact) => faultOfFact(fact, incident));
   return {
     startMs,
     endMs,
     headline: headline(incident, nameOf),
-    faults: faults.map((fault) =>
-      explainFault(fault, nameOf, factsOf.get(fault)),
-    ),
+    faults: faults.map((fault) => {
+      // Somebody can also fence a node that failed long before.
+      const own = factsOf
+        .get(fault)
+        ?.map((fact) => ({
+          ...fact,
+          isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
+        }));
+      return explainFault(fault, nameOf, own);
+    }),
   };
+}
+
+/** Fencing is logged only once the cluster is no longer blocked, even if it caused the fault. */
+function loggedByMs(
+  { startMs, noticedMs }: Fault,
+  { blockedMs }: Incident,
+): number {
+  return Math.max(noticedMs, startMs + blockedMs) + FENCING_MS;
 }
 
 function faultOfFact(
   { kind, nodeId, timeMs }: LogFact,
-  faults: readonly Fault[],
+  incident: Incident,
 ): Fault | undefined {
   // Some drivers also report a lost carrier when the host shuts down.
-  return faults
+  return incident.faults
     .filter(({ cause }) => kind !== "carrier-lost" || canBeNetwork[cause])
     .findLast(
-      ({ nodes, startMs, endMs }) =>
-        nodes.includes(nodeId) &&
-        timeMs > startMs - LAST_SIGN_MS &&
-        timeMs < endMs + LAST_SIGN_MS,
+      (fault) =>
+        fault.nodes.includes(nodeId) &&
+        timeMs > fault.startMs - LAST_SIGN_MS &&
+        timeMs <
+          Math.max(fault.endMs + LAST_SIGN_MS, loggedByMs(fault, incident)),
     );
 }
 
@@ -99,7 +115,7 @@ export function explainFault(
 
   // What the log shows replaces the guesses.
   const isDecided = nodes.every((node) =>
-    factsAbout(node).some((fact) => isCauseOf(fault, fact)),
+    factsAbout(node).some(({ isCause }) => isCause),
   );
   const isFencedFirst = isDecided && facts.every(isFencing);
   const sentences = [
@@ -119,7 +135,10 @@ export function explainFault(
   sentences.push(...new Set(facts.map(({ message }) => message)));
 
   const reset = fault.reset.filter((node) => !factsAbout(node).some(isFencing));
-  if (reset.length > 0) {
+  if (reset.length > 0 && cause === "stopped") {
+    // Nobody fences a node for leaving cleanly.
+    sentences.push(`Then ${wordings.reset(subject(reset)).summary}.`);
+  } else if (reset.length > 0) {
     const { nodes, was } = subject(reset);
     sentences.push(
       `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
@@ -139,14 +158,6 @@ export function explainFault(
     nextSteps,
     quotes: facts.flatMap(({ quotes }) => quotes),
   };
-}
-
-/** Fencing is logged once the node has been dropped. But somebody can also fence a node that failed long before. */
-function isCauseOf(
-  { noticedMs }: Fault,
-  { isCause, timeMs }: LogFact,
-): boolean {
-  return isCause && timeMs < noticedMs + FENCING_MS;
 }
 
 function isFencing({ kind }: LogFact): boolean {

@@ -1,17 +1,18 @@
 // All that the journals show, indexed by node and time. The rules read nothing else.
 import type { ChangeKind } from "../quorum/change.ts";
 import { type Entry, mergeJournals } from "./clocks.ts";
-import { isReported, isReportedBy, type Loss } from "./losses.ts";
+import { allLosses, isReported, isReportedBy, type Loss } from "./losses.ts";
 import {
   type Degradation,
+  type Observations,
   observe,
   type Outage,
   type Stall,
   type VotesChange,
 } from "./observations.ts";
 import {
+  getOrAdd,
   type Group,
-  groupBy,
   indexPeriods,
   lastEnd,
   maxOf,
@@ -43,7 +44,7 @@ export interface Timeline {
   readonly quorumLosses: PeriodIndex<Loss>;
   readonly qdeviceLosses: PeriodIndex<Loss>;
   /** The state of the links between two nodes. */
-  readonly linksAt: (pair: readonly NodeId[], atMs: number) => LinkState;
+  readonly linksOf: (pair: readonly NodeId[]) => (atMs: number) => LinkState;
 }
 
 /** Losses that each began soon after the previous one ended. */
@@ -87,30 +88,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   const timersAt = readTimers(entries, cluster);
   const observed = observe(entries, cluster, timersAt);
   const outages = indexPeriods(observed.outages);
-
-  const linkLosses = new Map<string, PeriodIndex<Loss>>();
-  const linkFailures: LinkFailure[] = [];
-  for (const [link, all] of observed.linkLosses) {
-    for (const [pair, losses] of byPair(all)) {
-      linkLosses.set(`${pair} ${link}`, indexPeriods(losses));
-      for (const series of joinFlaps(losses))
-        linkFailures.push({ link, ...series });
-    }
-  }
-  const linksAt = (pair: readonly NodeId[], atMs: number) =>
-    linkState(
-      (link) => linkLosses.get(`${pair.join()} ${link}`),
-      atMs,
-      timersAt(atMs),
-    );
-  const separations = [...byPair(observed.contactLosses).values()].flatMap(
-    (losses) =>
-      joinFlaps(losses).map((series, index, all) => ({
-        links: linksAt(series.nodes, series.startMs),
-        togetherSinceMs: all[index - 1]?.endMs ?? 0,
-        ...series,
-      })),
-  );
+  const linksOf = indexLinks(observed.linkLosses, timersAt);
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
@@ -127,11 +105,11 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     ),
     degradations: indexPeriods(observed.degradations),
     expectedVotes: indexPeriods(observed.expectedVotes),
-    separations: indexPeriods(separations),
-    linkFailures: indexPeriods(linkFailures),
-    quorumLosses: indexPeriods(observed.quorumLosses),
-    qdeviceLosses: indexPeriods(observed.qdeviceLosses),
-    linksAt,
+    separations: indexPeriods(findSeparations(observed, linksOf)),
+    linkFailures: indexPeriods(findLinkFailures(observed)),
+    quorumLosses: indexPeriods(allLosses(observed.quorumLosses)),
+    qdeviceLosses: indexPeriods(allLosses(observed.qdeviceLosses)),
+    linksOf,
   };
 }
 
@@ -145,8 +123,56 @@ function firstTimes(
   return new Map(newestFirst.map(({ by, atMs }) => [by, atMs]));
 }
 
-function byPair(losses: readonly Loss[]): ReadonlyMap<string, Group<Loss>> {
-  return groupBy(losses, ({ nodes }) => nodes.join());
+function indexLinks(
+  linkLosses: Observations["linkLosses"],
+  timersAt: TimersAt,
+): Timeline["linksOf"] {
+  const byPair = new Map<string, Map<number, PeriodIndex<Loss>>>();
+  for (const [link, histories] of linkLosses) {
+    for (const { nodes, losses } of histories) {
+      const byLink = getOrAdd(
+        byPair,
+        nodes.join(),
+        () => new Map<number, PeriodIndex<Loss>>(),
+      );
+      byLink.set(link, indexPeriods(losses));
+    }
+  }
+  return (pair) => {
+    const byLink = byPair.get(pair.join());
+    return (atMs) =>
+      linkState((link) => byLink?.get(link), atMs, timersAt(atMs));
+  };
+}
+
+function findSeparations(
+  { contactLosses }: Observations,
+  linksOf: Timeline["linksOf"],
+): readonly Separation[] {
+  return contactLosses.flatMap(({ nodes, losses }) => {
+    const linksAt = linksOf(nodes);
+    return joinFlaps(losses).map(
+      ({ startMs, endMs, reports, episodes }, index, all) => ({
+        nodes,
+        startMs,
+        endMs,
+        reports,
+        episodes,
+        links: linksAt(startMs),
+        togetherSinceMs: all[index - 1]?.endMs ?? 0,
+      }),
+    );
+  });
+}
+
+function findLinkFailures({
+  linkLosses,
+}: Observations): readonly LinkFailure[] {
+  return [...linkLosses].flatMap(([link, histories]) =>
+    histories.flatMap(({ losses }) =>
+      joinFlaps(losses).map((series) => Object.assign(series, { link })),
+    ),
+  );
 }
 
 /** @param losses of one pair of nodes, oldest first */
@@ -161,7 +187,10 @@ function joinFlaps(losses: readonly Loss[]): readonly Series[] {
     nodes: episodes[0].nodes,
     startMs: episodes[0].startMs,
     endMs: lastEnd(episodes),
-    reports: episodes.flatMap(({ reports }) => reports),
+    reports:
+      episodes.length === 1
+        ? episodes[0].reports
+        : episodes.flatMap(({ reports }) => reports),
     episodes,
   }));
 }

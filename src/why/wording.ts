@@ -127,15 +127,14 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
       nextSteps: [`"corosync-cmapctl -m stats", MTU and load on ${nodes}`],
     }),
     interrupted: ({ nodes }) => ({
-      summary: `The ring connection of ${nodes} was interrupted, but no node has left`,
-      detail:
-        ": the network dropped out, or a host stopped without a record of it",
+      summary: `The ring connection of ${nodes} was interrupted without any node leaving`,
+      detail: ": the network dropped out, or a host froze or failed",
       nextSteps: [`cable, switch port and load of ${nodes}`],
     }),
     stalled: () => ({
-      summary: "The token stopped circulating, but no node has left",
+      summary: "The token stopped circulating without any node leaving",
       detail:
-        ": the ring network dropped out or was congested, or a host stopped without a record of it",
+        ": the ring network dropped out or was congested, or a host froze or failed",
       nextSteps: ["the switches' logs, and backups or migrations at that time"],
     }),
     link: ({ nodes, links }) => ({

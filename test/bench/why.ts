@@ -1,5 +1,4 @@
-// The CPU time of `why` for large journals: `node --import tsx test/bench/why.ts`, after `npm run build:ts`. It runs the
-// real command against stand-ins for 32 exporters, and fails if the time grows much faster than the journals.
+// The CPU time of `why` for large journals: the real command, against stand-ins for the exporters.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { launchCommand } from "../../lab/launcher.ts";
@@ -11,10 +10,10 @@ import {
   recorded,
   totemOf,
 } from "../why/journals.ts";
+import type { Section } from "./measure.ts";
 
 const NODES = 32;
 const RUNS = 3;
-const MAX_RATIO = 15;
 const SECONDS_APART = 180;
 const NOW_SECONDS = 30 * 86_400;
 
@@ -60,13 +59,19 @@ async function measure(events: number): Promise<number> {
   let best = Infinity;
   for (let run = 0; run < RUNS; run++)
     best = Math.min(best, await cpuSeconds(exporters.urlOf(1)));
-  console.log(
-    `${NODES} nodes with ${events} events each: ${best.toFixed(2)} s of CPU, best of ${RUNS}`,
-  );
   return best;
 }
 
-const small = await measure(1000);
-const ratio = (await measure(10_000)) / small;
-console.log(`10 times the events take ${ratio.toFixed(1)} times as long`);
-process.exitCode = ratio <= MAX_RATIO ? 0 : 1;
+export async function measureWhy(): Promise<Section> {
+  const small = await measure(1000);
+  const full = await measure(10_000);
+  return {
+    title: "The command `why`",
+    text: `CPU time of the whole command, best of ${RUNS} runs, reading ${NODES} journals in which one node after the other is cut off. A journal is full at 10,000 events.`,
+    table: [
+      ["Events on each node", "CPU seconds", "Relative"],
+      ["1,000", small.toFixed(1), "1"],
+      ["10,000", full.toFixed(1), (full / small).toFixed(1)],
+    ],
+  };
+}

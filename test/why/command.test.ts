@@ -172,7 +172,7 @@ test("what began before --since is shown only if it lasted into that time", asyn
   );
   assert.match(
     ongoing.prose,
-    /n3 lost quorum; other nodes kept it \(still going on\)/,
+    /n3 lost quorum \(still going on\); other nodes kept it/,
   );
   const over = await why(
     journals.map((lines) => old(lines)),

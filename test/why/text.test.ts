@@ -74,7 +74,7 @@ test("waiting for the quorum device is no split brain, whether it has answered o
       n1: gone("n2"),
       n2: merged(gone("n1"), losesVote(130)),
     }).join(),
-    /^n2 lost quorum; other nodes kept it/,
+    /^n2 lost quorum \(still going on\); other nodes kept it/,
   );
   const waiting = {
     ...clusterOf({ n1: gone("n2"), n2: gone("n1") }, totemOf(3)),
@@ -97,6 +97,13 @@ test("quorum moves with the vote of the device, soon or much later", () => {
 test("a vote that returns while the other node is silent has not moved", () => {
   const n2 = merged(gone("n1"), losesVote(100), gainsVote(130));
   assert.match(headlines({ n1: null, n2 }).join(), /^n2 lost quorum for 30 s/);
+});
+
+test("corosync that has exited everywhere is an outage that is still going on", () => {
+  const exit: Lines = [[100, "corosync-lost", ended]];
+  assert.deepEqual(headlines({ n1: exit, n2: exit }), [
+    "All nodes are down: corosync runs on none of them (still going on)",
+  ]);
 });
 
 test("a lost token blocks the cluster until it is back", () => {
@@ -186,4 +193,29 @@ test("fencing replaces the guesses about a reset only if it was the cause", () =
       /power failure/,
     );
   }
+});
+
+test("fencing is found even if it was logged long after the host was back", () => {
+  const n3: Lines = [[110, "host-booted", { since: 95, wasStopped: false }]];
+  const [incident = assert.fail()] = findIncidents(
+    clusterOf({ n1: stall(100, 160), n3 }, totemOf(30)),
+  );
+  const { faults } = explainIncident(incident, shortName, [
+    { ...fenced, timeMs: START_MS + 161_000 },
+  ]);
+  assert.equal(
+    faults[0]?.message,
+    "n3 went down without a clean shutdown. n3 was fenced by n1.",
+  );
+});
+
+test("a node that was stopped cleanly and reset later is not said to be fenced", () => {
+  const n3 = merged([[100, "corosync-lost", ended]], reset(130));
+  const [incident = assert.fail()] = findIncidents(
+    clusterOf({ n1: absence(100, "n3", "up"), n3 }, totemOf(3)),
+  );
+  assert.equal(
+    explainIncident(incident, shortName).faults[0]?.message,
+    "corosync on n3 was stopped cleanly. Then n3 went down without a clean shutdown.",
+  );
 });
