@@ -58,12 +58,20 @@ function inFull(
   return [
     `${dateText(startMs)} UTC`,
     ...paragraph("  ", headline),
-    ...faults.flatMap((fault) => [
+    ...faults.flatMap((fault, index) => [
       ...labelled(timeOfDay(fault.startMs), [fault.message + backAt(fault)]),
       ...labelled("Log", fault.quotes),
-      ...labelled("Check", fault.nextSteps),
+      ...labelled("Check", newSteps(fault, faults.slice(0, index))),
     ]),
   ];
+}
+
+function newSteps(
+  { nextSteps }: ExplainedFault,
+  earlier: readonly ExplainedFault[],
+): readonly string[] {
+  const shown = earlier.flatMap((fault) => fault.nextSteps);
+  return nextSteps.filter((step) => !shown.includes(step));
 }
 
 function backAt({ cause, startMs, endMs }: ExplainedFault): string {

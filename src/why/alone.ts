@@ -23,7 +23,7 @@ import {
 import { buildTimeline } from "./timeline.ts";
 
 const MAX_EVENTS_FOR_ALERTS = 300;
-const MAX_EVENTS_FOR_PAGE = 1000;
+const MAX_EVENTS_FOR_PAGE = 500;
 
 /** One node cannot conclude more than this about another. */
 const causesSeenFromOutside: readonly Cause[] = [

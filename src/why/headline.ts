@@ -40,7 +40,9 @@ function impactText(
           ? "All nodes"
           : names(quorumLost);
       const isExact = impact.isEndObserved && quorumLost.length === 1 && isOnce;
-      const lost = `${who} lost quorum${forText(incident.lostMs, isExact ? "" : "up to ")}`;
+      const noneLeft =
+        impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
+      const lost = `${who} lost quorum${forText(incident.lostMs, isExact ? "" : "up to ")}${noneLeft}`;
       if (blockedMs === 0)
         return isKept ? `${lost}; other nodes kept it` : lost;
       const others = isKept

@@ -115,6 +115,18 @@ export function hadQuorum(
   );
 }
 
+/** Whether the journal of each node shows that it was down or without quorum. */
+export function hadNobodyQuorum(
+  atMs: number,
+  { nodeIds, outages, quorumLosses }: Timeline,
+): boolean {
+  const without = nodesOf([
+    ...quorumLosses.during(atMs, atMs),
+    ...outages.during(atMs, atMs),
+  ]);
+  return nodeIds.every((node) => without.includes(node));
+}
+
 /** The times in which corosync ran on none of the nodes that answer. Each is the outage of the last one, cut short. */
 export function findBlackouts({
   outages,

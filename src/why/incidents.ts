@@ -11,6 +11,7 @@ import {
   findBlackouts,
   findQuorumMoves,
   findSplitBrains,
+  hadNobodyQuorum,
   hadQuorum,
   type QuorumMove,
   type SplitBrain,
@@ -66,6 +67,8 @@ export type Impact =
   | {
       readonly kind: "quorum-lost";
       readonly isEverywhere: boolean;
+      /** Whether each of the other nodes is known to have been down or without quorum too. */
+      readonly wasNoneLeft: boolean;
       /** False if quorum may have come back while the exporter was not running. */
       readonly isEndObserved: boolean;
     }
@@ -203,8 +206,9 @@ function wasQuorumKept(
 function worstImpact(
   effects: Effects,
   isKept: boolean,
-  { nodeIds, answering, gaps }: Timeline,
+  timeline: Timeline,
 ): Impact {
+  const { nodeIds, answering, gaps } = timeline;
   const { splitBrains, blackouts, moves, quorumLosses } = effects;
   const areAll = (nodes: readonly NodeId[]) =>
     nodeIds.every((node) => nodes.includes(node));
@@ -234,6 +238,10 @@ function worstImpact(
     return {
       kind: "quorum-lost",
       isEverywhere: areAll(nodesOf(quorumLosses)),
+      wasNoneLeft: hadNobodyQuorum(
+        maxOf(quorumLosses, ({ startMs }) => startMs),
+        timeline,
+      ),
       isEndObserved: !quorumLosses.some(endsAfterGap),
     };
   if (isKept) return { kind: "quorum-kept" };

@@ -20,6 +20,7 @@ import {
   lastEnd,
   lengthOf,
   maxOf,
+  nodesOf,
   type Period,
 } from "./periods.ts";
 import type { LinkFailure, Timeline } from "./timeline.ts";
@@ -69,20 +70,27 @@ function unnoticedExit(known: Known): readonly Fault[] {
 
 function unnoticedPause(known: Known): readonly Fault[] {
   return unexplainedOutages("paused", known).map((pauses) => {
-    const timers = known.timeline.timersAt(pauses[0].startMs);
+    const [{ startMs }] = pauses;
+    const timers = known.timeline.timersAt(startMs);
+    // The others know better when the token stopped.
+    const [stall] = known.timeline.stalls.during(
+      startMs,
+      startMs + pauseExcessMs(timers),
+    );
     const certainMs = maxOf(pauses, lengthOf) - pauseExcessMs(timers);
     const blockedMs = timers.areKnown
       ? Math.min(certainMs, timers.detectionMs)
       : 0;
     return {
       ...createFault("paused", pauses),
+      startMs: Math.max(startMs, stall?.startMs ?? startMs),
       blockedMs: Math.max(0, blockedMs),
     };
   });
 }
 
 function ringInterrupted(known: Known): readonly Fault[] {
-  return unexplainedStalls(known).flatMap((stalls) => {
+  return unexplainedStalls(known).flatMap<Fault>((stalls) => {
     const failures = linkFailuresDuring(stalls, known.timeline);
     if (failures.length === 0) return [];
     // With another link left, the token only waited for the failover.
@@ -90,10 +98,18 @@ function ringInterrupted(known: Known): readonly Fault[] {
       const links = known.timeline.linksOf(nodes)(startMs);
       return "downMs" in links && links.downMs < lastEnd(stalls) + TOLERANCE_MS;
     });
-    return {
-      ...linkFault(isCutOff ? "interrupted" : "link", failures),
+    const fault = {
+      ...linkFault(failures),
       startMs: firstStart([...stalls, ...failures]),
       lastNoticedMs: (stalls.at(-1) ?? stalls[0]).startMs,
+    };
+    if (!isCutOff) return fault;
+    // It is over when the token is back. The links may fail again, for another fault.
+    return {
+      ...fault,
+      cause: "interrupted",
+      endMs: lastEnd(stalls),
+      times: countStalls(stalls),
     };
   });
 }
@@ -101,15 +117,13 @@ function ringInterrupted(known: Known): readonly Fault[] {
 function tokenStalled(known: Known): readonly Fault[] {
   return unexplainedStalls(known).map((stalls) => ({
     ...createFault("stalled", stalls),
-    times: maxOf(stalls, ({ times }) => times),
+    times: countStalls(stalls),
   }));
 }
 
 function linkFailed(known: Known): readonly Fault[] {
   const { all } = known.timeline.linkFailures;
-  return unexplained(all, faultBehindLinkFailure, known).map((failures) =>
-    linkFault("link", failures),
-  );
+  return unexplained(all, faultBehindLinkFailure, known).map(linkFault);
 }
 
 function qdeviceNotVoting(known: Known): readonly Fault[] {
@@ -157,6 +171,13 @@ function unexplainedStalls(known: Known): readonly Group<Stall>[] {
   return unexplained(known.timeline.stalls.all, faultBehindStall, known);
 }
 
+/** By the node that saw most of them. */
+function countStalls(stalls: Group<Stall>): number {
+  return maxOf(nodesOf(stalls), (node) =>
+    stalls.filter(concerns(node)).reduce((sum, { times }) => sum + times, 0),
+  );
+}
+
 function hasWitness(exits: Group<Outage>, timeline: Timeline): boolean {
   const [{ nodes, startMs }] = exits;
   const separations = nodes.flatMap((node) =>
@@ -185,12 +206,9 @@ function linkFailuresDuring(
     .filter(({ startMs }) => startMs >= fromMs);
 }
 
-function linkFault(
-  cause: "link" | "interrupted",
-  failures: readonly LinkFailure[],
-): Fault {
+function linkFault(failures: readonly LinkFailure[]): Fault {
   const links = [...new Set(failures.map(({ link }) => link))].sort(
     (a, b) => a - b,
   );
-  return { ...seriesFault(cause, failures), links };
+  return { ...seriesFault("link", failures), links };
 }
