@@ -10,6 +10,7 @@ import { measureIdle } from "./idle.ts";
 import type { Section } from "./measure.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
+import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/performance.md";
 
@@ -24,6 +25,7 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
     return await measureDelays(cluster);
   },
   sizes: measureSizes,
+  why: measureWhy,
   fleet: measureFleet,
 };
 
