@@ -44,10 +44,11 @@ export async function readEvidence(
     .sort((a, b) => a.timeMs - b.timeMs);
 
   const gap = gapIn(log, evidence);
+  // If it is not, the logs of the other nodes are unlikely to be.
+  const isUsable = log.failure === undefined && !log.isEmpty;
   const notes = [
     ...(gap === undefined ? [] : [`The system log of ${local.name} ${gap}.`]),
-    // What keeps journalctl from working here most likely applies to the other nodes too.
-    ...(log.failure === undefined ? whereToAsk(evidence, affected, local) : []),
+    ...(isUsable ? whereToAsk(evidence, affected, local) : []),
   ];
   return { evidence, notes };
 }
@@ -73,6 +74,7 @@ function gapIn(
       return `was not read: ${error}${advice}`;
     }
     case undefined:
+      if (log.isEmpty) return "is empty";
       if (log.reachesBack || evidence.length > 0) return undefined;
       return "does not go back that far: it may be volatile or rotated";
   }

@@ -17,6 +17,8 @@ const PACEMAKER_USER = "hacluster";
 export interface SystemLog {
   /** Each program's entries are in the order in which they were written. */
   readonly entries: readonly Entry[];
+  /** As on a host without journald. */
+  readonly isEmpty: boolean;
   /** Whether the log has anything from before the range. */
   readonly reachesBack: boolean;
   /** Why entries may be missing. */
@@ -41,7 +43,7 @@ export async function readSystemLog(
   const userIds = await trustedUserIds(run);
 
   // Separate runs, so that a flood of kernel messages cannot crowd out the daemons.
-  const [daemons, kernel, earlier] = await Promise.all([
+  const [daemons, kernel, earlier, latest] = await Promise.all([
     journalctl([
       ...range,
       ...DAEMONS.map((name) => `SYSLOG_IDENTIFIER=${name}`),
@@ -49,12 +51,14 @@ export async function readSystemLog(
     ]),
     journalctl([...range, "_TRANSPORT=kernel"]),
     journalctl([`--until=${from}`, "--reverse", "--lines=1"]),
+    journalctl(["--lines=1"]),
   ]);
-  const failed = [daemons, kernel, earlier].find(
+  const failed = [daemons, kernel, earlier, latest].find(
     ({ failure }) => failure !== undefined,
   );
   return {
     entries: [...parseEntries(daemons.stdout), ...parseEntries(kernel.stdout)],
+    isEmpty: latest.stdout === "",
     reachesBack: earlier.stdout !== "",
     failure: failed?.failure,
     stderr: failed?.stderr ?? "",

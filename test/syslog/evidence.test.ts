@@ -345,6 +345,15 @@ test("a flood of kernel messages is cut off, and does not hide the fencing", asy
   ]);
 });
 
+test("a host without journald is reported in one line", async () => {
+  const run = toolRunner(process.env, 120_000);
+  const empty = `--directory=${mkdtempSync(join(folder, "empty-"))}`;
+  const { notes } = await readEvidence(QUERY, {}, (name, args) =>
+    run(name, name === "journalctl" ? [empty, ...args] : args),
+  );
+  assert.deepEqual(notes, ["The system log of node1 is empty."]);
+});
+
 test("a missing journalctl is reported in one line", async () => {
   assert.deepEqual(await readEvidence(QUERY, { PATH: folder }), {
     evidence: [],
