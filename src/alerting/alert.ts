@@ -180,4 +180,3 @@ export function hasLasted(
 ): boolean {
   return now.monotonicMs - since.monotonicMs >= ms;
 }
-export { RESOLVE_AFTER_MS as END_AFTER_MS };
