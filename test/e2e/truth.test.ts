@@ -28,7 +28,7 @@ before(async () => {
       `--corosync.poll-interval=${POLL_MS}ms`,
       `--corosync.timeout=${TIMEOUT_MS}ms`,
     ],
-    ["env", `NODE_OPTIONS=${hang}`],
+    { env: { NODE_OPTIONS: hang } },
   );
 });
 after(() => cluster.end());
