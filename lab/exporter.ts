@@ -2,17 +2,11 @@
 import http from "node:http";
 import https from "node:https";
 import { Readable } from "node:stream";
-import { fileURLToPath } from "node:url";
 import type { Cluster, ClusterNode } from "./cluster.ts";
 import { launchCommand, type LaunchOptions } from "./launcher.ts";
 import { parseSamples, type Scrape } from "./samples.ts";
 import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
-
-/** Arguments for Node.js that start the built program without its launcher. Prefer `launchCommand()`. */
-export const program: readonly string[] = [
-  fileURLToPath(new URL("../dist/main.js", import.meta.url)),
-];
 
 /** Port, address, TLS and login say how the lab reaches the exporter. Its flags have to match. */
 export interface ExporterOptions extends LaunchOptions {
@@ -43,12 +37,8 @@ export interface Exporter {
 export async function startExporter(
   node: ClusterNode,
   flags: readonly string[] = [],
-  optionsOrWrapper: ExporterOptions | readonly string[] = {},
+  options: ExporterOptions = {},
 ): Promise<Exporter> {
-  const options: ExporterOptions =
-    "length" in optionsOrWrapper
-      ? { wrapper: optionsOrWrapper }
-      : optionsOrWrapper;
   const { address = node.address, port = 10064, tls } = options;
   const url = `${tls === undefined ? "http" : "https"}://${address}:${port}`;
   const get = (path: string) => request(`${url}${path}`, options);
