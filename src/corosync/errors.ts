@@ -10,19 +10,19 @@ export function explainFailure(
 ): string {
   switch (code) {
     case "LIBRARY_MISSING":
-      return "a library of corosync is not installed: install libvotequorum8 and libcmap4 (Debian, Ubuntu, Proxmox) or corosynclib (RHEL, Fedora)";
+      return "a corosync library is not installed: install libvotequorum8 and libcmap4 (Debian, Ubuntu, Proxmox) or corosynclib (RHEL, Fedora)";
     case "ADDON_MISSING":
-      return "the native addon cannot be loaded: install the package again, or run `npm run build:native` in a checkout";
+      return "the native addon cannot be loaded: reinstall the package, or run `npm run build:native` in a checkout";
     case "TIMEOUT":
-      return "corosync runs but does not answer: it is stopped or gets no CPU time";
+      return "corosync is running but does not answer: it is frozen or gets no CPU time";
     case "CS_ERR_ACCESS":
       return `corosync refuses user ID ${uid}: run "corosync-cmapctl -s uidgid.uid.${uid} u8 1" as root; the packages do it at each start of corosync, otherwise see docs/install.md`;
     case "CS_ERR_LIBRARY":
       return call === "votequorum_initialize"
-        ? "corosync is not reachable: it does not run, runs in another network namespace, or without votequorum"
-        : "corosync has ended";
+        ? "corosync is not reachable: it is not running, runs in another network namespace, or does not use votequorum"
+        : "corosync has exited";
     case "NO_PROVIDER":
-      return 'corosync runs without votequorum: corosync.conf needs "provider: corosync_votequorum" in its section quorum, then restart corosync';
+      return 'corosync runs without votequorum: corosync.conf needs "provider: corosync_votequorum" in its quorum section; then restart corosync';
     case "CS_ERR_NOT_EXIST":
       return "votequorum is not the quorum provider in corosync.conf, or /dev/shm is not the host's (in a container)";
     case "CS_ERR_NO_SPACE":

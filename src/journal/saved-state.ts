@@ -66,7 +66,7 @@ const configuration = v.object({
     isReloaded: v.optional(v.boolean()),
     hasQdevice: v.boolean(),
     isWaitingForAll: v.optional(v.boolean()),
-    isReloadFailed: v.boolean(),
+    isReloadFailed: v.optional(v.boolean()),
     quorum: v.optional(
       v.record(v.string(), v.union([v.string(), v.number()])),
       {},

@@ -15,7 +15,7 @@ const links: Metrics = {
     ({ connected }) => connected,
   ),
   corosync_knet_link_latency_seconds: linkMetric(
-    "Average latency of a connected link (stats.knet.nodeN.linkM.latency_ave).",
+    "Long-term average latency of a connected link (stats.knet.nodeN.linkM.latency_ave).",
     ({ latencySeconds }) => latencySeconds,
   ),
   corosync_knet_link_down_total: linkMetric(
@@ -72,7 +72,7 @@ const totem: Metrics = {
     read: ({ stats }) => stats?.totem.messagesReceived,
   },
   corosync_totem_firewall_enabled_or_nic_failure: {
-    help: "Whether corosync could not agree with other nodes on the members for a long time, usually because of a firewall or a failed connection (stats.srp.firewall_enabled_or_nic_failure).",
+    help: "Whether corosync could not agree with other nodes on a membership for a long time, usually because of a firewall or a failed connection (stats.srp.firewall_enabled_or_nic_failure).",
     read: ({ stats }) => stats?.totem.firewallEnabledOrNicFailure,
   },
   corosync_totem_token_timeout_seconds: {
@@ -118,7 +118,7 @@ const configuration: Metrics = {
 export const context: Section = {
   title: "Links, token, scheduling and configuration",
   absent:
-    "Absent while cmap cannot be read. With `--no-collector.cmap` only the configuration is available. Link metrics need the transport knet. corosync 2 reports no scheduling pauses, and has `stats.srp` under `runtime.totem.pg.mrp.srp`. Counters are reset when corosync restarts.",
+    "Absent while cmap cannot be read. With `--no-collector.cmap` only the configuration is available. Link metrics need the knet transport. corosync 2 reports no scheduling pauses or failed reloads, and has `stats.srp` under `runtime.totem.pg.mrp.srp`. Counters are reset when corosync restarts.",
   metrics: { ...links, ...totem, ...scheduling, ...configuration },
 };
 

@@ -5,10 +5,10 @@ import type { Section } from "./section.ts";
 export const counters: Section = {
   title: "Changes",
   absent:
-    "Absent until the journal was read, 5 s at most. They survive restarts and reboots.",
+    "Absent until the journal has been read, 5 s at most. They survive restarts and reboots.",
   metrics: {
     votequorum_quorum_changes_total: {
-      help: "How often quorum was gained or lost; a node that boots has lost nothing (quorum callback, votequorum_getinfo).",
+      help: "How often quorum was gained or lost; starting without quorum is not a loss (quorum callback, votequorum_getinfo).",
       read: ({ counters }) =>
         counters && [
           { labels: { to: "quorate" }, value: counters.quorumGained },
@@ -44,15 +44,15 @@ export const counters: Section = {
       labelNames: ["direction"],
     },
     votequorum_last_quorum_loss_timestamp_seconds: {
-      help: "When quorum was lost last, as Unix time; 0: never (quorum callback).",
+      help: "When quorum was last lost, as Unix time; 0 if never (quorum callback).",
       read: ({ counters }) => counters && counters.lastQuorumLossMs / 1000,
     },
     votequorum_last_quorum_gain_timestamp_seconds: {
-      help: "When quorum was gained last, as Unix time; 0: never (quorum callback).",
+      help: "When quorum was last gained, as Unix time; 0 if never (quorum callback).",
       read: ({ counters }) => counters && counters.lastQuorumGainMs / 1000,
     },
     votequorum_last_reset_timestamp_seconds: {
-      help: "When this host was reset last, as Unix time, at most 10 s too early; 0: never (boot ID, journal).",
+      help: "When this host was last reset, as Unix time, at most 10 s too early; 0 if never (boot ID, journal).",
       read: ({ counters }) => counters && counters.lastResetMs / 1000,
     },
   },

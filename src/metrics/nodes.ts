@@ -18,7 +18,7 @@ export function peerLabels(
 export const nodes: Section = {
   title: "Nodes",
   absent:
-    "While `votequorum_up` is 0, state and votes are absent. Joins and leaves are absent until the journal was read.",
+    "While `votequorum_up` is 0, state and votes are absent. Joins and leaves are absent until the journal has been read.",
   metrics: {
     votequorum_node_state: {
       help: "1 for the state that a node is in; configured nodes that were never seen are dead (votequorum_info.node_state).",
@@ -35,7 +35,7 @@ export const nodes: Section = {
       labelNames: [...peerLabelNames, "state"],
     },
     votequorum_node_votes: {
-      help: "Votes of a node; none while it was never seen (votequorum_info.node_votes).",
+      help: "Votes of a node; absent until it has been seen (votequorum_info.node_votes).",
       read: ({ quorum }) =>
         quorum?.nodes.map(({ name, nodeId, votes }) => ({
           labels: peerLabels(name, nodeId),

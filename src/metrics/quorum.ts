@@ -41,11 +41,11 @@ export const quorum: Section = {
       read: ({ quorum }) => quorum?.quorumVotes,
     },
     votequorum_node_failures_tolerated: {
-      help: "How many of the nodes with the most votes may fail at once with quorum kept; 0 without quorum (computed from votequorum_info).",
+      help: "How many of the nodes with the most votes can fail at once without losing quorum; 0 without quorum (computed from votequorum_info).",
       read: ({ quorum }) => quorum?.nodeFailuresTolerated,
     },
     votequorum_missing_voters: {
-      help: "Nodes that are no members of this partition, plus 1 if a quorum device is configured and does not vote (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
+      help: "Nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
       read: missingVoters,
     },
     votequorum_flag: {
@@ -75,15 +75,15 @@ export const quorum: Section = {
       read: ({ quorum }) => quorum?.qdevice.votes,
     },
     votequorum_ring_representative_node_id: {
-      help: "Node ID that leads this partition: nodes with the same one are together (ring ID of the node list callback).",
+      help: "Node ID that leads this partition: nodes with the same value are in one partition (ring ID of the node list callback).",
       read: ({ quorum }) => quorum?.ringNodeId,
     },
     votequorum_sync_in_progress: {
-      help: "Whether a change of members has begun and not ended (node list and quorum callbacks, stats.srp.gather_entered).",
+      help: "Whether a membership change is in progress, so that members and votes are provisional (node list and quorum callbacks, stats.srp.gather_entered).",
       read: ({ quorum }) => quorum?.isSyncing,
     },
     votequorum_sync_blocked_seconds: {
-      help: "How long no change of members has ended, so that services are blocked; 0 while that takes no longer than normal (node list and quorum callbacks, stats.srp.gather_entered).",
+      help: "How long cluster membership has been stuck, which blocks services; 0 during a normal membership change (node list and quorum callbacks, stats.srp.gather_entered).",
       read: ({ quorum, at: { monotonicMs } }) =>
         quorum &&
         (monotonicMs - (quorum.blockedSince?.monotonicMs ?? monotonicMs)) / 1e3,

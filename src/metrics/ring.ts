@@ -11,10 +11,10 @@ import type { Scrape, Section } from "./section.ts";
 export const ring: Section = {
   title: "Early warnings",
   absent:
-    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the transport knet. Counters start at 0 with the exporter. [Early warnings](early-warnings.md) explains how they are measured.",
+    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the knet transport. Counters start at 0 with the exporter. [Early warnings](early-warnings.md) explains how they are measured.",
   metrics: {
     corosync_totem_token_gaps_total: {
-      help: "How often the token was away for more than this share of its timeout, and the same members went on (stats.srp.orf_token_rx).",
+      help: "How often the token was away for more than this share of its timeout, and no node left (stats.srp.orf_token_rx).",
       read: (scrape) =>
         measuredGaps(scrape)?.counts.map(({ share, count }) => ({
           labels: { over: String(share) },
@@ -23,7 +23,7 @@ export const ring: Section = {
       labelNames: ["over"],
     },
     corosync_totem_token_longest_gap_seconds: {
-      help: "Longest time without the token in the last 5 minutes after which the same members went on; 0 up to a quarter of the timeout (stats.srp.orf_token_rx).",
+      help: "Longest time without the token in the last 5 minutes after which no node left; 0 up to a quarter of the timeout (stats.srp.orf_token_rx).",
       read(scrape) {
         const gaps = measuredGaps(scrape);
         return gaps && Math.round(longestGapMs(gaps, scrape.at)) / 1e3;

@@ -51,7 +51,7 @@ export interface Scrape {
   readonly quorum: Current | undefined;
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
-  /** undefined until the journal was read. */
+  /** undefined until the journal has been read. */
   readonly counters: Counters | undefined;
   readonly sources: MetricsSources;
 }

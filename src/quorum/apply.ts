@@ -81,7 +81,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
       return {
         ...state,
         isLost,
-        // All links are down when corosync starts, which is no failure.
+        // All links are down when corosync starts, which is not a failure.
         stats: undefined,
         token: unseenToken,
         connection: { kind: "disconnected", call, code: reason },
@@ -124,7 +124,7 @@ function isListed(config: ClusterConfig | undefined): boolean {
   );
 }
 
-/** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that does not run. */
+/** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */
 function hasNoProvider({ config, configAt }: State, at: Instant): boolean {
   return (
     configAt !== undefined &&
@@ -133,7 +133,7 @@ function hasNoProvider({ config, configAt }: State, at: Instant): boolean {
   );
 }
 
-/** Compares the last known values. The first one is no change. */
+/** Compares the last known values. The first one is not a change. */
 function findChanges(
   before: State,
   after: State,

@@ -26,7 +26,7 @@ export interface ClusterConfig {
   readonly hasQdevice: boolean;
   /** No quorum until all nodes have been members at the same time. */
   readonly isWaitingForAll?: boolean | undefined;
-  readonly isReloadFailed: boolean;
+  readonly isReloadFailed?: boolean | undefined;
   /** The options and the runtime state of votequorum, by cmap key. */
   readonly quorum: CmapValues;
 }
@@ -212,7 +212,9 @@ function boundAddresses(values: CmapValues): readonly string[] {
   );
 }
 
-function isReloadFailed(values: CmapValues): boolean {
+function isReloadFailed(values: CmapValues): boolean | undefined {
+  // It does not record the result of a reload.
+  if (isCorosync2(values)) return undefined;
   return (
     (number(values, "config.reload_status") ?? CS_OK) !== CS_OK ||
     text(values, "config.reload_error_message") !== undefined ||

@@ -10,7 +10,7 @@ import {
 
 /** A value is undefined if this version of corosync lacks it. */
 export interface CmapStats {
-  /** Only the transport knet has statistics for each link. The same array as before if they were not read again. */
+  /** Only the knet transport has statistics for each link. The same array as before if they were not read again. */
   readonly links: readonly KnetLink[];
   /** Only corosync 2 has redundant rings. */
   readonly rings: readonly RedundantRing[];

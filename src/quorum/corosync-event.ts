@@ -39,7 +39,7 @@ export interface NodeInfo {
   /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
   readonly flags: number;
   readonly qdeviceVotes: number;
-  /** These three describe the whole partition. Only those of the own node are used. */
+  /** These three describe the whole partition. Only those of the local node are used. */
   readonly highestExpected: number;
   readonly totalVotes: number;
   /** Votes needed for quorum. */
@@ -64,7 +64,7 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly ringNodeId: number;
         readonly members: readonly number[];
       }
-    /** `votequorum_getinfo` of all known nodes, starting with the own node. */
+    /** `votequorum_getinfo` of all known nodes, starting with the local node. */
     | {
         readonly kind: "poll";
         readonly nodes: readonly [NodeInfo, ...NodeInfo[]];

@@ -5,7 +5,7 @@ import { isQdeviceVoting } from "./flags.ts";
 
 /**
  * Counts how many of the nodes with the most votes can fail at once without losing quorum. Returns 0 without quorum. The
- * quorum device is no node: it keeps its votes.
+ * quorum device is not a node: it keeps its votes.
  *
  * Ignores auto_tie_breaker, which keeps quorum only in the half with the tie breaker node, and last_man_standing, which
  * lowers quorum only after its window.

@@ -1,6 +1,7 @@
 // Applies an event to what is known about the token, and reports the signs that led up to an incident.
 import { totemTimers } from "./cluster-config.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
+import { isAnswering } from "./current.ts";
 import { degradationBefore } from "./degradation.ts";
 import type { State, Transition } from "./state.ts";
 import { addGap, reportNearMisses } from "./token-gaps.ts";
@@ -38,14 +39,20 @@ function followToken(
   event: CorosyncEvent,
 ): TokenStep {
   const { token } = after;
-  const haveMembersChanged =
-    hasExtraMember(before, after) || hasExtraMember(after, before);
-  if (event.kind === "nodelist" || haveMembersChanged) {
-    return tokenAfterMembership(token, haveMembersChanged, event.at);
-  }
   const timers = totemTimers(after.config);
   if (timers === undefined || after.connection.kind === "disconnected") {
     return { token, changes: [] };
+  }
+  const haveMembersChanged =
+    hasExtraMember(before, after) || hasExtraMember(after, before);
+  if (event.kind === "nodelist" || haveMembersChanged) {
+    const wasWatched = isAnswering(before, event.at);
+    return tokenAfterMembership(
+      token,
+      { haveMembersChanged, wasWatched },
+      timers,
+      event.at,
+    );
   }
   if (event.kind === "token")
     return tokenAfterSample(token, event.sample, timers, event.at);

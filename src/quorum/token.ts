@@ -35,11 +35,17 @@ interface Loss {
   readonly gapMs: number;
 }
 
-/** A time without the token, after which the same members went on. */
+/** A time without the token, after which no node left. */
 export interface TokenGap {
   readonly endedAt: Instant;
   readonly gapMs: number;
   readonly timeoutMs: number;
+}
+
+export interface Membership {
+  readonly haveMembersChanged: boolean;
+  /** If not, it may have formed long before it was noticed. */
+  readonly wasWatched: boolean;
 }
 
 export interface TokenStep {
@@ -102,11 +108,16 @@ export function tokenAfterSample(
 /** A new membership proves that the token is back. Samples cannot, because cmap does not answer until the sync has ended. */
 export function tokenAfterMembership(
   before: Token,
-  haveMembersChanged: boolean,
+  { haveMembersChanged, wasWatched }: Membership,
+  timers: Timers,
   at: Instant,
 ): TokenStep {
+  const isLost = wasWatched && hasWaitedForConsensus(before, timers, at);
+  const step = isLost
+    ? lose(before, timers, at)
+    : { token: before, changes: [] };
   const token: Token = {
-    ...before,
+    ...step.token,
     awayMs: 0,
     gathering: undefined,
     formedMs: at.monotonicMs,
@@ -114,7 +125,7 @@ export function tokenAfterMembership(
       ? at.monotonicMs
       : before.membersChangedMs,
   };
-  return regain({ token, changes: [] }, at);
+  return regain({ token, changes: step.changes }, at);
 }
 
 /** Callbacks come before any later poll, so now the members after a loss are known. */
@@ -179,6 +190,20 @@ function hasTimedOut(
     sample.timeouts > previous.timeouts &&
     sample.seenAt.monotonicMs > backMs
   );
+}
+
+/** For a gathering that ends now. With short timers or lagging counters, no sample may have shown in time how long it took. */
+function hasWaitedForConsensus(
+  { gathering, sample }: Token,
+  { consensusMs }: Timers,
+  at: Instant,
+): boolean {
+  if (gathering === undefined || sample === undefined) return false;
+  const limitMs = Math.max(
+    FAILED_SHARE * consensusMs - sample.lagMs,
+    consensusMs / 2,
+  );
+  return at.monotonicMs - gathering.since.monotonicMs >= limitMs;
 }
 
 /** Begins a loss, or continues it. */

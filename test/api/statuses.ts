@@ -1,9 +1,6 @@
 // Examples of GET /api/v1/status.
 import { explainFailure } from "../../src/corosync/errors.ts";
-import type {
-  StatusDocument,
-  StatusQuorum,
-} from "../../src/api/status-document.ts";
+import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
 import type { RecordedChange } from "../../src/quorum/change.ts";
 
 const names = ["pve1", "pve2", "pve3", "pve4", "pve5"];

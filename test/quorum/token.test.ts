@@ -218,3 +218,18 @@ test("the state of the token is unknown without samples, and while cmap does not
   );
   assert.deepEqual(states, ["circulating", undefined, undefined]);
 });
+
+test("with the lagging counters of corosync 2, the membership shows that a gathering waited for a failed node", () => {
+  const gathering = tokenArrived(3000, 1500, { gathers: 2, lagMs: 2000 });
+  const after = (...events: readonly CorosyncEvent[]) =>
+    kinds(
+      aboutToken(run([poll(3000, ALL), gathering, ...events], sampled).changes),
+    );
+  assert.deepEqual(after(...membership(5200, [1, 2])), [
+    "token-lost",
+    "token-back",
+  ]);
+  assert.deepEqual(after(...membership(3100, [1, 2])), []);
+  // The exporter was paused.
+  assert.deepEqual(after(...membership(60_000, [1, 2])), []);
+});

@@ -30,7 +30,7 @@ function untilFound(
   });
 }
 
-test("a late token and a lost one are counted if the node comes back in time, and a restart counts as neither", async () => {
+test("a late token and a lost one are counted if the node comes back in time, and a restart or cleared statistics count as neither", async () => {
   await using cluster = await startCluster({
     nodes: 3,
     totem: { transport: "udpu", token: 8000 },
@@ -50,6 +50,13 @@ test("a late token and a lost one are counted if the node comes back in time, an
       scrape.value("votequorum_total_votes") === 3 &&
       scrape.value("votequorum_sync_in_progress") === 0,
   );
+
+  await cluster.node(1).run("corosync-cmapctl -m stats -C all");
+  const cleared = await exporter.shows(
+    "cleared statistics",
+    (scrape) => scrape.value("corosync_totem_messages_received_total") === 0,
+  );
+  assert.equal(cleared.value("votequorum_sync_in_progress"), 0);
 
   corosync.freeze();
   await untilFound(exporter, "token-overdue");
