@@ -1,15 +1,17 @@
-// GET / and /events: the pages for people. They are rendered one at a time and in short steps, so that no number of open
-// tabs delays an alert or a scrape.
+// GET / and /events: the pages for people. They are rendered one at a time and in short steps, so that an alert or a
+// scrape never waits for a whole page, however many tabs are open.
 import type { Express, Request, RequestHandler } from "express";
 import type { StatusDocument } from "../api/status.ts";
 import { isKnownChange } from "../quorum/change.ts";
 import type { State } from "../quorum/state.ts";
 import { renderEventsPage } from "../web/events.ts";
+import type { Html } from "../web/html.ts";
 import { shownNodes } from "../web/nodes.ts";
 import { renderStatusPage } from "../web/status-page.ts";
 import { giveWay } from "../web/steps.ts";
-import { ranges } from "../web/timeline.ts";
+import { type Range, ranges, renderTimeline } from "../web/timeline.ts";
 import { ownIncidents } from "../why/alone.ts";
+import type { ExplainedIncident } from "../why/text.ts";
 import { type ChangeSource, queryOf, readEventId } from "./changes.ts";
 import { HttpError } from "./http-error.ts";
 
@@ -22,42 +24,63 @@ export interface PageDeps extends ChangeSource {
 
 type Render = (request: Request) => string | Promise<string>;
 
+/** The expensive parts of the status page, which all tabs share until something happens. */
+interface Shared {
+  readonly key: string;
+  readonly incidents: readonly ExplainedIncident[];
+  readonly timelines: Map<Range | undefined, Html>;
+}
+
 const MAX_WAITING_PAGES = 32;
-/** Explaining them is one step, which cannot be divided. */
-const EVENTS_FOR_INCIDENTS = 500;
+/** The timeline has to move on even if nothing happens. */
+const SHARED_FOR_MS = 10_000;
 
 export function addPages(app: Express, deps: PageDeps): void {
   const inTurn = createQueue();
-  app.get(
-    "/",
-    inTurn((request) => statusPage(request, deps)),
-  );
+  app.get("/", inTurn(createStatusPage(deps)));
   app.get(
     "/events",
     inTurn((request) => eventsPage(request, deps)),
   );
 }
 
-async function statusPage(request: Request, deps: PageDeps): Promise<string> {
-  const rangeName = queryOf(request).get("range");
-  // Read together, so that all parts of the page show the same moment.
-  const status = deps.status();
-  const state = deps.state();
-  const events = [...deps.history()];
-  await giveWay();
-  const incidents = ownIncidents(
-    state,
-    events.slice(-EVENTS_FOR_INCIDENTS).filter(isKnownChange),
-  );
-  await giveWay();
-  return renderStatusPage({
-    status,
-    events,
-    incidents,
-    range: ranges.find(({ name }) => name === rangeName),
-    host: hostOf(request),
-    telemetryPath: deps.telemetryPath,
-  });
+function createStatusPage(deps: PageDeps): Render {
+  let shared: Shared | undefined;
+  return async (request) => {
+    // Read together, so that all parts of the page show the same moment.
+    const status = deps.status();
+    const state = deps.state();
+    const events = [...deps.history()];
+    const nodes = shownNodes(status, hostOf(request));
+    const rangeName = queryOf(request).get("range");
+    const range = ranges.find(({ name }) => name === rangeName);
+
+    const interval = Math.floor(Date.parse(status.time) / SHARED_FOR_MS);
+    const key = [events.at(-1)?.id, status.summary, interval].join();
+    if (shared?.key !== key) {
+      const changes = events.filter(isKnownChange);
+      await giveWay();
+      shared = {
+        key,
+        incidents: ownIncidents(state, changes),
+        timelines: new Map(),
+      };
+    }
+    const { incidents, timelines } = shared;
+    const timeline =
+      timelines.get(range) ??
+      (await renderTimeline(status, nodes, events, range));
+    timelines.set(range, timeline);
+    const { telemetryPath } = deps;
+    return renderStatusPage({
+      status,
+      nodes,
+      events,
+      incidents,
+      timeline,
+      telemetryPath,
+    });
+  };
 }
 
 function eventsPage(request: Request, { status, history }: PageDeps): string {

@@ -1,6 +1,5 @@
 // The routes of the exporter.
 import type { Express } from "express";
-import type { Pager } from "../notify/pager.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
 import { listChanges, streamChanges } from "./changes.ts";
 import { addPages, type PageDeps } from "./pages.ts";
@@ -10,7 +9,6 @@ export interface RouteDeps extends PageDeps {
   /** In Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
-  readonly testAlert?: Pager["test"];
 }
 
 export function addRoutes(

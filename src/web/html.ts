@@ -13,9 +13,12 @@ type Value =
 
 /** Escapes the values, because names and errors can contain anything. */
 export function html(parts: TemplateStringsArray, ...values: Value[]): Html {
-  return new Html(
-    parts.map((part, index) => part + toMarkup(values[index])).join(""),
-  );
+  // Unlike join(), concatenation does not copy the markup again at each level of nesting.
+  let text = "";
+  for (const [index, part] of parts.entries()) {
+    text += part + toMarkup(values[index]);
+  }
+  return new Html(text);
 }
 
 function toMarkup(value: Value): string {

@@ -13,12 +13,10 @@ import {
   renderNodeName,
   renderNodes,
   type ShownNode,
-  shownNodes,
 } from "./nodes.ts";
 import { renderReceivers } from "./receivers.ts";
 import { giveWay } from "./steps.ts";
 import { DAY_MS, renderTime, roughDuration } from "./time.ts";
-import { type Range, renderTimeline } from "./timeline.ts";
 import { marked, symbols } from "./tone.ts";
 import { type Verdict, verdictOf } from "./verdict.ts";
 
@@ -27,24 +25,20 @@ export interface PageContent {
   /** Both oldest first. */
   readonly events: readonly RecordedEvent[];
   readonly incidents: readonly ExplainedIncident[];
-  /** Of the timeline, if the reader has chosen one. */
-  readonly range: Range | undefined;
-  /** The host in the browser's address bar. */
-  readonly host: string;
+  readonly nodes: readonly ShownNode[];
+  readonly timeline: Html;
   readonly telemetryPath: string;
 }
 
 export async function renderStatusPage(content: PageContent): Promise<string> {
-  const { status, events, incidents, range, host, telemetryPath } = content;
+  const { status, events, incidents, nodes, timeline, telemetryPath } = content;
   const nowMs = Date.parse(status.time);
   const verdict = verdictOf(status);
-  const nodes = shownNodes(status, host);
   const ownName =
     nodes.find(({ isOwn }) => isOwn)?.name ??
     status.nodeName ??
     status.hostname ??
     "this node";
-  const timeline = await renderTimeline(status, nodes, events, range);
   const nodeTable = await renderNodes(status, nodes);
   await giveWay();
   return renderLayout({

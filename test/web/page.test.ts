@@ -159,6 +159,21 @@ test("a recent quorum loss is shown when quorum is back, even after many smaller
   assert.match(text, /Incidents .* node1 lost quorum for 20 s/);
 });
 
+test("a new event is in the timeline and the incidents of the very next page", async (t) => {
+  let shown = scene({ events: [observing(900)] });
+  const { get } = await serve(
+    t,
+    {},
+    { ...shown, history: () => shown.history() },
+  );
+  const outage = /node3: [^"]*Missing 1×[^]*<details/;
+  assert.doesNotMatch((await get("/")).body, outage);
+  shown = scene({
+    events: [observing(900), ...vanishes(9, 3), ...returns(1, 3)],
+  });
+  assert.match((await get("/")).body, outage);
+});
+
 test("an event of a newer version is shown with its fields, up to a limit", async (t) => {
   const newer = {
     id: 1,
