@@ -30,7 +30,7 @@ export const runbookOfFinding: Readonly<Record<string, string | null>> = {
   "link-slow": "CorosyncLinkDegraded",
   retransmits: "CorosyncRetransmitting",
   "mtu-differs": "CorosyncLinkDegraded",
-  "ring-faulty": "CorosyncLinkDown",
+  "ring-faulty": "CorosyncRingFaulty",
 } satisfies Record<FindingCode, string | null>;
 
 const labels: Readonly<Record<Severity, Html>> = {

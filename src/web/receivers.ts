@@ -42,6 +42,8 @@ function renderHealth({ kind, error, pending, sent }: ReceiverStatus): Html {
   if (pending > 0) return marked("warning", `${pending} waiting`);
   // Without a delivery there is no proof that it works.
   if (sent === 0)
-    return html`<span class="quiet">No errors, nothing sent yet</span>`;
+    return html`<span class="quiet"
+      >Nothing sent yet. Check it with <code>test-alert</code>.</span
+    >`;
   return marked("good", `${sent} sent`);
 }

@@ -50,12 +50,15 @@ interface Replay {
   >;
   readonly nearMisses: NearMiss[];
   readonly unobserved: Period[];
+  lastDepartureMs: number;
   isObserving: boolean;
   /** When `isObserving` last changed. */
   sinceMs: number;
 }
 
 const EVENTS_PER_STEP = 500;
+/** The token is back just before the new membership is reported. */
+const MEMBERSHIP_DELAY_MS = 1000;
 
 /** @param window ends at the time of `status` */
 export async function replayJournal(
@@ -71,6 +74,7 @@ export async function replayJournal(
     periods: new Map(),
     nearMisses: [],
     unobserved: [],
+    lastDepartureMs: -Infinity,
     isObserving: true,
     sinceMs: Date.parse(events[0]?.time ?? status.time),
   };
@@ -100,13 +104,11 @@ function apply(replay: Replay, change: RecordedChange): void {
       flip(replay, "quorum", change.kind === "quorum-gained", when);
       break;
     case "node-left":
+      flip(replay, `node ${change.nodeId}`, false, when);
+      noteDeparture(replay, atMs);
+      break;
     case "node-joined":
-      flip(
-        replay,
-        `node ${change.nodeId}`,
-        change.kind === "node-joined",
-        when,
-      );
+      flip(replay, `node ${change.nodeId}`, true, when);
       break;
     case "qdevice-vote-lost":
     case "qdevice-vote-gained":
@@ -125,7 +127,7 @@ function apply(replay: Replay, change: RecordedChange): void {
       set(replay, "token", false, sinceMs);
       break;
     case "token-back":
-      set(replay, "token", true, atMs);
+      endStall(replay, atMs);
       break;
     case "token-late":
       keep(replay, replay.nearMisses, { ...when, count: change.count });
@@ -152,6 +154,28 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "ring-degraded":
       break;
   }
+}
+
+/** A lost token is a near miss unless a node was dropped. */
+function endStall(replay: Replay, endMs: number): void {
+  const token = replay.states.get("token");
+  if (token?.isUp === false && replay.lastDepartureMs < token.sinceMs) {
+    keep(replay, replay.nearMisses, {
+      startMs: token.sinceMs,
+      endMs,
+      count: 1,
+    });
+  }
+  set(replay, "token", true, endMs);
+}
+
+function noteDeparture(replay: Replay, atMs: number): void {
+  replay.lastDepartureMs = atMs;
+  const backMs = replay.states.get("token")?.sinceMs ?? -Infinity;
+  const endsStall =
+    replay.nearMisses.at(-1)?.endMs === backMs &&
+    atMs - backMs < MEMBERSHIP_DELAY_MS;
+  if (endsStall) replay.nearMisses.pop();
 }
 
 /** A change also reveals the state before it. `when` has a length if the change was not observed directly. */

@@ -63,7 +63,7 @@ export async function renderTimeline(
   const past = await replayJournal(events, status, window);
   const rows = [
     quorumRow(past, window, status),
-    nearMissRow(past),
+    nearMissRow(past, status),
     ...(status.quorum?.qdevice ? [qdeviceRow(past, window)] : []),
     ...nodes.map((node) => nodeRow(past, window, node)),
   ];
@@ -114,13 +114,18 @@ function quorumRow(
   };
 }
 
-function nearMissRow({ periodsOf, nearMisses, unobserved }: Past): Row {
+function nearMissRow(
+  { periodsOf, nearMisses, unobserved }: Past,
+  { quorum }: StatusDocument,
+): Row {
+  // An empty bar would claim that the token was never late.
+  const isMeasured = quorum?.token !== null;
   const { up, down } = periodsOf("quorum");
   const count = nearMisses.reduce((sum, each) => sum + each.count, 0);
   return {
     label: "Near misses",
     layers: [
-      { fill: "plain", periods: [...up, ...down] },
+      { fill: "plain", periods: isMeasured ? [...up, ...down] : [] },
       { fill: "unknown", periods: unobserved },
       { fill: "warning", periods: nearMisses, title: "Token late" },
     ],

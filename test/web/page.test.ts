@@ -134,7 +134,7 @@ test("the page shows findings, the health of each receiver, and incidents with t
   );
   const text = textOf((await get("/")).body);
   assert.match(text, /Warning The token was late. Check the load. Runbook/);
-  assert.match(text, /ntfy.example.com No errors, nothing sent yet/);
+  assert.match(text, /ntfy.example.com Nothing sent yet/);
   assert.match(text, /heartbeat a ✓ 7 sent/);
   assert.match(text, /alertmanager b ✕ HTTP 503 \(2 waiting\) Runbook/);
   assert.match(text, /Incidents .* 10 min ago.* node3 .* Check .* Events 2026/);

@@ -96,7 +96,7 @@ test("in a journal without first values, a state is inferred from its next chang
   assert.equal(up("quorum"), "400-0");
 });
 
-test("a stall begins when the token was last seen, and neither it nor a near miss is a gap", async () => {
+test("a stall begins when the token was last seen, and is a near miss unless a node was dropped", async () => {
   const { down, nearMisses, unobserved } = await replay({
     events: [
       observing(900),
@@ -107,10 +107,15 @@ test("a stall begins when the token was last seen, and neither it nor a near mis
       ),
       event(500, { kind: "token-lost" }, 503),
       event(490, { kind: "token-back", gapSeconds: 13 }),
+      ...vanishes(400, 4),
+      event(104, { kind: "token-lost" }, 108),
+      event(100, { kind: "token-back", gapSeconds: 8 }),
+      ...vanishes(100, 2),
+      ...vanishes(100, 3),
     ],
   });
-  assert.equal(down("token"), "503-490");
-  assert.equal(nearMisses, "750-700");
+  assert.equal(down("token"), "503-490 108-100");
+  assert.equal(nearMisses, "750-700 503-490");
   assert.equal(unobserved, "");
 });
 
