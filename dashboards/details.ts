@@ -27,7 +27,7 @@ const configuration = table({
       expr: `min by (node_name) (corosync_knet_link_mtu_bytes{${THIS_CLUSTER}})`,
     },
     ofEachNode("Config version", "corosync_config_version"),
-    { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 140 },
+    { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 160 },
     {
       ...ofEachNode("Last reload", "corosync_reload_failed"),
       states: [

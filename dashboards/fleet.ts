@@ -131,4 +131,5 @@ or ${HAS_DEVICE} * 0`,
     },
   ],
   sortBy: "Quorum device",
+  noValue: "None reported",
 });

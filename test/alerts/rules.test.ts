@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
 import { sections } from "../../src/metrics/metrics.ts";
+import { assertRuleTests } from "./promtool.ts";
 import { RULES, rules } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
@@ -16,6 +17,35 @@ const alerts = rules.filter((rule) => rule.alert !== undefined);
 test("promtool accepts the rules and their tests", () => {
   run("promtool", "check", "rules", "--lint-fatal", RULES);
   run("promtool", "test", "rules", RULE_TESTS);
+});
+
+// Not in rules.test.yml, where eight hours of evaluations every 15 s would take most of the time.
+test("a cluster that is off or cut off still pages after 8 hours, and a removed one does not", () => {
+  const cluster = (name: string, up: string, exporter: string) => [
+    { series: `up{instance="${name}"}`, values: up },
+    {
+      series: `votequorum_up{instance="${name}",cluster_name="${name}"}`,
+      values: exporter,
+    },
+  ];
+  const input_series = [
+    ...cluster("off", "1 0x120", "1 stale"),
+    ...cluster("cut", "1x120", "1x120"),
+    { series: 'votequorum_quorate{cluster_name="cut"}', values: "1 0x120" },
+    ...cluster("removed", "1 stale", "1 stale"),
+  ];
+  const firing = {
+    expr: 'count by (cluster_name) (ALERTS{alertname="CorosyncClusterDown",alertstate="firing"})',
+    eval_time: "8h",
+    exp_samples: ["off", "cut"].map((name) => ({
+      labels: `{cluster_name="${name}"}`,
+      value: 1,
+    })),
+  };
+  assertRuleTests(
+    [{ interval: "4m", input_series, promql_expr_test: [firing] }],
+    "4m",
+  );
 });
 
 const EXAMPLE = "alerts/alertmanager.example.yml";

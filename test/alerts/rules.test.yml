@@ -44,7 +44,7 @@ tests:
               summary: A whole cluster is down, or Prometheus cannot reach it.
               description: "No reachable node of cluster cut has quorum, so its services are stopped. Check corosync and the network between the nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
-      - { <<: *clusterDown, eval_time: 8h }
+      - { <<: *clusterDown, eval_time: 20m }
 
   - name: a cluster was down for planned work, and its last node boots minutes later
     interval: 15s
