@@ -81,8 +81,8 @@ export async function readJournal(
   const all = [...events.values()].sort((a, b) => a.id - b.id);
   if (isDamaged && all.length === 0)
     return { failure: failureAt(target, "foreign") };
-  if (failure && !all.some(({ time }) => Date.parse(time) < neededSinceMs))
-    return { failure };
+  // The newest events come first, and are better than none.
+  if (failure && all.length === 0) return { failure };
   const isTruncated = failure !== undefined || all.length >= MAX_EVENTS;
   return {
     value: { journal: all.filter(isKnownChange), isTruncated, isDamaged },

@@ -42,7 +42,7 @@ function nothingRecorded({ question, nameOf }: Report): readonly string[] {
   const about = nodes.length > 0 ? ` about ${listText(nodes.map(nameOf))}` : "";
   return paragraph(
     "",
-    `Nothing is recorded${about} since ${dateText(sinceMs)} UTC`,
+    `No incidents are recorded${about} since ${dateText(sinceMs)} UTC`,
   );
 }
 
@@ -106,7 +106,7 @@ function nodeNotes({ journals, nameOf }: Report): readonly string[] {
   }
   if (short.length > 0)
     notes.push(
-      `The journal is full on ${listText(short)}, so the oldest events are gone.`,
+      `The oldest events of ${listText(short)} are missing: the journal is full, or could not be read completely.`,
     );
   return notes;
 }

@@ -89,10 +89,10 @@ function departureFault(
     outage ? dateOutage(outage, fault.startMs, timers) : fault.startMs,
   );
   const nodes = departures.map(({ node }) => node).sort((a, b) => a - b);
-  const blockedMs = Math.min(
-    fault.blockedMs,
-    Math.max(0, fault.noticedMs - startMs),
-  );
+  const waitedMs = Math.min(fault.blockedMs, fault.noticedMs - startMs);
+  // No timeout runs out faster, so a shorter time comes from differing clocks.
+  const blockedMs =
+    waitedMs < timeline.timersAt(startMs).tokenMs ? 0 : waitedMs;
   return lostAllOthers(
     { ...fault, nodes, startMs, blockedMs },
     drops,

@@ -244,8 +244,8 @@ function beginSilence(
   if (node.silence) return;
   const period = { nodes: [by], startMs: atMs, endMs: Infinity };
   endStall(node, atMs);
-  if (call === "votequorum_initialize") {
-    // An exporter that finds no corosync at its start has not seen what happened to it.
+  if (call === "votequorum_initialize" || code === "CS_ERR_ACCESS") {
+    // An exporter that cannot connect has not seen what happened to corosync.
     node.silence = period;
     reading.gaps.push(period);
     return;

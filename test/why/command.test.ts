@@ -80,6 +80,15 @@ test("a damaged event is skipped with a note, and one of a newer version without
   assert.doesNotMatch(newer.prose, /Invalid|Other incidents/);
 });
 
+test("the newest events are used if the older ones cannot be read", async () => {
+  const n1 = current([...flaps(1500, 100), ...absence(900, "n2")]);
+  const { prose } = await why([{ ...n1, failsAfterFirstPage: true }]);
+  assert.match(
+    prose,
+    /Contact with n2 was lost.* The oldest events of n1 are missing/,
+  );
+});
+
 test("without any journal there is no answer", async () => {
   await assert.rejects(
     why([{ events: null }], { args: ["--json"] }),
@@ -121,7 +130,7 @@ test("two nodes with the same name are told apart", async () => {
 test("that nothing is recorded is an answer", async () => {
   const { exitCode, text } = await why([old(), old()]);
   assert.equal(exitCode, 0);
-  assert.match(text, /^Nothing is recorded since /);
+  assert.match(text, /^No incidents are recorded since /);
 });
 
 test("a node that never had quorum is pointed out, although nothing is recorded", async () => {
@@ -178,7 +187,7 @@ test("what began before --since is shown only if it lasted into that time", asyn
     journals.map((lines) => old(lines)),
     options,
   );
-  assert.match(over.text, /^Nothing is recorded/);
+  assert.match(over.text, /^No incidents are recorded/);
 });
 
 test("a wrong clock is corrected, also on the node that is asked", async () => {

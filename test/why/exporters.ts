@@ -17,6 +17,7 @@ export interface StandIn {
   readonly events: readonly RecordedEvent[] | null;
   /** Without it, the API is that of version 0.1.0. */
   readonly totem?: TotemSettings;
+  readonly failsAfterFirstPage?: boolean;
   readonly clockAheadSeconds?: number;
   readonly status?: Partial<StatusDocument>;
 }
@@ -94,11 +95,12 @@ export async function serve(
 }
 
 function pageOf(
-  { events, totem }: StandIn,
+  { events, totem, failsAfterFirstPage }: StandIn,
   query: URLSearchParams,
 ): object | undefined {
   const isRefused = !totem && (query.has("kind") || query.has("before"));
   if (events === null || isRefused) return undefined;
+  if (failsAfterFirstPage && query.has("before")) return undefined;
   const since = query.get("since") ?? "";
   const until = query.get("until") ?? "~";
   const before = Number(query.get("before") ?? Infinity);

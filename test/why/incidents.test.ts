@@ -449,3 +449,10 @@ test("nodes without contact do not prove that corosync crashed", () => {
   const found = causes({ n1, n2, n3 }, knet);
   assert.deepEqual(found, ["stopped: n1", "stopped: n2", "ended: n3"]);
 });
+
+test("corosync that refuses the exporter has not exited", () => {
+  const n1: Lines = [
+    [100, "corosync-lost", { ...ended, code: "CS_ERR_ACCESS" }],
+  ];
+  assert.deepEqual(causes({ n1, n2: [] }), []);
+});
