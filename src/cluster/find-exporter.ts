@@ -59,7 +59,7 @@ export async function findExporter(
   for (const target of targets) {
     const { value: exporter, failure } = await reachExporter(target);
     if (failure) {
-      failures.push(failure);
+      failures.push(withFirstFix(failure, url));
       continue;
     }
     const usesTls = servesTls(exporter) ? always : access.usesTls;
@@ -69,6 +69,34 @@ export async function findExporter(
     };
   }
   return { failures };
+}
+
+/** The usual advice is about `peers`, which does not apply to `--url`, nor help if the local service is down. */
+function withFirstFix(failure: Failure, url: string | undefined): Failure {
+  switch (failure.code) {
+    case "refused":
+    case "unreachable":
+    case "timeout":
+      return {
+        ...failure,
+        fix:
+          url === undefined
+            ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
+            : "Check --url, the firewall, and that the exporter is running.",
+      };
+    case "unknown-host":
+    case "not-http":
+    case "foreign":
+    case "too-large":
+      return { ...failure, fix: "Give the exporter's address with --url." };
+    case "wrong-name":
+      return {
+        ...failure,
+        fix: "Give the name in the certificate with --url.",
+      };
+    default:
+      return failure;
+  }
 }
 
 async function readAccess(

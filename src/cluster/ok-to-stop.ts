@@ -64,11 +64,12 @@ export function okToStop(
     };
   }
   const matches = asked.map((word) => findNodes(partition.nodes, word));
-  if (matches.some(({ length }) => length === 0)) {
+  const unknown = asked.find((_, index) => matches[index]?.length === 0);
+  if (unknown !== undefined) {
     const names = partition.nodes.map(({ name }) => name).join(", ");
     return {
       code: "no-such-node",
-      reason: "no such node.",
+      reason: `no such node: "${unknown}".`,
       advice: `Nodes: ${names}.`,
     };
   }

@@ -6,7 +6,7 @@ import {
   namedNodes,
   ownNodeId,
 } from "../api/node-names.ts";
-import type { StatusDocument } from "../api/status.ts";
+import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client-file.ts";
 import type { Answer } from "./ask.ts";
 import { type Exporter, reachExporter } from "./exporter.ts";
@@ -104,9 +104,10 @@ function baseAddresses({
 }: FirstExporter): readonly Address[] {
   const reached = target.kind === "port" ? target.address : LOCALHOST;
   if (!isLocal) return [reached];
-  const listeners = (status.listeners ?? [])
-    .filter(({ host }) => !/^(?:127\.[\d.]+|::1)$/.test(host ?? ""))
-    .concat(status.listeners ?? [])
+  const isLoopback = ({ host }: StatusListener) =>
+    /^(?:127\.[\d.]+|::1)$/.test(host ?? "");
+  const listeners = [...(status.listeners ?? [])]
+    .sort((a, b) => Number(isLoopback(a)) - Number(isLoopback(b)))
     .map(({ scheme, port }) => ({ ...LOCALHOST, scheme, port }));
   const scheme = listeners[0]?.scheme ?? reached.scheme;
   return [...listeners, { ...reached, scheme }].filter(

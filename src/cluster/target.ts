@@ -85,7 +85,11 @@ export function failureAt(
 ): Failure {
   if (target.kind === "socket") {
     // The usual advice is about networks.
-    return { ...failureOf(code, target.name, { reason }), fix: "" };
+    const fix =
+      code === "no-permission"
+        ? "Run this as root."
+        : 'Check "systemctl status" of the service.';
+    return { ...failureOf(code, target.name, { reason }), fix };
   }
   const { name, address, access } = target;
   return failureOf(code, name, {

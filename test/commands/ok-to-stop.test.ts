@@ -40,7 +40,7 @@ test("the first line and the exit code are for scripts, and a wrong name shows t
   assert.equal((JSON.parse(json.text) as { answer: string }).answer, "no");
   assert.deepEqual(await run("1", "pve9"), {
     exitCode: 3,
-    text: "UNKNOWN: no such node.\nNodes: pve1.",
+    text: 'UNKNOWN: no such node: "pve9".\nNodes: pve1.',
   });
   const silent = await run(`--url=https://127.0.0.1:${port}`);
   assert.equal(silent.exitCode, 3);

@@ -328,6 +328,9 @@ describe("the answer of ok-to-stop is what happens", { concurrency: 2 }, () => {
       await using cluster = await startCluster(options);
       const lab = { cluster, exporters: await startExporters(cluster) };
       await settle(lab);
+      for (const node of options.start === false ? [] : cluster.nodes) {
+        assert.ok(isOn(node), `corosync has exited: ${node.corosync.stderr}`);
+      }
       for (const step of steps) {
         if (typeof step === "function") {
           await step(lab);
