@@ -47,9 +47,9 @@ export function readServerFlags(
     listen: isSocketUnit
       ? systemdSockets(env)
       : valuesOf(line, "web.listen-address", listenAddress),
-    telemetryPath: valueOf(line, "web.telemetry-path", path, "/metrics"),
+    telemetryPath: valueOf(line, "web.telemetry-path", path),
     webConfigFile: textOf(line, "web.config.file"),
-    logLevel: valueOf(line, "log.level", logLevel, "info"),
-    logFormat: valueOf(line, "log.format", logFormat, "logfmt"),
+    logLevel: valueOf(line, "log.level", logLevel),
+    logFormat: valueOf(line, "log.format", logFormat),
   };
 }
