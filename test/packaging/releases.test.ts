@@ -1,5 +1,6 @@
 // Whatever was written against a release keeps working: each is built from its commit and runs beside this checkout.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { test } from "node:test";
@@ -27,10 +28,8 @@ const VOLATILE_FIELDS =
   /\.(version|time|summary|causes|reason|advice|findings|token|sent|pending|\w+Seconds|\w+Ms)$/;
 
 for (const { commit, commands } of releases) {
-  const skip = await run(`git cat-file -e ${commit}`).then(
-    () => false,
-    () => "this is not a full Git clone",
-  );
+  const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
+  const skip = isMissing && "this is not a full Git clone";
   test(
     `release ${commit} works beside this version, and an upgrade during an incident keeps everything`,
     { skip },

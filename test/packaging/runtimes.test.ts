@@ -1,6 +1,7 @@
 // The content of the Debian package on three nodes with TLS, started by its launcher, under each Node.js that matters.
 // OTHER_NODE adds the path of another Node.js, and PACKAGE names a .deb to test instead of this checkout.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -33,7 +34,7 @@ for (const binary of new Set([
   process.execPath,
   OTHER_NODE ?? oldest,
 ])) {
-  const version = (await run(`${binary} --version`)).trim();
+  const version = String(execFileSync(binary, ["--version"])).trim();
   test(`under Node.js ${version}, the package scrapes, counts, pages and runs every command`, async () => {
     await using cluster = await startCluster({
       nodes: 3,
