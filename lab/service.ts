@@ -51,6 +51,14 @@ export function createService(
         throw new Error(`${title} is already running`);
       child = machine.spawn(command, { stdio: ["ignore", "ignore", "pipe"] });
       stderr = collect(child.stderr);
+      child.once("close", (_code, signal) => {
+        // No test sends these, and its failure would not show the cause.
+        if (signal !== "SIGABRT" && signal !== "SIGSEGV" && signal !== "SIGBUS")
+          return;
+        console.error(
+          `${title} crashed with ${signal}: ${stderr().slice(-2000)}`,
+        );
+      });
       await until(`${title} answers`, async () => {
         return running() === undefined || (await isReady());
       });
