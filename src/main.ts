@@ -65,10 +65,22 @@ async function run(argv: readonly string[]): Promise<number> {
     return 0;
   }
   if (first === undefined || first.startsWith("-")) {
+    refuseMisplacedCommand(argv);
     const exporter = await import("./exporter-command.ts");
     return exporter.run(argv, deps);
   }
   return runCommand(commandCalled(first), rest);
+}
+
+/** After a flag without "=", the same word can be the value of that flag. */
+function refuseMisplacedCommand(argv: readonly string[]): void {
+  const name = commandNames.find((each) =>
+    argv[argv.indexOf(each) - 1]?.includes("="),
+  );
+  if (name === undefined) return;
+  throw new UsageError(
+    `The command comes first: votequorum-exporter ${name} [FLAGS]`,
+  );
 }
 
 function commandCalled(word: string): CommandName {

@@ -42,7 +42,7 @@ export function explainMissingViews(
 ): readonly string[] {
   return groupBy(nodes, ({ status }) =>
     status?.quorum === null ? status.summary : undefined,
-  ).map(({ value, items }) => `${namesOf(items)}: ${value}.`);
+  ).map(({ value, items }) => `On ${namesOf(items)}: ${value}.`);
 }
 
 /** Items whose value is unknown are left out. */

@@ -32,7 +32,7 @@ export function clusterDetails({
 }: ClusterFacts): readonly string[] {
   const notes = [
     ...conclusionNotes(state),
-    ...hostChecks.map(({ text }) => `${ownName(first)}: ${text}`),
+    ...hostChecks.map(({ text }) => `On ${ownName(first)}: ${text}`),
     ...explainFailures(nodes),
     ...explainMissingViews(nodes),
     ...findingNotes(nodes),
@@ -71,7 +71,7 @@ function findingNotes(nodes: readonly NodeAnswer[]): readonly string[] {
         if (!printedSteps.has(step)) sentences.push(step);
         printedSteps.add(step);
       }
-      return `${namesOf(items)}: ${sentences.join(" ")}`;
+      return `On ${namesOf(items)}: ${sentences.join(" ")}`;
     },
   );
 }

@@ -23,14 +23,6 @@ export interface Syntax {
   readonly words?: string;
 }
 
-export interface KnownFlags {
-  readonly values: readonly string[];
-  /** Flags without a value. */
-  readonly switches: readonly string[];
-  /** What words without dashes are, such as "NODE". undefined: none are accepted. */
-  readonly words?: string;
-}
-
 export interface CommandLine {
   /** Values by name, in the order of the command line. The value of a switch is "". */
   readonly flags: ReadonlyMap<string, readonly string[]>;
@@ -132,16 +124,13 @@ export function valuesOf<T>(
   line: CommandLine,
   name: string,
   { accepted, parse, isSecret = false }: Format<T>,
-  defaults?: readonly string[],
 ): readonly T[] {
-  return (line.flags.get(name) ?? defaults ?? textsOf(line, name)).map(
-    (text) => {
-      const value = parse(text);
-      if (value !== undefined) return value;
-      const shown = isSecret ? "***" : withoutSecrets(text);
-      throw new UsageError(`--${name}=${shown}: expected ${accepted}`);
-    },
-  );
+  return textsOf(line, name).map((text) => {
+    const value = parse(text);
+    if (value !== undefined) return value;
+    const shown = isSecret ? "***" : withoutSecrets(text);
+    throw new UsageError(`--${name}=${shown}: expected ${accepted}`);
+  });
 }
 
 /** For a flag with a default. The last value wins, so that a flag can be appended to a command line to override it. */
@@ -149,14 +138,8 @@ export function valueOf<T>(
   line: CommandLine,
   name: string,
   format: Format<T>,
-  byDefault?: string,
 ): T {
-  const value = valuesOf(
-    line,
-    name,
-    format,
-    byDefault === undefined ? undefined : [byDefault],
-  ).at(-1);
+  const value = valuesOf(line, name, format).at(-1);
   if (value === undefined) throw new Error(`--${name} has no default`);
   return value;
 }

@@ -108,9 +108,9 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       },
       {
         name: "no-collector.cmap",
-        summary: "Omit link, token and configuration metrics",
+        summary: "Do not read link and token statistics",
         details:
-          "These are the `corosync_*` metrics. `--collector.cmap` turns them back on.",
+          "This turns off their metrics, the early warnings, and the detection of a lost token. `--collector.cmap` undoes it.",
       },
       journalPath("Where to store events and counters", "votequorum-exporter"),
       {
@@ -127,9 +127,9 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "heartbeat.url",
         value: "URL",
-        summary: "Dead man's switch to ping once a minute",
+        summary: "Dead man's switch to ping; repeatable",
         details:
-          "It is requested only while this node has quorum and is not blocked.",
+          "It is requested once a minute while this node has quorum and is not blocked.",
       },
       {
         name: "alertmanager.config.file",

@@ -93,7 +93,7 @@ async function checkOwnAddress(
   return [
     failed(
       "ring-address-not-local",
-      `This node's ring address ${shown} is not on this host, or its interface is down. Check "ip address", the cable and corosync.conf.`,
+      `Either the ring's interface is down, or the ring address ${shown} is not on this host. Check the cable, "ip address" and corosync.conf.`,
     ),
   ];
 }

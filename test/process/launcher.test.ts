@@ -75,6 +75,12 @@ test("help is about the command that was named", async () => {
   }
 });
 
+test("a command after its flags is refused with the right order", async () => {
+  const { exitCode, stderr } = await shell('"$@" --since=1h why');
+  assert.match(stderr, /The command comes first: votequorum-exporter why /);
+  assert.equal(exitCode, 2);
+});
+
 test("--config.check warns if nobody will be paged, and lists receivers without their secrets", async (t) => {
   const empty = join(folderOf(t, { empty: "" }), "empty");
   const nobody = await shell(

@@ -36,7 +36,7 @@ test("a full /dev/shm is named, before and after the exporter has to reconnect",
   await full.run(fill);
   await exporter.service.start();
   await says(full, "status", /^VOTEQUORUM UNKNOWN: .*\/dev\/shm.* 3$/);
-  await says(other, "status --cluster", /- node1: .*\/dev\/shm.* 1$/);
+  await says(other, "status --cluster", /- On node1: .*\/dev\/shm.* 1$/);
 });
 
 test("a corosync-qdevice that is not running is told apart from one that is not connected", async () => {
