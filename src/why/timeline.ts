@@ -15,7 +15,6 @@ import {
   type Group,
   indexPeriods,
   lastEnd,
-  maxOf,
   type Period,
   type PeriodIndex,
   sortByStart,
@@ -229,13 +228,13 @@ function linkState(
   if (losses.length < timers.links.length) return { kind: "up" };
   const last = sortByStart(losses).at(-1);
   if (last === undefined) return { kind: "unknown" };
-  const upMs = maxOf(
-    last.reports.slice(0, 1),
-    (report) => report.sinceMs ?? report.atMs - LINK_READ_MS,
-  );
+  const [report] = last.reports;
+  const upMs = report
+    ? (report.sinceMs ?? report.atMs - LINK_READ_MS)
+    : last.startMs;
   return {
     kind: upMs > atMs ? "down-later" : "down",
-    downMs: isReported(last) ? last.startMs : atMs,
+    downMs: report ? last.startMs : Math.max(last.startMs, atMs),
     seenBy: last.reports.map(({ by }) => by),
   };
 }

@@ -182,3 +182,15 @@ test("a fault that lasts for hours hides no other", () => {
     ],
   );
 });
+
+test("links that are down while corosync starts again do not turn its clean stop into a crash", () => {
+  const n2: Lines = [
+    [100, "corosync-lost", ended],
+    [102, "corosync-back"],
+    [118, "link-up", { nodeName: "n1", link: 0 }],
+  ];
+  const incidents = findIncidents(
+    clusterOf({ n1: drops(100.3, "n2"), n2 }, undefined),
+  );
+  assert.deepEqual(faultLines(incidents), ["stopped: n2"]);
+});
