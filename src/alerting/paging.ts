@@ -53,7 +53,13 @@ export function updatePaging(before: Paging, update: Update): Updated {
     state,
   );
   const quorum = current(state, now);
-  const situation = { ...update, quorum, vanished, alerts: before.alerts };
+  const situation = {
+    ...update,
+    quorum,
+    vanished,
+    alerts: before.alerts,
+    alertsByKey: new Map(before.alerts.map((alert) => [keyOf(alert), alert])),
+  };
   const alerts = observe(situation).map((observation) =>
     updateAlert(observation, situation),
   );
@@ -86,6 +92,9 @@ function updateAlert(observation: Observation, situation: Situation): Alert {
   if (isSyncing && beganAt === undefined) return { ...alert, coveredBy };
 
   const phase = nextPhase(alert, condition, forMs, now);
+  const isQuiet =
+    phase === known.phase && !isOpen(known) && phase.kind !== "resolved";
+  if (isQuiet) return known;
   const hasFired =
     isOpen({ phase }) && (beganAt !== undefined || !isOpen(alert));
   const isElected =

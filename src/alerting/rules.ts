@@ -27,6 +27,7 @@ export interface Situation extends Facts {
   readonly vanished: readonly Peer[];
   /** As of the previous evaluation. */
   readonly alerts: readonly Alert[];
+  readonly alertsByKey: ReadonlyMap<string, Alert>;
 }
 
 export interface Observation extends Subject {
@@ -180,7 +181,7 @@ function nodeLost(situation: Situation): readonly Observation[] {
       (isOpen(alert) ||
         (alert.phase.kind === "pending" && alert.peers.every(isUnreported))),
   );
-  const absent = (quorum?.nodes ?? [])
+  const absent = (quorum?.quorate ? quorum.nodes : [])
     .filter((node) => !isMember(node) && isUnreported(node))
     .map((node): Subject => ({ name, peers: [peerOf(node)] }));
   return lastPerSubject([...known, ...absent]).map(({ peers }) =>
@@ -237,12 +238,9 @@ function whenLasting(
 
 export function alertOf(
   subject: Subject,
-  { alerts }: Situation,
+  { alertsByKey }: Situation,
 ): Alert | undefined {
-  const key = keyOf(subject);
-  return alerts.find(
-    (alert) => alert.name === subject.name && keyOf(alert) === key,
-  );
+  return alertsByKey.get(keyOf(subject));
 }
 
 function peerOf({ nodeId, name }: SeenNode): Peer {
