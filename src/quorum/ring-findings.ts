@@ -99,18 +99,20 @@ function tokenLate({ tokenGaps }: State, now: Instant): Found {
   const late = lateInLastHour(tokenGaps, now);
   if (late === undefined) return undefined;
   const { gapMs, timeoutMs } = late.longest;
-  const figures = `${(gapMs / 1e3).toFixed(1)} of ${(timeoutMs / 1e3).toFixed(1)} s`;
+  const timeout = `${(timeoutMs / 1e3).toFixed(1)} s`;
+  const hasTimedOut = gapMs >= timeoutMs;
   const howOften =
     late.count === 1
-      ? `once in the last hour: ${figures}`
-      : `${late.count} times in the last hour, at worst ${figures}`;
-  const hasTimedOut = gapMs >= timeoutMs;
-  const outcome = hasTimedOut ? " It timed out, but no node was dropped." : "";
+      ? "once in the last hour:"
+      : `${late.count} times in the last hour, at worst`;
+  const howLate = hasTimedOut
+    ? `beyond its timeout of ${timeout}, but the cluster recovered`
+    : `${(gapMs / 1e3).toFixed(1)} of ${timeout}`;
   return {
     code: "token-late",
     severity:
       hasTimedOut || late.count >= LATE_TOKENS_TO_WARN ? "warning" : "info",
-    message: `The token was late ${howOften}.${outcome}`,
+    message: `The token was late ${howOften} ${howLate}.`,
     nextSteps: [
       "Look for backups or migrations on the cluster network, and for overloaded or paused nodes.",
     ],

@@ -170,7 +170,7 @@ test("a loss after which the same members meet is counted once, whichever thread
     assert.deepEqual(gapCounts(state), [1, 1, 1, 1]);
     assert.match(
       said(state, 4000),
-      /^warning: .* It timed out, but no node was dropped\.$/m,
+      /^warning: .* beyond its timeout of 1\.0 s, but the cluster recovered\.$/m,
     );
   }
 });

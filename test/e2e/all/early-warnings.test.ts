@@ -69,7 +69,7 @@ test("a late token and a lost one are counted if the node comes back in time, an
   corosync.freeze();
   await untilFound(exporter, "token-lost");
   corosync.thaw();
-  await untilFound(exporter, "token-late", /2 times.*timed out/);
+  await untilFound(exporter, "token-late", /2 times.*beyond its timeout/);
   const scrape = await exporter.scrape();
   assert.equal(scrape.value(GAPS, { over: "0.5" }), 2);
   assert.equal(
