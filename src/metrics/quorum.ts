@@ -12,9 +12,13 @@ const options = [
   "allow_downscale",
 ] as const satisfies readonly Flag[];
 
+/** By then the first read of cmap has ended or timed out. */
+const FIRST_CMAP_READ_SECONDS = 3;
+
 export const quorum: Section = {
   title: "Quorum and votes",
-  absent: "While `votequorum_up` is 0, all others are absent.",
+  absent:
+    "While `votequorum_up` is 0, all others are absent. `votequorum_sync_in_progress` can also be absent for up to 3 s after connecting.",
   metrics: {
     votequorum_up: {
       help: "Whether corosync answered within the last poll interval plus timeout (votequorum_getinfo).",
@@ -80,7 +84,7 @@ export const quorum: Section = {
     },
     votequorum_sync_in_progress: {
       help: "Whether a membership change is in progress, so that members and votes are provisional (node list and quorum callbacks, stats.srp.gather_entered).",
-      read: ({ quorum }) => quorum?.isSyncing,
+      read: isSyncing,
     },
     votequorum_sync_blocked_seconds: {
       help: "How long cluster membership has been stuck, which blocks services; 0 during a normal membership change (node list and quorum callbacks, stats.srp.gather_entered).",
@@ -90,6 +94,14 @@ export const quorum: Section = {
     },
   },
 };
+
+/** No callback announces a sync that began before the exporter connected. It is unknown until cmap answers or times out. */
+function isSyncing({ quorum, config }: Scrape): boolean | undefined {
+  if (quorum === undefined) return undefined;
+  const awaitsCmap =
+    config === undefined && quorum.observedSeconds < FIRST_CMAP_READ_SECONDS;
+  return awaitsCmap && !quorum.isSyncing ? undefined : quorum.isSyncing;
+}
 
 function missingVoters({ quorum, state }: Scrape): number | undefined {
   if (quorum === undefined) return undefined;

@@ -185,3 +185,10 @@ test("the scrape is valid for any name of cluster and nodes", async () => {
     { seed: 1, numRuns: 25 },
   );
 });
+
+test("after connecting, it is unknown whether a sync is in progress until cmap has had time to answer", async () => {
+  const series = /^votequorum_sync_in_progress.* 0$/m;
+  assert.doesNotMatch(await scrape(healthy, 1500), series);
+  assert.match(await scrape(named, 1500), series);
+  assert.match(await scrape(healthy, 4000), series);
+});

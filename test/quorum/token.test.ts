@@ -233,3 +233,18 @@ test("with the lagging counters of corosync 2, the membership shows that a gathe
   // The exporter was paused.
   assert.deepEqual(after(...membership(60_000, [1, 2])), []);
 });
+
+test("a gathering that takes most of the consensus timeout is a loss, even if stray tokens arrive", () => {
+  const after = (ms: number) =>
+    kinds(
+      run(
+        [
+          tokenArrived(3000, 2800, { gathers: 2 }),
+          tokenArrived(ms, ms - 200, { gathers: 2 }),
+        ],
+        sampled,
+      ).changes,
+    );
+  assert.deepEqual(after(5600), []);
+  assert.deepEqual(after(5700), ["token-lost"]);
+});
