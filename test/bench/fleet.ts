@@ -1,7 +1,7 @@
 // 1,000 clusters in one real Prometheus with the shipped rules. Each has the metrics of one real cluster with another
 // name.
 import { once } from "node:events";
-import { appendFileSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
@@ -11,13 +11,13 @@ import { startExporters } from "../../lab/exporter.ts";
 import { type Prometheus, startPrometheus } from "../../lab/monitoring.ts";
 import { run } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
+import { RULES, rules } from "../alerts/shipped.ts";
 import type { Section } from "./measure.ts";
 
 const CLUSTERS = 1_000;
 const NODES = 5;
 const INTERVAL_SECONDS = 15;
-const RUN_SECONDS = 300;
-const RULES = resolve("alerts/votequorum.rules.yml");
+const RUN_SECONDS = 240;
 const PAST = "build/past.txt";
 
 const PAGES =
@@ -52,7 +52,7 @@ export async function measureFleet(): Promise<Section> {
   ).flat();
   const prometheus = await startPrometheus(cluster, {
     global: { scrape_interval: `${INTERVAL_SECONDS}s` },
-    rule_files: [RULES],
+    rule_files: [resolve(RULES)],
     scrape_configs: [
       {
         job_name: "corosync",
@@ -143,8 +143,9 @@ async function addPast(
   }
   appendFileSync(PAST, "# EOF\n");
   await service.stop();
+  // promtool reads the whole file again for each block.
   await run(
-    `promtool tsdb create-blocks-from openmetrics ${PAST} ${hub.path("/run/prometheus")}`,
+    `promtool tsdb create-blocks-from --max-block-duration=18h openmetrics ${PAST} ${hub.path("/run/prometheus")}`,
   );
   rmSync(PAST);
   await service.start();
@@ -162,11 +163,12 @@ function pastReadByRules(): readonly Past[] {
   const reference =
     /([\w:]*(?:corosync|votequorum)_[\w:]+(?:{[^}]*})?)(\[| offset )(\d+)([mh])\b/g;
   const periods = new Map<string, Past>();
-  for (const match of readFileSync(RULES, "utf8").matchAll(reference)) {
+  const expressions = rules.map(({ expr }) => expr).join("\n");
+  for (const match of expressions.matchAll(reference)) {
     const [text, selector = "", operator, count, unit] = match;
     const fromSeconds = Number(count) * (unit === "h" ? 3_600 : 60);
-    // An offset moves along with the benchmark, which takes up to half an hour with its preparation.
-    const toSeconds = operator === "[" ? 0 : fromSeconds - 1_800;
+    // An offset moves along with the benchmark, which takes up to 15 minutes with its preparation.
+    const toSeconds = operator === "[" ? 0 : fromSeconds - 900;
     periods.set(text, { selector, fromSeconds, toSeconds });
   }
   return [...periods.values()]
