@@ -19,6 +19,10 @@ export function followRing(
   event: CorosyncEvent,
 ): Transition {
   const { token, changes, gap } = followToken(before, after, event);
+  // A lone node loses its token with each failed attempt to join the others, which would flood the journal.
+  if (before.known.members?.length === 1) {
+    return { state: { ...after, token }, changes: [] };
+  }
   // A node that fails to receive messages leaves without a token loss.
   const isIncident =
     changes.some(({ kind }) => kind === "token-lost") ||

@@ -248,3 +248,13 @@ test("a gathering that takes most of the consensus timeout is a loss, even if st
   assert.deepEqual(after(5600), []);
   assert.deepEqual(after(5700), ["token-lost"]);
 });
+
+test("the failed attempts of a lone node to join the others are not recorded", () => {
+  const alone = run(membership(2000, [1]), sampled).state;
+  const { state, changes } = run(
+    [tokenAway(4000, 3000, timedOut), ...membership(4200, [1])],
+    alone,
+  );
+  assert.deepEqual(changes, []);
+  assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
+});
