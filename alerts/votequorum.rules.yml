@@ -317,8 +317,13 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
 
       # The longest wait for the token in the last 5 minutes, as a share of its timeout; 0 if it was under a quarter.
+      # Not from a node that had no quorum in that time: it has paged, and its stalls are not the cluster's.
       - record: cluster:corosync_totem_token_gap:max_ratio
-        expr: max by (cluster_name) (corosync_totem_token_longest_gap_seconds / corosync_totem_token_timeout_seconds)
+        expr: |
+          max by (cluster_name) (
+            corosync_totem_token_longest_gap_seconds / corosync_totem_token_timeout_seconds
+            unless min_over_time(votequorum_quorate[6m]) == 0
+          )
 
       # Half the timeout: an idle ring holds the token for a fifth of it, and resending a lost token takes another
       # quarter, so a single lost packet stays below. 3 times: one or two can be a live migration or a switch failover.

@@ -93,6 +93,14 @@ const scenarios: readonly Scenario[] = [
     fires: [TOKEN_LATE],
   },
   {
+    name: "a node that loses its token while it has no quorum pages, and is no ticket",
+    series: [
+      ...tokenGaps(during(5, 12, 1.2)),
+      gauge("votequorum_quorate", (minute) => 1 - during(5, 8, 1)(minute)),
+    ],
+    fires: ['alertname="CorosyncQuorumLost",node_name="n1"'],
+  },
+  {
     name: "a lossy link is one ticket, although it causes retransmits and late tokens",
     series: [
       ...lostPings(during(5, 40, 6)),
