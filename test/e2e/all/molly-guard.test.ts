@@ -42,6 +42,12 @@ test("molly-guard asks before a reboot that costs or may cost quorum, and only i
   );
   const nobodyReplies = `mkfifo /mnt/keys; PATIENCE=0.1 ${IN_TERMINAL} <>/mnt/keys`;
   assert.match(await question(nobodyReplies, /UNKNOWN/), /The host reboots/);
+  for (const script of ["true", "echo exit"]) {
+    assert.match(
+      await question(`${script} | ${IN_TERMINAL}`, /UNKNOWN/),
+      /The host reboots/,
+    );
+  }
 
   await cluster.qnetd.kill();
   await asks(/NO: without node1, 0 to 1 of 3 votes /);
