@@ -46,7 +46,8 @@ export async function parseContent(
     }
     saved = entry?.saved ?? saved;
     // A line that is cut short is what a power failure leaves: the state before it is the last one.
-    if (line.endsWith("}")) isStale = entry?.saved === undefined;
+    if (entry !== undefined || !isCutShort(line))
+      isStale = entry?.saved === undefined;
   }
   return { events: newest.events(), saved, damaged, isStale };
 }
@@ -82,10 +83,20 @@ function parseLine(
 
 /** An estimate of the memory that it takes once it is parsed. */
 function parsedBytes(json: string): number {
-  let bytes = json.length;
-  const opening = /[{[]/g;
-  while (opening.test(json)) bytes += BYTES_PER_OBJECT;
-  return bytes;
+  return json.length + BYTES_PER_OBJECT * occurrences(/[{[]/g, json);
+}
+
+function isCutShort(line: string): boolean {
+  return (
+    !line.endsWith("}") || occurrences(/{/g, line) !== occurrences(/}/g, line)
+  );
+}
+
+/** Without collecting them, as `match` would. */
+function occurrences(pattern: RegExp, text: string): number {
+  let count = 0;
+  while (pattern.test(text)) count += 1;
+  return count;
 }
 
 interface NewestEvents {

@@ -136,6 +136,21 @@ test("a damaged event is skipped and logged, and its neighbours are kept", async
   await journal.close();
 });
 
+test("wherever a power failure cuts the last line, the state before it is the last sign of life", async (context) => {
+  const path = join(folder(context), "journal");
+  const last = '{"saved":{"a":{},"b":{}}}';
+  for (let length = 0; length < last.length; length += 1) {
+    writeFileSync(
+      path,
+      [HEADER, '{"saved":1}', last.slice(0, length)].join("\n"),
+    );
+    const journal = openAt(path);
+    assert.equal(await journal.restored, 1);
+    assert.equal(journal.wasStale(), false, last.slice(0, length));
+    await journal.close();
+  }
+});
+
 test("if the last line is whole but unreadable, the state before it is known to be stale", async (context) => {
   const path = join(folder(context), "journal");
   const nested = `{"saved":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
