@@ -74,6 +74,8 @@ export interface Alert extends Subject {
   readonly life?: string | undefined;
   /** The part of the description that is written once, at the beginning. */
   readonly details?: string | undefined;
+  /** Those of `peers` that have come back while others are still away. */
+  readonly returnedIds?: readonly number[] | undefined;
   /** Set once an Alertmanager has accepted it. It resolves with these labels even if cluster or node are renamed. */
   readonly acceptedLabels?: Labels | undefined;
   readonly isForAlertmanagers: boolean;
@@ -94,6 +96,14 @@ export type Condition =
 /** "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5" */
 export function keyOf({ name, peers }: Subject): string {
   return [name, ...peers.map(({ nodeId }) => nodeId)].join("/");
+}
+
+/** The nodes that it is still about. */
+export function awaitedPeers({
+  peers,
+  returnedIds = [],
+}: Alert): readonly Peer[] {
+  return peers.filter(({ nodeId }) => !returnedIds.includes(nodeId));
 }
 
 export function idleAlert({ name, peers }: Subject, now: Instant): Alert {

@@ -102,6 +102,7 @@ function updateAlert(observation: Observation, situation: Situation): Alert {
   const next: Alert = {
     ...alert,
     peers: isOpen(known) ? known.peers : observation.peers,
+    returnedIds: observation.returnedIds,
     phase,
     coveredBy,
     // Whoever was told that it fires has to be told that it is resolved.

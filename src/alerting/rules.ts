@@ -6,6 +6,7 @@ import { hasFlag } from "../quorum/flags.ts";
 import {
   type Alert,
   type AlertName,
+  awaitedPeers,
   type Condition,
   isOpen,
   keyOf,
@@ -41,6 +42,7 @@ export interface Observation extends Subject {
   /** An event that only this node knows about: it reports each one to webhooks. */
   readonly isOwnEvent?: boolean;
   readonly details?: string | undefined;
+  readonly returnedIds?: Alert["returnedIds"];
   readonly coveredBy?: Alert["coveredBy"];
 }
 
@@ -160,10 +162,28 @@ function peerVanished(situation: Situation): readonly Observation[] {
   );
   const hasBegun = vanished.length > 0 && quorum?.quorate === true;
   return lastPerSubject([
-    ...known.map(({ peers }) => observation(peers)),
+    ...known.map((alert) => ({
+      ...observation(alert.peers),
+      ...followReturns(alert, quorum),
+    })),
     ...partners.map((node) => observation([peerOf(node)])),
     ...(hasBegun ? [observation(vanished, now)] : []),
   ]);
+}
+
+/** If a node comes back before the others, its next absence is an incident of its own. */
+function followReturns(
+  alert: Alert,
+  quorum: Current | undefined,
+): Pick<Observation, "condition" | "returnedIds"> {
+  const awaited = awaitedPeers(alert);
+  const condition = absenceOf(awaited, quorum);
+  const back = awaited
+    .filter((peer) => absenceOf([peer], quorum) === "gone")
+    .map(({ nodeId }) => nodeId);
+  if (condition !== "present" || back.length === 0)
+    return { condition, returnedIds: alert.returnedIds };
+  return { condition, returnedIds: [...(alert.returnedIds ?? []), ...back] };
 }
 
 /** A node that stays away, unless it has been reported as vanished. */
@@ -172,7 +192,7 @@ function nodeLost(situation: Situation): readonly Observation[] {
   const name = "CorosyncNodeLost";
   const reportedIds = alerts
     .filter((alert) => alert.name === "CorosyncPeerVanished" && isOpen(alert))
-    .flatMap(({ peers }) => peers.map(({ nodeId }) => nodeId));
+    .flatMap((alert) => awaitedPeers(alert).map(({ nodeId }) => nodeId));
   const isUnreported = ({ nodeId }: { readonly nodeId: number }) =>
     !reportedIds.includes(nodeId);
   const known = alerts.filter(

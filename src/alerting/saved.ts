@@ -39,6 +39,7 @@ const savedAlertSchema = v.object({
   openedAtMs: v.optional(timeSchema),
   peers: v.optional(v.array(v.object({ nodeId: count, nodeName: v.string() }))),
   isForWebhooks: v.optional(v.boolean()),
+  returnedIds: v.optional(v.array(count)),
   coveredBy: v.optional(v.picklist(["reset", "peers"])),
 });
 
@@ -88,6 +89,7 @@ function saveAlert(alert: Alert): SavedAlert {
     isPending: alert.phase.kind === "pending",
     openedAtMs: alert.openedAtMs,
     peers: alert.peers,
+    returnedIds: alert.returnedIds,
     isForWebhooks: alert.isForWebhooks,
     coveredBy: alert.coveredBy,
   };
@@ -154,6 +156,7 @@ function restoreAlert(
     life,
     details,
     isForWebhooks: saved.isForWebhooks ?? false,
+    returnedIds: saved.returnedIds,
     coveredBy: saved.coveredBy,
   };
 }

@@ -9,7 +9,12 @@ import { identity } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import { dateText } from "../text.ts";
 import { explainMissing, explainReset } from "../why/alone.ts";
-import type { Alert, AlertName, Labels } from "./alert.ts";
+import {
+  type Alert,
+  type AlertName,
+  awaitedPeers,
+  type Labels,
+} from "./alert.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 
 /** What the text of an alert is derived from. */
@@ -94,14 +99,14 @@ export function nodeLabels(
 }
 
 export function textOf(alert: Alert, facts: Facts): Alert["text"] {
-  const { name, phase, peers } = alert;
+  const { name, phase } = alert;
   if (phase.kind === "idle" || phase.kind === "pending") return undefined;
   const labels = alert.acceptedLabels ?? labelsOf(alert, facts);
   if (labels === undefined) return undefined;
   const names = {
     self: selfOf(labels),
     peers: listNodes(
-      peers.map(({ nodeName }) => nodeName),
+      awaitedPeers(alert).map(({ nodeName }) => nodeName),
       facts.state,
     ),
   };

@@ -26,7 +26,11 @@ export interface HttpRequest {
   readonly timeoutMs?: number | undefined;
   /** Read the whole body, and fail if it is larger. Default: read only its first chunk. */
   readonly maxBytes?: number | undefined;
+  /** Do not wait for the body at all. */
+  readonly ignoresBody?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
+  /** Called when the request has left this host: it may arrive from then on, even if no response does. */
+  readonly onSent?: (() => void) | undefined;
 }
 
 export interface HttpResponse {
@@ -87,7 +91,9 @@ export function createClient(source: ClientSource): Send {
     const secureContext = async () => context ?? (await updateContext());
     try {
       const response = await send(request, client, secureContext);
-      if (!isSuccess(response)) void reload();
+      // The login page of a proxy can have status 200.
+      if (!isSuccess(response) || /html/i.test(response.contentType))
+        void reload();
       return response;
     } catch (error) {
       void reload();
@@ -117,8 +123,9 @@ async function send(
       route,
       body,
       signal,
+      onSent: request.onSent,
     });
-    return readResponse(response, request.maxBytes);
+    return readResponse(response, request);
   });
 }
 
@@ -186,12 +193,13 @@ function withoutLogin(url: URL): URL {
 
 async function readResponse(
   response: IncomingMessage,
-  maxBytes: number | undefined,
+  { maxBytes, ignoresBody = false }: HttpRequest,
 ): Promise<HttpResponse> {
+  if (ignoresBody) response.destroy();
   const { statusCode = 0, headers } = response;
   return {
     status: statusCode,
-    text: await readBody(response, maxBytes),
+    text: ignoresBody ? "" : await readBody(response, maxBytes),
     contentType: headers["content-type"] ?? "",
     date: headers.date,
     retryAfterMs: retryAfterMs(headers["retry-after"], headers.date),

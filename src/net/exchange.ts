@@ -22,6 +22,7 @@ export interface Exchange {
   readonly route: Route | undefined;
   readonly body: string | undefined;
   readonly signal: AbortSignal;
+  readonly onSent: (() => void) | undefined;
 }
 
 /** By default Node.js 18 tries only the first address of a name, which can be an unreachable IPv6 address. */
@@ -45,15 +46,15 @@ export async function exchange(what: Exchange): Promise<IncomingMessage> {
     secureContext: isTls ? await secureContext() : undefined,
   };
   if (proxy === undefined || route !== undefined) {
-    return request(url, { ...options, ...route }, body);
+    return request(url, { ...options, ...route }, what);
   }
   if (isTls) {
     const socket = await openTunnel(proxy, url, signal);
-    return request(url, { ...options, socket }, body);
+    return request(url, { ...options, socket }, what);
   }
   const headers = { ...options.headers, ...proxy.headers, Host: url.host };
   const path = url.origin + url.pathname + url.search;
-  return request(new URL(proxy.origin), { ...options, path, headers }, body);
+  return request(new URL(proxy.origin), { ...options, path, headers }, what);
 }
 
 function openTunnel(
@@ -83,7 +84,7 @@ function openTunnel(
 async function request(
   url: URL,
   options: RequestOptions & ConnectionOptions,
-  body: string | undefined,
+  { body, signal, onSent }: Exchange,
 ): Promise<IncomingMessage> {
   // Loaded only for TLS, because it takes memory.
   const protocol =
@@ -92,6 +93,9 @@ async function request(
     protocol
       .request(url, { ...options, ...connection }, resolve)
       .on("error", reject)
+      .on("finish", () => {
+        if (!signal.aborted) onSent?.();
+      })
       // Without this listener, status 101 ends the request with neither a response nor an error.
       .on("upgrade", (_response, socket) => {
         socket.destroy();

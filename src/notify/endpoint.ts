@@ -32,7 +32,7 @@ export type Outcome =
       readonly retryAfterMs: number;
     };
 
-type Request = Pick<HttpRequest, "method" | "body">;
+type Request = Pick<HttpRequest, "method" | "body" | "onSent">;
 
 export interface EndpointClient {
   /** Never rejects. */
@@ -62,10 +62,11 @@ export function connectEndpoint(
 
   async function attempt(request: Request): Promise<Outcome> {
     const used = endpoint;
-    const outcome = await send({ ...request, url: used.url }).then(
-      outcomeOf,
-      failureOf,
-    );
+    const outcome = await send({
+      ...request,
+      url: used.url,
+      ignoresBody: true,
+    }).then(outcomeOf, failureOf);
     if (outcome.kind !== "accepted") reloading.start();
     if (outcome.kind !== "rejected") return outcome;
     // A page must not be lost because a token was renewed since the last one.

@@ -40,6 +40,8 @@ const resolvedSchema = v.object({
 export const outboxSchema = v.object({
   /** Open alerts that have been sent. */
   announced: v.fallback(v.array(announcedSchema), []),
+  /** The keys of open alerts that may have arrived, although no response has confirmed it. */
+  attempted: v.fallback(v.array(v.string()), []),
   /** Still to be sent, oldest first. */
   resolved: v.fallback(
     v.pipe(v.array(resolvedSchema), v.maxLength(MAX_RESOLVED)),
@@ -55,7 +57,11 @@ export interface Message extends Notification {
   readonly key: string;
 }
 
-export const emptyOutbox: Outbox = { announced: [], resolved: [] };
+export const emptyOutbox: Outbox = {
+  announced: [],
+  attempted: [],
+  resolved: [],
+};
 
 /** The most urgent first. */
 export function dueMessages(
@@ -92,17 +98,26 @@ function announcementOf(
   );
 }
 
+export function markAttempted(outbox: Outbox, { key }: Message): Outbox {
+  return { ...outbox, attempted: [...new Set([...outbox.attempted, key])] };
+}
+
 /** Records that a message needs no further attempt. */
 export function markDone(
-  { announced, resolved }: Outbox,
+  { announced, attempted, resolved }: Outbox,
   message: Message,
 ): Outbox {
   const { key, startsAtMs, endsAtMs, labels } = message;
   if (endsAtMs !== undefined) {
-    return { announced, resolved: resolved.filter((each) => each !== message) };
+    return {
+      announced,
+      attempted,
+      resolved: resolved.filter((each) => each !== message),
+    };
   }
   return {
     announced: [...without(key, announced), { key, startsAtMs, labels }],
+    attempted,
     // The end of an earlier incident would now be taken for the end of this one.
     resolved: without(key, resolved),
   };
@@ -120,7 +135,9 @@ export function resolvedMessage(
   const announcement = announcementOf(alert, outbox);
   if (announcement !== undefined)
     return { ...announcement, annotations, endsAtMs };
-  if (!isForWebhooks || coveredBy !== undefined) return undefined;
+  const isCovered =
+    coveredBy !== undefined && !outbox.attempted.includes(keyOf(alert));
+  if (!isForWebhooks || isCovered) return undefined;
   const description = `${LATE} ${annotations.description}`;
   return {
     key: keyOf(alert),
@@ -143,7 +160,8 @@ export function prune(outbox: Outbox, alerts: readonly Alert[]): Outbox {
   const announced = outbox.announced.filter(({ key }) =>
     openKeys.includes(key),
   );
-  return { ...outbox, announced };
+  const attempted = outbox.attempted.filter((key) => openKeys.includes(key));
+  return { ...outbox, announced, attempted };
 }
 
 function without<Entry extends { readonly key: string }>(

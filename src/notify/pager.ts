@@ -118,14 +118,14 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
     saved: () => ({
       ...savePaging(paging),
       webhooks: Object.fromEntries(
-        webhooks.map(({ name, saved }) => [name, saved()]),
+        webhooks.map(({ id, saved }) => [id, saved()]),
       ),
     }),
     restore(saved, options) {
       const restored = restorePager(saved, options, now());
       paging = restored.paging;
       for (const each of webhooks)
-        each.restore(restored.outboxes.get(each.name) ?? emptyOutbox);
+        each.restore(restored.outboxes.get(each.id) ?? emptyOutbox);
     },
     alertmanagers: () => alertmanagers.map((each) => each.details()),
     receivers: () => receivers.map((each) => each.status()),

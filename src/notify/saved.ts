@@ -7,7 +7,7 @@ import type { Instant } from "../quorum/corosync-event.ts";
 import { type Outbox, outboxSchema } from "./outbox.ts";
 
 export interface SavedPager extends SavedPaging {
-  /** By name of the webhook. */
+  /** By `id` of the webhook. */
   readonly webhooks: Readonly<Record<string, Outbox>>;
 }
 
@@ -25,7 +25,7 @@ const webhooksSchema = v.fallback(
   v.object({
     webhooks: v.record(
       v.string(),
-      v.fallback(outboxSchema, { announced: [], resolved: [] }),
+      v.fallback(outboxSchema, { announced: [], attempted: [], resolved: [] }),
     ),
   }),
   { webhooks: {} },

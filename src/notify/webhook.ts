@@ -1,4 +1,5 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
+import { createHash } from "node:crypto";
 import type { Alert, Notification } from "../alerting/alert.ts";
 import type { WebhookConfig } from "../config/webhook-config.ts";
 import { connectEndpoint, LONGEST_RETRY_MS, type Outcome } from "./endpoint.ts";
@@ -6,6 +7,7 @@ import {
   dueMessages,
   emptyOutbox,
   enqueue,
+  markAttempted,
   markDone,
   type Message,
   type Outbox,
@@ -22,7 +24,8 @@ const WAIT_FOR_DETAILS_MS = 100;
 const TEST_MS = 30_000;
 
 export interface Webhook extends Receiver {
-  readonly name: string;
+  /** Identifies it in the journal, wherever it is listed. Too short to reveal its URL. */
+  readonly id: string;
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (
     alerts: readonly Alert[],
@@ -95,7 +98,10 @@ export function startWebhook(
     message: Message,
     { failures }: Delivery,
   ): Promise<void> {
-    const outcome = await post(message);
+    const outcome = await post(message, () => {
+      outbox = markAttempted(outbox, message);
+      onChange();
+    });
     if (outcome.kind === "failed") {
       notBeforeMs = Math.max(
         notBeforeMs,
@@ -111,9 +117,12 @@ export function startWebhook(
     scheduleNew();
   }
 
-  function post(notification: Notification): Promise<Outcome> {
+  function post(
+    notification: Notification,
+    onSent?: () => void,
+  ): Promise<Outcome> {
     const body = webhookBody(notification, generatorUrl());
-    return endpoint.request({ method: "POST", body });
+    return endpoint.request({ method: "POST", body, onSent });
   }
 
   function endTest(timer: NodeJS.Timeout, message: ResolvedMessage): void {
@@ -124,7 +133,7 @@ export function startWebhook(
   }
 
   return {
-    name: config.name,
+    id: createHash("sha256").update(config.url).digest("hex").slice(0, 4),
     update(latest, resolved) {
       alerts = latest;
       for (const alert of resolved) queue(resolvedMessage(outbox, alert));

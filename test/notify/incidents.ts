@@ -129,6 +129,27 @@ export const incidents: readonly Incident[] = [
     expected: firedAndResolved([1, 2], "CorosyncNodeLost node4"),
   },
   {
+    name: "two nodes lose power; one comes back, and is later shut down for 10 minutes",
+    nodes: 5,
+    steps: [
+      "off 4 5",
+      "wait 15",
+      "boot 4",
+      "wait 15",
+      "shutdown 4",
+      "wait 300",
+      "restart 1",
+      "wait 315",
+      "boot 5",
+      UNTIL_RESOLVED,
+    ],
+    expected: [
+      ...firedAndResolved([1, 2], `${VANISHED} node4, node5`),
+      ...from([4, 5], RESET),
+      ...from([1, 2], "firing CorosyncNodeLost node4"),
+    ],
+  },
+  {
     name: "the quorum device does not vote for 10 minutes",
     nodes: 2,
     mode: "qdevice",

@@ -160,6 +160,60 @@ test("a timeout is retried, with headers, proxy and the URL's login; send_resolv
   assert.equal(webhook.status().pending, 0);
 });
 
+test("a page whose response was lost is resolved, even if other nodes report the incident too", async (t) => {
+  let isAnswering = false;
+  using receiver = await startRecorder("127.0.0.1", (_request, response) => {
+    if (isAnswering) response.end();
+    else response.destroy();
+  });
+  const webhook = await webhookOf(t, folderOf(t), `url: "${receiver.url}"`);
+  const alert = {
+    ...firingAlert("CorosyncQuorumLost"),
+    coveredBy: "peers",
+  } as const;
+  webhook.update([alert], []);
+  await until("an attempt has failed", () => webhook.status().failed > 0);
+  webhook.update([], [resolved(alert, Date.now())]);
+  isAnswering = true;
+  await until("it is done", () => webhook.status().pending === 0);
+  assert.match(receiver.requests.at(-1)?.body ?? "", /"status":"resolved"/);
+});
+
+test("a page that never left is not resolved if other nodes report the incident", async (t) => {
+  const closed = await startRecorder();
+  closed[Symbol.dispose]();
+  const webhook = await webhookOf(t, folderOf(t), `url: "${closed.url}"`);
+  const alert = {
+    ...firingAlert("CorosyncQuorumLost"),
+    coveredBy: "peers",
+  } as const;
+  webhook.update([alert], []);
+  await until("an attempt has failed", () => webhook.status().failed > 0);
+  webhook.update([], [resolved(alert, Date.now())]);
+  assert.equal(webhook.status().pending, 0);
+});
+
+test("status 200 delivers a page, even if its body never comes", async (t) => {
+  using receiver = await startRecorder("127.0.0.1", (_request, response) =>
+    response.flushHeaders(),
+  );
+  const webhook = await webhookOf(t, folderOf(t), `url: "${receiver.url}"`);
+  webhook.update([firingAlert("CorosyncQuorumLost")], []);
+  await until(
+    "a result",
+    () => webhook.status().sent + webhook.status().failed > 0,
+  );
+  assert.equal(webhook.status().failed, 0);
+});
+
+test("another topic on the same host does not inherit what was delivered", async (t) => {
+  const idOf = async (topic: string) =>
+    (await webhookOf(t, folderOf(t), `url: "https://push.example/${topic}"`))
+      .id;
+  assert.equal(await idOf("first"), await idOf("first"));
+  assert.notEqual(await idOf("first"), await idOf("second"));
+});
+
 test("receivers are named by their host, and a URL in both flag and file is one receiver", async (t) => {
   const url = "https://s3cret:s3cret@push.example/s3cret?s3cret";
   const config = await configOf(
