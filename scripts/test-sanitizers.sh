@@ -15,4 +15,4 @@ TEST_PRELOAD=$preload ADDON_DIRECTORY=native/build/Debug TEST_ROUNDS=2 \
   ASAN_OPTIONS=malloc_context_size=3:exitcode=99:intercept_tls_get_addr=0 \
   UBSAN_OPTIONS=print_stacktrace=1:halt_on_error=1:exitcode=98 \
   LSAN_OPTIONS=suppressions=$suppressions:print_suppressions=0 \
-  node --import tsx --test test/native/*.test.ts test/corosync/watch.test.ts
+  node --import tsx --test test/native/*.test.ts test/corosync/watch.test.ts test/corosync/versions.test.ts
