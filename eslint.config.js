@@ -1,7 +1,59 @@
-// Strict types, and the borders of src/: quorum/ and why/ are pure, and only exporter.ts and main.ts put the parts together.
+// Strict types, and the borders between the parts of src/.
+import { readdirSync } from "node:fs";
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
 import tseslint from "typescript-eslint";
+
+/** A part imports only from the rows below its own, so there are no cycles. docs/architecture.md describes the parts. */
+const layers = [
+  ["main.ts"],
+  ["exporter-command.ts", "qnetd/"],
+  ["exporter.ts", "service.ts", "commands/"],
+  ["http/", "doctor/", "help/", "syslog/", "systemd.ts"],
+  ["notify/", "cluster/", "web/", "metrics/", "status-document.ts"],
+  ["alerting/", "net/", "journal/", "corosync/", "store.ts"],
+  ["why/", "log.ts"],
+  ["api/", "config/", "clock.ts"],
+  ["quorum/"],
+  ["text.ts", "background.ts"],
+];
+
+/** Values in, values out: no files, no network, no timers. */
+const pureParts = ["alerting/", "why/", "api/", "quorum/", "text.ts"];
+
+for (const name of readdirSync(new URL("src", import.meta.url))) {
+  const part = name.endsWith(".ts") ? name : `${name}/`;
+  if (name !== "tsconfig.json" && !layers.flat().includes(part)) {
+    throw new Error(`Add src/${part} to the layers in eslint.config.js`);
+  }
+}
+
+function borders(part, below) {
+  const isFolder = part.endsWith("/");
+  const isPure = pureParts.includes(part);
+  const allowed = below.filter((each) => !isPure || pureParts.includes(each));
+  const toOtherPart = isFolder ? "\\.\\./" : "\\./";
+  const upward = {
+    regex: `^${toOtherPart}(?!${[...allowed, "$"].join("|")})`,
+    message: `${part} may only import ${allowed.join(", ") || "libraries"}.`,
+  };
+  const impure = {
+    regex: "^(?!\\.|valibot$|node:util$)",
+    message: `${part} is pure.`,
+  };
+  return {
+    files: [isFolder ? `src/${part}*.ts` : `src/${part}`],
+    rules: {
+      "no-restricted-imports": [
+        "error",
+        { patterns: isPure ? [upward, impure] : [upward] },
+      ],
+      "no-restricted-globals": isPure
+        ? ["error", "process", "setTimeout", "setInterval", "fetch"]
+        : "off",
+    },
+  };
+}
 
 export default defineConfig(
   { ignores: ["dist/", "**/build/", "**/*.js"] },
@@ -30,8 +82,14 @@ export default defineConfig(
   {
     files: ["src/**/*.ts"],
     rules: {
+      "@typescript-eslint/explicit-module-boundary-types": "error",
       "no-restricted-syntax": [
         "error",
+        {
+          selector:
+            "TSTypeAliasDeclaration TSTypeReference[typeName.name=ReturnType]",
+          message: "Declare the type, so that a reader finds it.",
+        },
         {
           selector:
             "MemberExpression[property.name=/^to(Sorted|Reversed|Spliced)$/]",
@@ -40,55 +98,9 @@ export default defineConfig(
       ],
     },
   },
-  {
-    files: ["src/quorum/*.ts"],
-    rules: {
-      "no-restricted-imports": [
-        "error",
-        {
-          patterns: [
-            {
-              regex: "^(?!\\./)",
-              message: "quorum/ is pure: values in, values out.",
-            },
-          ],
-        },
-      ],
-    },
-  },
-  {
-    files: ["src/why/*.ts"],
-    rules: {
-      "no-restricted-imports": [
-        "error",
-        {
-          patterns: [
-            {
-              regex: "^(?!\\./|\\.\\./quorum/)",
-              message: "why/ is pure: journals in, incidents out.",
-            },
-          ],
-        },
-      ],
-    },
-  },
-  {
-    files: ["src/*/*.ts"],
-    ignores: ["src/quorum/*.ts", "src/why/*.ts"],
-    rules: {
-      "no-restricted-imports": [
-        "error",
-        {
-          patterns: [
-            {
-              regex: "^\\.\\./(exporter|main)\\.ts$",
-              message: "Only these two know the other parts.",
-            },
-          ],
-        },
-      ],
-    },
-  },
+  layers.flatMap((parts, index) =>
+    parts.map((part) => borders(part, layers.slice(index + 1).flat())),
+  ),
   {
     // node:test's functions return promises that the runner awaits.
     files: ["test/**/*.ts"],

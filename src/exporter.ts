@@ -5,7 +5,7 @@ import { watchCorosync } from "./corosync/watch.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import { type Server, startServer } from "./http/server.ts";
 import { addTestAlert } from "./http/test-alert.ts";
-import { statusDocument, whyUnknown } from "./api/status-document.ts";
+import { statusDocument, whyUnknown } from "./status-document.ts";
 import type { Journal } from "./journal/journal.ts";
 import { parseSavedState } from "./journal/saved-state.ts";
 import { type Log, logChange } from "./log.ts";

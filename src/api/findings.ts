@@ -1,5 +1,6 @@
 // The findings in a status, from an exporter of any version.
-import { type FindingCode, RELOAD_REFUSED } from "../quorum/explain.ts";
+import type { FindingCode } from "../quorum/explain.ts";
+import { RELOAD_REFUSED } from "../quorum/quorum-findings.ts";
 import type { Finding } from "../quorum/finding.ts";
 import type { StatusDocument } from "./status.ts";
 

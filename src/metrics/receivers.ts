@@ -35,7 +35,7 @@ function perReceiver(
   return {
     labelNames: ["kind", "receiver"],
     read: ({ sources }) =>
-      (sources.receivers?.() ?? []).map((status) => ({
+      sources.receivers().map((status) => ({
         labels: { kind: status.kind, receiver: status.name },
         value: valueOf(status),
       })),

@@ -12,7 +12,7 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly now: () => Instant;
   readonly journalErrors: () => number;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
-  readonly receivers?: () => readonly ReceiverStatus[];
+  readonly receivers: () => readonly ReceiverStatus[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
   readonly build: { readonly version: string; readonly revision: string };

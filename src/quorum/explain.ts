@@ -13,8 +13,6 @@ import { type QuorumFindingCode, quorumFindings } from "./quorum-findings.ts";
 import { type RingFindingCode, ringFindings } from "./ring-findings.ts";
 import type { State } from "./state.ts";
 
-export { RELOAD_REFUSED } from "./quorum-findings.ts";
-
 /** The codes in `findings` of the status document. They are part of the API. */
 export type FindingCode = QuorumFindingCode | RingFindingCode | "node-missing";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
-import { statusDocument } from "../../src/api/status-document.ts";
+import { statusDocument } from "../../src/status-document.ts";
 import { changeLines } from "../../src/quorum/change.ts";
 import { at, healthy } from "../quorum/events.ts";
 import { serve } from "../http/serve.ts";
@@ -90,8 +90,15 @@ test("the status is as documented, with and without corosync", async (t) => {
 
 test("a status that was built from events is as documented", () => {
   const sources = {
-    ...{ version: "1.2.3", state: healthy, isRestored: true },
-    ...{ history: [], alertmanagers: [], problems: [] },
+    version: "1.2.3",
+    hostname: "node1",
+    state: healthy,
+    isRestored: true,
+    history: [],
+    alertmanagers: [],
+    receivers: [],
+    listeners: [],
+    problems: [],
   };
   assertMatches(statusDocument(sources, at(1500)), schemas["Status"]);
 });

@@ -15,6 +15,7 @@ export function metricsOf(
     now: () => at(ms),
     journalErrors: () => 0,
     alertmanagers: () => [],
+    receivers: () => [],
     missed: () => 0,
     build: { version: "1.2.3", revision: "abc" },
     ...sources,

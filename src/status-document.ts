@@ -1,29 +1,29 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
-import { explainFailure } from "../corosync/errors.ts";
-import { changeKinds, type RecordedChange } from "../quorum/change.ts";
+import { explainFailure } from "./corosync/errors.ts";
+import { changeKinds, type RecordedChange } from "./quorum/change.ts";
 import {
   type Current,
   current,
   currentStats,
   isMember,
   type SeenNode,
-} from "../quorum/current.ts";
-import { type ClusterConfig, totemSettings } from "../quorum/cluster-config.ts";
-import { DEAD, type Instant, LEAVING } from "../quorum/corosync-event.ts";
+} from "./quorum/current.ts";
+import { type ClusterConfig, totemSettings } from "./quorum/cluster-config.ts";
+import { DEAD, type Instant, LEAVING } from "./quorum/corosync-event.ts";
 import {
   type FindingCode,
   findings,
   missing,
   summary,
-} from "../quorum/explain.ts";
-import { judgeLinks } from "../quorum/degradation.ts";
-import { type Finding, findingText } from "../quorum/finding.ts";
-import { HISTORY_MS, lossRatio } from "../quorum/link-quality.ts";
-import { type Flag, flagBits, hasFlag } from "../quorum/flags.ts";
-import { identity, nodeName } from "../quorum/names.ts";
-import type { State } from "../quorum/state.ts";
-import { explainMissing } from "../why/alone.ts";
+} from "./quorum/explain.ts";
+import { judgeLinks } from "./quorum/degradation.ts";
+import { type Finding, findingText } from "./quorum/finding.ts";
+import { HISTORY_MS, lossRatio } from "./quorum/link-quality.ts";
+import { type Flag, flagBits, hasFlag } from "./quorum/flags.ts";
+import { identity, nodeName } from "./quorum/names.ts";
+import type { State } from "./quorum/state.ts";
+import { explainMissing } from "./why/alone.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
@@ -33,15 +33,7 @@ import type {
   StatusListener,
   StatusNode,
   StatusQuorum,
-} from "./status.ts";
-
-export type {
-  StatusConfig,
-  StatusDocument,
-  StatusLink,
-  StatusNode,
-  StatusQuorum,
-} from "./status.ts";
+} from "./api/status.ts";
 
 export interface StatusSources {
   readonly version: string;
@@ -51,9 +43,9 @@ export interface StatusSources {
   readonly history: readonly RecordedChange[];
   readonly alertmanagers: readonly AlertmanagerStatus[];
   readonly problems: readonly string[];
-  readonly hostname?: string;
-  readonly listeners?: readonly StatusListener[];
-  readonly receivers?: readonly ReceiverStatus[];
+  readonly hostname: string;
+  readonly listeners: readonly StatusListener[];
+  readonly receivers: readonly ReceiverStatus[];
 }
 
 export function statusDocument(
@@ -83,11 +75,11 @@ export function statusDocument(
     alertmanagers,
     problems,
     nodeId: state.infos[0]?.nodeId ?? state.config?.ownNodeId ?? null,
-    hostname: sources.hostname ?? "",
-    listeners: sources.listeners ?? [],
+    hostname: sources.hostname,
+    listeners: sources.listeners,
     eventKinds: changeKinds,
     findings: found,
-    receivers: sources.receivers ?? [],
+    receivers: sources.receivers,
   };
 }
 
