@@ -98,9 +98,12 @@ function membershipStuck(situation: Situation): Observation {
   const subject = { name: "CorosyncMembershipStuck", peers: [] } as const;
   const isStuck = quorum?.blockedSince !== undefined;
   const isFiring = alertOf(subject, situation)?.phase.kind === "firing";
+  // That page stays open for as long as membership is stuck, so a second one from this node would add nothing.
+  const loss = alertOf({ name: "CorosyncQuorumLost", peers: [] }, situation);
+  const hasPaged = loss !== undefined && isOpen(loss);
   return {
     ...subject,
-    beganAt: isStuck && !isFiring ? now : undefined,
+    beganAt: isStuck && !isFiring && !hasPaged ? now : undefined,
     condition: isStuck ? "present" : goneIfHealthy(quorum),
     isForAlertmanagers: true,
   };

@@ -223,6 +223,18 @@ test("stuck membership pages once within 40 s, and resolves", async () => {
   assert.equal(node.pager.missed(), 0);
 });
 
+test("a node that has paged for its quorum does not page again when its membership gets stuck", async () => {
+  using node = await Simulation.start();
+  await node.setMembers(ALONE);
+  await node.apply([nodelist(node.nowMs, ALL)]);
+  await node.pass(2 * MINUTE);
+  assert.equal(node.alertmanager.outcome(), "1 page, open");
+  assert.equal(
+    node.alertmanager.outcome("CorosyncMembershipStuck"),
+    "0 pages, ended",
+  );
+});
+
 test("an open alert in a journal of the first version is continued", async () => {
   using node = await Simulation.start();
   await node.setMembers(ALONE);
