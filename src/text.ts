@@ -25,3 +25,12 @@ export function printable(text: string): string {
     }),
   );
 }
+
+/** "a, b and c" */
+export function listText(
+  items: readonly string[],
+  conjunction: "and" | "or" = "and",
+): string {
+  if (items.length < 2) return items.join();
+  return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
+}

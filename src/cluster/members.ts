@@ -1,5 +1,6 @@
 // Sets of nodes.
 import type { StatusQuorum } from "../api/status.ts";
+import { listText } from "../text.ts";
 
 export function memberIds({ nodes }: StatusQuorum): readonly number[] {
   return nodes
@@ -12,9 +13,8 @@ export function listNames(
   nodes: readonly { readonly name: string }[],
   conjunction: "and" | "or" = "and",
 ): string {
-  const names = nodes.map(({ name }) => name);
-  const last = names.pop() ?? "";
-  return names.length === 0
-    ? last
-    : `${names.join(", ")} ${conjunction} ${last}`;
+  return listText(
+    nodes.map(({ name }) => name),
+    conjunction,
+  );
 }

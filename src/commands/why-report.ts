@@ -2,12 +2,12 @@
 import { explainFailures } from "../cluster/failure.ts";
 import type { Journals } from "../cluster/journals.ts";
 import { paragraph } from "../help/layout.ts";
-import { dateText } from "../text.ts";
+import { dateText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents.ts";
 import type { NameOf } from "../why/records.ts";
 import { affectsQuorum, type Question } from "../why/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text.ts";
-import { durationText, listText } from "../why/wording.ts";
+import { durationText } from "../why/wording.ts";
 import type { LogFacts } from "./why-log.ts";
 
 export interface Report {

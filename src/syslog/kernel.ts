@@ -21,6 +21,8 @@ const BOND_DOWN: EntryKind = {
 
 /** Some drivers report a link as down while they bring it up. */
 const BOOTING_MS = 120_000;
+const BURST_GAP_MS = 30_000;
+const MAX_BURSTS = 5;
 
 export function oomKills(
   entries: readonly Entry[],
@@ -36,7 +38,6 @@ export function oomKills(
   }));
 }
 
-/** Only the first loss of each interface, because a bad cable can cause thousands. */
 export function carrierLosses(
   entries: readonly Entry[],
   local: LogNode,
@@ -45,16 +46,26 @@ export function carrierLosses(
   const losses = [LINK_DOWN, BOND_DOWN]
     .flatMap((kind) => findAll(entries, kind))
     .filter(({ uptimeMs }) => uptimeMs > BOOTING_MS);
-  return ringInterfaces.flatMap((device) => {
-    const first = losses.find(({ fields }) => fields["device"] === device);
-    if (first === undefined) return [];
-    return {
+  return ringInterfaces.flatMap((device) =>
+    firstOfEachBurst(
+      losses.filter(({ fields }) => fields["device"] === device),
+    ).map((entry) => ({
       kind: "carrier-lost",
       nodeId: local.nodeId,
-      timeMs: first.timeMs,
+      timeMs: entry.timeMs,
       isCause: true,
       message: `${local.name} lost carrier on ${device}, which corosync uses.`,
-      quotes: [quote(first)],
-    };
-  });
+      quotes: [quote(entry)],
+    })),
+  );
+}
+
+/** A bad cable can cause thousands of entries. */
+function firstOfEachBurst(entries: readonly Entry[]): readonly Entry[] {
+  return entries
+    .filter(
+      ({ timeMs }, index) =>
+        timeMs - (entries[index - 1]?.timeMs ?? -Infinity) > BURST_GAP_MS,
+    )
+    .slice(0, MAX_BURSTS);
 }

@@ -2,6 +2,7 @@
 // only the newest events.
 import type { Cause } from "../api/incidents.ts";
 import { totemSettings } from "../quorum/cluster-config.ts";
+import { displayName, distinctName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import type { Fault } from "./fault.ts";
 import { findFaults } from "./faults.ts";
@@ -41,10 +42,16 @@ export function explainMissing(
 ): readonly string[] {
   if (missing.length === 0 || !areLinksRead(state, changes)) return [];
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  const listed = state.config?.nodes ?? [];
+  const missingIds = listed
+    .filter((node) => missing.includes(distinctName(node, listed)))
+    .map(({ nodeId }) => nodeId);
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
     (causesSeenFromOutside.includes(cause) &&
-      nodes.some((node) => missing.includes(nameOf(node))));
+      nodes.some(
+        (node) => missingIds.includes(node) || missing.includes(nameOf(node)),
+      ));
   return faultsIn(cluster)
     .filter((fault) => fault.endMs === Infinity && isRelevant(fault))
     .map((fault) => explainFault(fault, nameOf).message);
@@ -108,7 +115,11 @@ function ownRecords(state: State, changes: Journal, limit: number): OwnRecords {
     isTwoNode: isTwoNode(config?.quorum ?? {}),
   };
   const self = { nodeId: ownId, name: "This node" };
-  return { cluster, nameOf: nodeNames([self, ...nodes], cluster) };
+  const named = nodes.map(({ nodeId }) => ({
+    nodeId,
+    name: displayName(config, nodeId),
+  }));
+  return { cluster, nameOf: nodeNames([self, ...named], cluster) };
 }
 
 function currentView({

@@ -4,10 +4,11 @@ import {
   degradationSigns,
   type DegradedLink,
 } from "../quorum/change.ts";
+import { listText } from "../text.ts";
 import type { Degradation } from "./observations.ts";
 import { maxOf } from "./periods.ts";
 import type { NameOf } from "./records.ts";
-import { durationText, listText } from "./wording.ts";
+import { durationText } from "./wording.ts";
 
 export interface DegradationText {
   readonly message: string;

@@ -1,5 +1,6 @@
 // Faults and incidents as plain text, for the command, the status page and alerts.
 import type { Cause } from "../api/incidents.ts";
+import { listText } from "../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
@@ -7,12 +8,7 @@ import type { Incident } from "./incidents.ts";
 import { groupBy } from "./periods.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { LAST_SIGN_MS } from "./timers.ts";
-import {
-  FENCING_HISTORY,
-  listText,
-  type Subject,
-  wordings,
-} from "./wording.ts";
+import { FENCING_HISTORY, type Subject, wordings } from "./wording.ts";
 
 export interface ExplainedIncident {
   readonly startMs: number;
@@ -63,12 +59,10 @@ export function explainIncident(
     headline: headline(incident, nameOf),
     faults: faults.map((fault) => {
       // Somebody can also fence a node that failed long before.
-      const own = factsOf
-        .get(fault)
-        ?.map((fact) => ({
-          ...fact,
-          isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
-        }));
+      const own = factsOf.get(fault)?.map((fact) => ({
+        ...fact,
+        isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
+      }));
       return explainFault(fault, nameOf, own);
     }),
   };

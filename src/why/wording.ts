@@ -158,12 +158,6 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
     }),
   };
 
-/** "a, b and c" */
-export function listText(items: readonly string[]): string {
-  if (items.length < 2) return items.join();
-  return `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
-}
-
 export function durationText(ms: number): string {
   const seconds = ms / 1000;
   if (seconds < 1) return `${Math.round(ms)} ms`;

@@ -306,6 +306,14 @@ test("lost carrier below a ring's VLAN and bridge is evidence, in the words of e
   }
 });
 
+test("an earlier blip does not hide a later loss of carrier, and a burst counts once", async () => {
+  const log = [10, 11, 99].map((seconds) => ({
+    ...kernel("e1000e: eno1 NIC Link is Down"),
+    ...at(seconds),
+  }));
+  assert.equal((await messages(log, ON_VICTIM)).length, 2);
+});
+
 test("a whole bond counts; one of its ports, other interfaces and a booting host do not", async () => {
   const down = (device: string) =>
     kernel(`r8169 0000:01:00.0 ${device}: Link is Down`);
