@@ -12,7 +12,7 @@ sh scripts/bootstrap.sh monitoring
 sh scripts/check.sh >build/check.log 2>&1 &
 check=$!
 status=0
-others=$(find test -name '*.test.ts' ! -name '*.browser.test.ts' ! -path 'test/packaging/*' ! -path 'test/e2e/*')
+others=$(find test -name '*.test.ts' ! -name '*.browser.test.ts' ! -name '*.slow.test.ts' ! -path 'test/packaging/*' ! -path 'test/e2e/*')
 # shellcheck disable=SC2086 # a list of files
 node --import tsx --test --test-force-exit --test-timeout=240000 --test-concurrency=4 --test-reporter=spec \
   test/e2e/*.test.ts $others || status=1

@@ -22,7 +22,7 @@ export const ringRisks: readonly RingRisk[] = [
   },
   { code: "token-overdue", text: "the token is overdue", isInSummary: true },
   { code: "token-late", text: "the token was late" },
-  { code: "link-loss", text: "a link is losing packets" },
+  { code: "link-loss", text: "a link has been losing packets" },
   { code: "link-slow", text: "a link is slow" },
   { code: "retransmits", text: "messages are being retransmitted" },
 ];
@@ -52,7 +52,8 @@ export function isWorking(status: StatusDocument): boolean {
   return (
     quorum?.quorate === true &&
     quorum.blockedSince === null &&
-    !hasFinding(status, "token-lost")
+    !hasFinding(status, "token-lost") &&
+    !hasFinding(status, "quorum-pending")
   );
 }
 

@@ -91,6 +91,12 @@ function conclude(
       "critical",
       "the token is lost, and services are blocked",
     ),
+    onNodes(
+      views.filter(isPending),
+      "quorum-pending",
+      "critical",
+      "quorum is undecided",
+    ),
     differentMembers(views),
     noAnswer(nodes, quorate),
     deviceNotVoting(quorate),
@@ -124,7 +130,9 @@ function onNodes(
 }
 
 export function splitBrain(views: readonly View[]): Concluded {
-  const quorate = views.filter(({ quorum }) => quorum.quorate);
+  const quorate = views.filter(
+    (view) => view.quorum.quorate && !isPending(view),
+  );
   const isSplit = quorate.some((a) => quorate.some((b) => areApart(a, b)));
   if (!isSplit) return undefined;
   return {
@@ -201,4 +209,8 @@ function noMargin(quorate: readonly View[]): Concluded {
     severity: "warning",
     text: "the next failure stops the cluster",
   };
+}
+
+function isPending({ status }: View): boolean {
+  return hasFinding(status, "quorum-pending");
 }

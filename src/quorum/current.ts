@@ -16,6 +16,8 @@ import { type CurrentToken, describeToken } from "./token.ts";
 
 export interface Current {
   readonly quorate: boolean;
+  /** Too few votes so far in a sync. corosync declares the result at its end, which a quorum device can delay. */
+  readonly isQuorumPending: boolean;
   readonly expectedVotes: number;
   readonly highestExpectedVotes: number;
   readonly totalVotes: number;
@@ -68,6 +70,8 @@ export function current(state: State, now: Instant): Current | undefined {
   }
   return {
     quorate,
+    isQuorumPending:
+      quorate && isChanging(state) && !hasFlag(own.flags, "quorate"),
     expectedVotes: own.expectedVotes,
     highestExpectedVotes: own.highestExpected,
     totalVotes: own.totalVotes,
@@ -133,7 +137,9 @@ function currentToken(state: State, now: Instant): CurrentToken | undefined {
     token.sample !== undefined &&
     !isCmapSilent &&
     currentStats(state, now) !== undefined;
-  return isSampled && timers !== undefined
+  // A loss lasts until a sample or a new membership shows the token.
+  const isKnown = isSampled || token.loss !== undefined;
+  return isKnown && timers !== undefined
     ? describeToken(token, timers, now)
     : undefined;
 }

@@ -26,6 +26,8 @@ export function summary(quorum: Current): string {
   }
   if (quorum.token?.state === "lost")
     return "quorate, but services are blocked: the token is lost";
+  if (quorum.isQuorumPending)
+    return `quorum is undecided and services are blocked, ${votes} so far, ${neededVotes} needed`;
   if (quorum.unreachable.length > 0)
     return `quorate, but all links to ${quorum.unreachable.join(", ")} are down`;
   if (quorum.token?.state === "overdue")

@@ -1,7 +1,7 @@
 // What this node can tell about membership, votes and configuration. One function for each finding.
 import type { ClusterConfig } from "./cluster-config.ts";
 import type { CmapStats } from "./cmap-stats.ts";
-import type { Current } from "./current.ts";
+import { type Current, isMember } from "./current.ts";
 import type { Finding } from "./finding.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { listedVotes } from "./margin.ts";
@@ -11,6 +11,7 @@ import type { State } from "./state.ts";
 export type QuorumFindingCode =
   | "no-consensus"
   | "membership-stuck"
+  | "quorum-pending"
   | "node-unlisted"
   | "reload-refused"
   | "bound-to-loopback"
@@ -47,6 +48,7 @@ export function quorumFindings(
 ): readonly Finding<QuorumFindingCode>[] {
   return [
     noConsensus(facts) ?? membershipStuck(facts),
+    quorumPending(facts),
     nodeUnlisted(facts),
     reloadRefused(facts),
     boundToLoopback(facts),
@@ -83,6 +85,17 @@ function membershipStuck({ quorum }: Facts): Found {
   };
 }
 
+function quorumPending({ quorum }: Facts): Found {
+  if (!quorum.isQuorumPending) return undefined;
+  return {
+    code: "quorum-pending",
+    severity: "critical",
+    message:
+      "Membership is changing, and this node has too few votes so far. corosync reports the old quorum until the change is complete.",
+    nextSteps: [],
+  };
+}
+
 function nodeUnlisted({ state }: Facts): Found {
   if (!state.isUnlisted) return undefined;
   return {
@@ -103,7 +116,9 @@ function reloadRefused({ config }: Facts): Found {
   };
 }
 
-function boundToLoopback({ config }: Facts): Found {
+function boundToLoopback({ config, quorum }: Facts): Found {
+  // cmap can keep the first address after corosync has bound to the right one.
+  if (quorum.nodes.filter(isMember).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
   const loopback = config.boundAddresses?.find(
     (address) => address.startsWith("127.") || address === "::1",

@@ -129,7 +129,7 @@ function linkLoss(state: State, links: readonly JudgedLink[]): Found {
       state,
       worstFirst,
       ({ loss }) =>
-        `loses ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its pings`,
+        `lost ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its recent pings`,
     ),
     nextSteps: ["Check cables, switch ports and the load on that network."],
   };

@@ -9,6 +9,7 @@ import { marked } from "./tone.ts";
 export const runbookOfFinding: Readonly<Record<string, string | null>> = {
   "no-consensus": "CorosyncMembershipStuck",
   "membership-stuck": null,
+  "quorum-pending": null,
   "node-unlisted": "CorosyncConfigMismatch",
   "reload-refused": "CorosyncReloadFailed",
   "bound-to-loopback": null,

@@ -129,9 +129,14 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "token-back":
       endStall(replay, atMs);
       break;
-    case "token-late":
-      keep(replay, replay.nearMisses, { ...when, count: change.count });
+    case "token-late": {
+      // The report can come up to an hour later. Of several, only the start of the first is known.
+      const { count, gapSeconds } = change;
+      const endMs =
+        count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
+      keep(replay, replay.nearMisses, { ...when, endMs, count });
       break;
+    }
     case "corosync-lost":
       stopObserving(replay, atMs);
       break;

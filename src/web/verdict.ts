@@ -24,6 +24,7 @@ export function verdictOf(status: StatusDocument): Verdict {
   return (
     noQuorum(quorum) ??
     blocked(quorum) ??
+    undecided(status, quorum) ??
     inDoubt(status, quorum) ??
     atRisk(quorum) ??
     nodesMissing(quorum) ??
@@ -60,6 +61,19 @@ function blocked({ blockedSince, token }: StatusQuorum): Verdict | undefined {
     headline: "Cluster blocked",
     detail: `${reason}. corosync still reports quorum, but delivers no messages, so cluster services hang.`,
     help: "runbooks/CorosyncMembershipStuck",
+  };
+}
+
+function undecided(
+  status: StatusDocument,
+  quorum: StatusQuorum,
+): Verdict | undefined {
+  if (!hasFinding(status, "quorum-pending")) return undefined;
+  return {
+    tone: "bad",
+    headline: "Cluster blocked",
+    detail: `Membership is changing. So far this node sees ${votesText(quorum)}.`,
+    help: "runbooks/CorosyncQuorumLost",
   };
 }
 

@@ -133,10 +133,13 @@ function signsAtLoss(state: State): readonly string[] {
 test("lost pings are counted and named until ten minutes after the repair", async () => {
   const lossy = { seconds: 310, losesEvery: 10 };
   assert.equal(await lostPings(play(lossy)), 30);
-  assert.equal(said(play(lossy)), "Link 0 to node2 loses 10% of its pings.");
+  assert.equal(
+    said(play(lossy)),
+    "Link 0 to node2 lost 10% of its recent pings.",
+  );
   assert.equal(
     said(play({ seconds: 610, losesEvery: 50 })),
-    "Link 0 to node2 loses 2% of its pings.",
+    "Link 0 to node2 lost 2% of its recent pings.",
   );
   assert.equal(said(play(lossy, { seconds: 600 })), "");
 });

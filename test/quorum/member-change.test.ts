@@ -59,6 +59,25 @@ test("a sync that does not end blocks services, although there is quorum", () =>
   assert.equal(blockedSinceMs(later, 75_000), undefined);
 });
 
+test("a node with too few votes in a running sync is not shown as working, although no loss is counted yet", () => {
+  const { state } = run([nodelist(2000, [1]), poll(2500, [1])], healthy);
+  const shown = current(state, at(2500)) ?? assert.fail();
+  assert.match(summary(shown), /^quorum is undecided and services are blocked/);
+  assert.equal(state.counters.quorumLost, 0);
+});
+
+test("a lost token stays lost while cmap does not answer", () => {
+  const token = { ...healthy.token, loss: { seenAt: at(1000), gapMs: 3000 } };
+  const timers = { tokenTimeoutSeconds: 3, consensusTimeoutSeconds: 3.6 };
+  const state = {
+    ...healthy,
+    token,
+    config: { ...(healthy.config ?? assert.fail()), ...timers },
+    isCmapSilent: true,
+  };
+  assert.equal(current(state, at(1500))?.token?.state, "lost");
+});
+
 test("memberships that form without end block services, although corosync calls nothing back", () => {
   // Nodes 1 and 3 cannot reach each other, as measured: a change each 5 s, and once in a while a sync that ends.
   const state = watched(

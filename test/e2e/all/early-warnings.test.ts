@@ -107,6 +107,6 @@ test("loss, delay and a small MTU on a standby link are measured, each on its ow
   await cluster.node(3).impair({ lossRatio: 0.25 }, ["ring1"]);
   assert.match(
     await untilFound(exporter, "link-loss"),
-    /^Link 1 to node3 loses \d+% of its pings\.$/,
+    /^Link 1 to node3 lost \d+% of its recent pings\.$/,
   );
 });
