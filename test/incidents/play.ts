@@ -20,7 +20,8 @@ export async function play(incident: Incident, speed = 1): Promise<Outcome> {
   for (const step of incident.setup ?? []) {
     await perform({ cluster, exporters: [], monitoring: undefined }, step);
   }
-  await Promise.all(cluster.nodes.map((node) => node.boot()));
+  // One by one: on a busy host, corosync can crash if nodes with a quorum device all start at once.
+  for (const node of cluster.nodes) await node.boot();
   await cluster.untilComplete();
   const monitoring = await startMonitoring(cluster, speed, alertmanagers);
   const exporters = await startExporters(cluster, monitoring.flags);
