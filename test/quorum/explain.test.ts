@@ -188,8 +188,10 @@ test("for a node that cannot join, the authkey and a loopback address are named 
     said({ config: { nodes, isAuthenticated: true } }),
     /db4 never joined.*authkey/,
   );
+  const onLoopback = { boundAddresses: ["127.0.1.1"] };
+  assert.doesNotMatch(said({ config: onLoopback }), /loopback/);
   assert.match(
-    said({ config: { boundAddresses: ["127.0.1.1"] } }),
+    said({ config: onLoopback, members: [1] }),
     /loopback address 127\.0\.1\.1/,
   );
 });

@@ -72,7 +72,7 @@ test("a lost token stays lost while cmap does not answer", () => {
   const state = {
     ...healthy,
     token,
-    config: { ...(healthy.config ?? assert.fail()), ...timers },
+    config: { ...config(members), ...timers },
     isCmapSilent: true,
   };
   assert.equal(current(state, at(1500))?.token?.state, "lost");
