@@ -55,6 +55,10 @@ inhibit_rules:
         'source="rules"',
       ]
     equal: [alertname, cluster_name, node_name]
+  # A node that has paged for its quorum loss does not page again when membership gets stuck, and neither does the rule.
+  - source_matchers: ['alertname="CorosyncQuorumLost"', 'source="node"']
+    target_matchers: ['alertname="CorosyncMembershipStuck"', 'source="rules"']
+    equal: [cluster_name, node_name]
   # No pages for single nodes while the whole cluster is down or booting.
   - source_matchers: ['alertname="CorosyncClusterDown"']
     target_matchers:
