@@ -1,4 +1,4 @@
-// What a webhook gets in each incident of docs/webhooks.md. incidents.test.ts plays them in simulated time, play.ts on
+// What a webhook gets in each incident of docs/webhooks.md. incidents.slow.test.ts plays them in simulated time, play.ts on
 // real clusters.
 import type { Notification } from "../../lab/monitoring.ts";
 
