@@ -24,7 +24,7 @@ const WAIT_FOR_DETAILS_MS = 100;
 const TEST_MS = 30_000;
 
 export interface Webhook extends Receiver {
-  /** Identifies it in the journal, wherever it is listed. Too short to reveal its URL. */
+  /** Identifies it in the journal, wherever it is listed. */
   readonly id: string;
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (
@@ -133,7 +133,7 @@ export function startWebhook(
   }
 
   return {
-    id: createHash("sha256").update(config.url).digest("hex").slice(0, 4),
+    id: idOf(config.url),
     update(latest, resolved) {
       alerts = latest;
       for (const alert of resolved) queue(resolvedMessage(outbox, alert));
@@ -169,4 +169,10 @@ export function startWebhook(
       );
     },
   };
+}
+
+/** The digest is too short to reveal the secret part of the URL. */
+function idOf(url: string): string {
+  const digest = createHash("sha256").update(url).digest("hex");
+  return `${new URL(url).origin} ${digest.slice(0, 4)}`;
 }
