@@ -79,12 +79,10 @@ export const exporter: Section = {
 
 function forEachAlertmanager(value: (status: AlertmanagerStatus) => number) {
   return ({ sources }: Scrape): readonly Sample[] =>
-    sources
-      .alertmanagers()
-      .map((status) => ({
-        labels: { alertmanager: status.url },
-        value: value(status),
-      }));
+    sources.alertmanagers().map((status) => ({
+      labels: { alertmanager: status.url },
+      value: value(status),
+    }));
 }
 
 function openFds(): number | undefined {

@@ -145,7 +145,9 @@ function damage(body: string, seed: number): string {
   return body.replace(/^.+$/gm, (line) =>
     JSON.stringify(JSON.parse(line), (key, value: unknown) => {
       const next = choices.pop();
-      return key !== "" && next?.chance === 0 ? structuredClone(next.wrong) : value;
+      return key !== "" && next?.chance === 0
+        ? structuredClone(next.wrong)
+        : value;
     }),
   );
 }
