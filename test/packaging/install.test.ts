@@ -156,7 +156,9 @@ test("purge removes all files, the user and its access to corosync", async () =>
   await debian.run("apt-get purge -y votequorum-exporter");
   const left = await debian.run(`
     rm /etc/apt/*/votequorum-exporter.*
-    find /etc /run /usr /var -name '*votequorum-exporter*' -not -path '/var/*/apt/*'
+    # This may be a copy of a host that has built the image.
+    find /etc /run /usr /var -regex '/var/lib/\\(containers\\|containerd\\|docker\\)' -prune \\
+      -o -name '*votequorum-exporter*' -not -path '/var/*/apt/*' -print
     getent passwd votequorum-exporter || true
     corosync-cmapctl | grep ^uidgid || true`);
   assert.equal(left, "");
