@@ -104,6 +104,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   }
   if (start) {
     await Promise.all(nodes.map((node) => node.boot()));
+    if (qdevice !== false) await Promise.all(nodes.map(untilQdeviceRegistered));
     await untilComplete();
   }
   return {
@@ -123,6 +124,19 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
     end,
     [Symbol.asyncDispose]: end,
   };
+}
+
+/** On an overloaded host, corosync 3.1.7 sometimes exits while a cluster with a quorum device forms. No exporter runs yet. */
+async function untilQdeviceRegistered(node: ClusterNode): Promise<void> {
+  await until(`${node.name} has registered its quorum device`, async () => {
+    if (node.corosync.pid === undefined) {
+      console.error(
+        `Restarting corosync on ${node.name}: ${node.corosync.stderr.slice(-500)}`,
+      );
+      await node.corosync.start();
+    }
+    return (await node.quorumtool()).flags.includes("Qdevice");
+  });
 }
 
 async function createNode(
