@@ -15,7 +15,6 @@ import {
 export type StatusDocument = Parsed<typeof statusSchema>;
 export type StatusQuorum = Parsed<typeof quorumSchema>;
 export type StatusNode = Parsed<typeof nodeSchema>;
-export type StatusToken = Parsed<typeof tokenSchema>;
 export type StatusConfig = Parsed<typeof configSchema>;
 export type StatusLink = Parsed<typeof linkSchema>;
 export type StatusListener = Parsed<typeof listenerSchema>;
