@@ -328,7 +328,7 @@ groups:
       # Half the timeout: an idle ring holds the token for a fifth of it, and resending a lost token takes another
       # quarter, so a single lost packet stays below. 3 times: one or two can be a live migration or a switch failover.
       # A token that timed out counts at once, because only luck kept the members together.
-      # `for` gives the more specific alerts time to start.
+      # `for` gives the more specific alerts time to start. It also waits while a node has no quorum, which has paged.
       - alert: CorosyncTokenLate
         expr: |
           round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
@@ -341,6 +341,7 @@ groups:
               path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)
               or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
               or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
+              or min_over_time(votequorum_quorate[5m]) == 0
             )
             unless on (cluster_name) ALERTS{alertname="CorosyncTokenLate", alertstate="firing"}
           )
