@@ -10,6 +10,7 @@ import {
   type IncidentDocument,
   incidentsSchema,
 } from "../../../src/api/incidents.ts";
+import { statusSchema } from "../../../src/api/status.ts";
 
 async function incidentsOf({
   node,
@@ -57,7 +58,14 @@ test("udpu: a cable that is back before anybody is dropped has blocked the clust
     quorum: { two_node: 1 },
     totem: { transport: "udpu", token: 3000, consensus: 60_000 },
   });
-  await startExporters(cluster);
+  // A stall is dated back by up to a token timeout, and nothing is known of the time before an exporter started.
+  for (const exporter of await startExporters(cluster)) {
+    await until("it has watched for a token timeout", async () => {
+      const response = await exporter.get("/api/v1/status");
+      const { quorum } = v.parse(statusSchema, await response.json());
+      return (quorum?.observedSeconds ?? 0) > 3;
+    });
+  }
   const latest = async () => (await incidentsOf(cluster)).at(-1);
   await cluster.node(2).cut();
   await until(
