@@ -8,9 +8,9 @@ folder=${file%/packaging/*}
 case ${1-} in
   '' | -* | qnetd)
     # The services. Without these limits, Node.js uses three times the memory before it collects garbage, and keeps what
-    # it has freed.
+    # it has freed. The heap has room for the largest journal that src/journal/size.ts accepts.
     export MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=16384
-    set -- --optimize-for-size --max-semi-space-size=2 --max-old-space-size=48 --single-threaded-gc \
+    set -- --optimize-for-size --max-semi-space-size=2 --max-old-space-size=80 --single-threaded-gc \
       "$folder/dist/main.js" "$@"
     ;;
   *)

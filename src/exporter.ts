@@ -1,5 +1,4 @@
 // Connects the parts: corosync's events update the store; pager, journal and log subscribe to its changes.
-import * as v from "valibot";
 import type { Config } from "./config/config.ts";
 import { watchCorosync } from "./corosync/watch.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
@@ -7,7 +6,7 @@ import { type Server, startServer } from "./http/server.ts";
 import { addTestAlert } from "./http/test-alert.ts";
 import { statusDocument, whyUnknown } from "./status-document.ts";
 import type { Journal } from "./journal/journal.ts";
-import { parseSavedState } from "./journal/saved-state.ts";
+import { parseSavedState, savedParts } from "./journal/saved-state.ts";
 import { type Log, logChange } from "./log.ts";
 import { createMetrics } from "./metrics/metrics.ts";
 import { createClient } from "./net/client.ts";
@@ -29,12 +28,6 @@ interface Saved {
   readonly state: SavedState;
   readonly alert: SavedPager;
 }
-
-/** Each part is parsed by its owner. */
-const savedSchema = v.fallback(
-  v.object({ state: v.optional(v.unknown()), alert: v.optional(v.unknown()) }),
-  {},
-);
 
 /** By then an alert has been sent. */
 const LOG_DELAY_MS = 10;
@@ -105,7 +98,7 @@ export async function startExporter(
   );
   journal.restored.then(
     (restored) => {
-      const { alert, state } = v.parse(savedSchema, restored);
+      const { alert, state } = savedParts(restored);
       const options = { isStale: journal.wasStale() };
       pager.restore(alert, options);
       store.restore(parseSavedState(state, options));

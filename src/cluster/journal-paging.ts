@@ -1,5 +1,6 @@
 // Reads the whole journal of one exporter, page by page. An incident that is still going on can have begun at any time.
 import { eventListSchema, parseEvent } from "../api/events.ts";
+import { MAX_EVENTS } from "../journal/size.ts";
 import { isKnownChange, type RecordedEvent } from "../quorum/change.ts";
 import type { Journal } from "../why/records.ts";
 import { type Answer, ask } from "./ask.ts";
@@ -23,8 +24,6 @@ interface Range {
 }
 
 const PAGE_SIZE = 1000;
-/** What an exporter keeps. */
-const MAX_EVENTS = 10_000;
 const MAX_PAGES = 50;
 /** For all pages together. */
 const TIMEOUT_MS = 20_000;

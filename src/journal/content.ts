@@ -2,6 +2,14 @@
 import * as v from "valibot";
 import { parseEvent } from "../api/events.ts";
 import type { RecordedEvent } from "../quorum/change.ts";
+import {
+  MAX_BYTES,
+  MAX_EVENT_LENGTH,
+  MAX_EVENTS,
+  MAX_LINE_LENGTH,
+  occurrences,
+  parsedBytes,
+} from "./size.ts";
 
 /** One line: changes and the state after them. In one line, so that a crash cannot separate them. */
 export interface Entry {
@@ -17,12 +25,6 @@ export interface Content extends Entry {
   /** Whether there was a newer state than `saved`, which is lost. */
   readonly isStale: boolean;
 }
-
-/** Events that are kept, on disk and in memory: 2 of the 48 MiB in packaging/start.sh. The manual names this number. */
-export const MAX_EVENTS = 10_000;
-/** For a line, and for all events together. 10,000 events with the longest node names take less than half of it. */
-const MAX_BYTES = 10 * 1024 * 1024;
-const BYTES_PER_OBJECT = 64;
 
 const entrySchema = v.object({
   events: v.fallback(v.array(v.unknown()), []),
@@ -40,8 +42,8 @@ export async function parseContent(
     const entry = parseLine(line);
     if (entry === undefined) damaged += 1;
     for (const input of entry?.events ?? []) {
-      const event = parseEvent(input);
-      if (event.isValid) newest.add(event.value);
+      const event = parseSizedEvent(input);
+      if (event !== undefined) newest.add(event);
       else damaged += 1;
     }
     saved = entry?.saved ?? saved;
@@ -58,7 +60,7 @@ async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   for await (const chunk of chunks) {
     // Without splitting `line` again, which takes seconds for several MiB.
     const [end = "", ...starts] = chunk.split("\n");
-    if (line.length < MAX_BYTES) line += end;
+    if (line.length < MAX_LINE_LENGTH) line += end;
     for (const start of starts) {
       if (line !== "") yield line;
       line = start;
@@ -74,46 +76,52 @@ function parseLine(
   try {
     const entry = v.parse(entrySchema, JSON.parse(line));
     // It will be written again, which fails for values that are nested thousands of levels deep.
-    JSON.stringify(entry);
+    JSON.stringify(entry.saved);
     return entry;
   } catch {
     return undefined;
   }
 }
 
-/** An estimate of the memory that it takes once it is parsed. */
-function parsedBytes(json: string): number {
-  return json.length + BYTES_PER_OBJECT * occurrences(/[{[]/g, json);
+interface SizedEvent {
+  readonly event: RecordedEvent;
+  readonly bytes: number;
+}
+
+function parseSizedEvent(input: unknown): SizedEvent | undefined {
+  try {
+    const json = JSON.stringify(input);
+    if (json.length > MAX_EVENT_LENGTH) return undefined;
+    const parsed = parseEvent(input);
+    return parsed.isValid
+      ? { event: parsed.value, bytes: parsedBytes(json) }
+      : undefined;
+  } catch {
+    // Nested too deeply.
+    return undefined;
+  }
 }
 
 function isCutShort(line: string): boolean {
   return (
-    !line.endsWith("}") || occurrences(/{/g, line) !== occurrences(/}/g, line)
+    !line.endsWith("}") || occurrences("{", line) !== occurrences("}", line)
   );
 }
 
-/** Without collecting them, as `match` would. */
-function occurrences(pattern: RegExp, text: string): number {
-  let count = 0;
-  while (pattern.test(text)) count += 1;
-  return count;
-}
-
 interface NewestEvents {
-  readonly add: (event: RecordedEvent) => void;
+  readonly add: (event: SizedEvent) => void;
   readonly events: () => readonly RecordedEvent[];
 }
 
 function keepNewest(): NewestEvents {
-  const kept: { readonly event: RecordedEvent; readonly size: number }[] = [];
+  const kept: SizedEvent[] = [];
   let bytes = 0;
   return {
     add(event) {
-      const size = parsedBytes(JSON.stringify(event));
-      kept.push({ event, size });
-      bytes += size;
+      kept.push(event);
+      bytes += event.bytes;
       while (kept.length > MAX_EVENTS || bytes > MAX_BYTES) {
-        bytes -= kept.shift()?.size ?? 0;
+        bytes -= kept.shift()?.bytes ?? 0;
       }
     },
     events: () => kept.map(({ event }) => event),

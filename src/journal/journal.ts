@@ -14,7 +14,7 @@ import {
 } from "../quorum/change.ts";
 import type { Instant } from "../quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
-import { type Entry, MAX_EVENTS } from "./content.ts";
+import type { Entry } from "./content.ts";
 import {
   append,
   type Lock,
@@ -22,6 +22,7 @@ import {
   readJournal,
   replaceJournal,
 } from "./file.ts";
+import { MAX_EVENTS } from "./size.ts";
 
 export interface Journal {
   /**

@@ -2,6 +2,36 @@
 import * as v from "valibot";
 import { amount, count } from "../api/schema.ts";
 import type { SavedState } from "../quorum/state.ts";
+import { MAX_STATE_BYTES, parsedBytes } from "./size.ts";
+
+/** Each part is parsed by its owner. */
+export interface SavedParts {
+  readonly state?: unknown;
+  readonly alert?: unknown;
+}
+
+const boundedPart = v.fallback(
+  v.optional(
+    v.pipe(
+      v.unknown(),
+      v.check((value) => parsedBytes(JSON.stringify(value)) <= MAX_STATE_BYTES),
+    ),
+  ),
+  undefined,
+);
+const parts = v.fallback(
+  v.object({ state: boundedPart, alert: boundedPart }),
+  {},
+);
+
+export function savedParts(restored: unknown): SavedParts {
+  return v.parse(parts, restored);
+}
+
+/** corosync supports 384. */
+const MAX_NODES = 1_000;
+/** Longer than a line of corosync.conf. Names are repeated in many series and events. */
+const name = v.pipe(v.string(), v.maxLength(1_024));
 
 /** A time or a duration. The limit is in the year 5138. */
 const milliseconds = v.pipe(v.number(), v.minValue(0), v.maxValue(1e14));
@@ -38,7 +68,7 @@ const observation = v.object({
     expectedVotes: v.exactOptional(count),
     totalVotes: v.exactOptional(count),
     isQdeviceVoting: v.exactOptional(v.boolean()),
-    members: v.exactOptional(v.array(count)),
+    members: v.exactOptional(v.pipe(v.array(count), v.maxLength(MAX_NODES))),
   }),
   isLost: v.boolean(),
   countedUntilMs: milliseconds,
@@ -46,18 +76,21 @@ const observation = v.object({
 
 const configuration = v.object({
   config: v.object({
-    clusterName: v.string(),
+    clusterName: name,
     configVersion: v.optional(count),
     tokenTimeoutSeconds: v.optional(amount),
     consensusTimeoutSeconds: v.optional(amount),
     ownNodeId: v.optional(count),
-    nodes: v.array(
-      v.object({
-        nodeId: count,
-        name: v.string(),
-        votes: count,
-        addresses: v.array(v.string()),
-      }),
+    nodes: v.pipe(
+      v.array(
+        v.object({
+          nodeId: count,
+          name,
+          votes: count,
+          addresses: v.array(v.string()),
+        }),
+      ),
+      v.maxLength(MAX_NODES),
     ),
     transport: v.optional(v.string()),
     links: v.optional(v.array(count)),

@@ -20,20 +20,33 @@ export interface SavedClusters {
   readonly skipped: number;
 }
 
+/** Each node is a series with the name of its cluster. This is enough for 1,000 clusters of 32 nodes. */
+const MAX_SERIES_BYTES = 4 * 1024 * 1024;
+const BYTES_PER_SERIES = 64;
+const SERIES_PER_CLUSTER = 2;
+
 const savedCluster = v.object({
   name: v.string(),
   nodes: v.array(v.object({ nodeId: v.pipe(v.number(), v.integer()) })),
 });
 
-/** A damaged entry does not affect the others. All clusters count as disconnected until corosync-qnetd lists them. */
+/** A damaged or oversized entry does not affect the others. All clusters count as disconnected until corosync-qnetd lists them. */
 export function parseSavedClusters(saved: unknown = []): SavedClusters {
   if (!Array.isArray(saved)) return { clusters: [], skipped: 1 };
-  const clusters = saved
-    .filter((entry) => v.is(savedCluster, entry))
-    .map(({ name, nodes }) => ({
+  const clusters: Cluster[] = [];
+  let totalBytes = 0;
+  for (const entry of saved) {
+    if (!v.is(savedCluster, entry)) continue;
+    const { name, nodes } = entry;
+    const bytes =
+      (SERIES_PER_CLUSTER + nodes.length) * (BYTES_PER_SERIES + name.length);
+    if (totalBytes + bytes > MAX_SERIES_BYTES) continue;
+    totalBytes += bytes;
+    clusters.push({
       name,
       nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)),
-    }));
+    });
+  }
   return { clusters, skipped: saved.length - clusters.length };
 }
 

@@ -123,6 +123,7 @@ test("a damaged event is skipped and logged, and its neighbours are kept", async
     { ...good, time: "2030-13-01T00:00:00.000Z" },
     { ...good, kind: "node-left" },
     { ...good, kind: "corosync-paused", seconds: 1e300 },
+    { ...good, colour: "x".repeat(4000) },
     null,
   ];
   const entry = { events: [good, ...damaged, good], saved: 1 };
@@ -133,6 +134,26 @@ test("a damaged event is skipped and logged, and its neighbours are kept", async
   assert.deepEqual(journal.logged, [
     "warn: Skipped damaged entries of the journal",
   ]);
+  await journal.close();
+});
+
+test("the longest line that version 0.1.0 wrote is read whole", async (context) => {
+  const path = join(folder(context), "journal");
+  const time = "2030-01-01T00:00:00.000Z";
+  const events = Array.from({ length: 10_000 }, (_, index) => ({
+    id: Date.parse(time) + index,
+    time,
+    since: time,
+    kind: "link-down",
+    nodeId: 2 ** 32 - 1,
+    nodeName: "n".repeat(255),
+    link: 7,
+  }));
+  const saved = "s".repeat(100_000);
+  writeFileSync(path, `${HEADER}\n${JSON.stringify({ events, saved })}`);
+  const journal = openAt(path);
+  assert.equal(await journal.restored, saved);
+  assert.deepEqual(journal.events(), events);
   await journal.close();
 });
 
@@ -200,7 +221,9 @@ test("a second exporter runs without the journal, also after the file was replac
   }
   await first.close();
   assert.deepEqual(first.history(), []);
-  assert.match(String(await openAt(path).restored), /^s+$/);
+  const next = openAt(path);
+  assert.match(String(await next.restored), /^s+$/);
+  await next.close();
 });
 
 test("the file and the events in memory are bounded", async (context) => {

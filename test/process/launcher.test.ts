@@ -61,8 +61,9 @@ test("only the services have a small heap", async (t) => {
     );
     return Number.parseFloat(stdout) / 2 ** 20;
   }
+  // Leaves 32 MiB of the units' MemoryMax for the rest of Node.js.
   for (const args of ["", "--log.level=warn", "qnetd"])
-    assert.ok((await heapMiB(args)) < 64, args);
+    assert.ok((await heapMiB(args)) < 96, args);
   for (const args of ["why", "status --cluster"])
     assert.ok((await heapMiB(args)) > 200, args);
 });

@@ -1,0 +1,39 @@
+// How much of a journal is accepted. Parsing, serving and rewriting each copy it, so all of these limits together have
+// to stay far below the heap limit in packaging/start.sh. test/journal/size.slow.test.ts checks that.
+
+const MIB = 1024 * 1024;
+
+/** Events that are kept, on disk and in memory. The manual names this number. */
+export const MAX_EVENTS = 10_000;
+/** The JSON of one event. A page of 1,000 such events is what commands accept as an answer. */
+export const MAX_EVENT_LENGTH = 4_000;
+/** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */
+export const MAX_LINE_LENGTH = 4.5 * MIB;
+/** For a parsed line, and for all events together. That longest line takes 6.5 MiB. */
+export const MAX_BYTES = 8 * MIB;
+/** For a node's state, and for its alerts. 32 nodes, or all that a webhook can be owed, take less than a tenth of it. */
+export const MAX_STATE_BYTES = 2 * MIB;
+
+const BYTES_PER_VALUE = 32;
+
+/** An estimate of the memory that it takes once it is parsed. */
+export function parsedBytes(json: string): number {
+  // A single character beyond Latin-1 makes V8 store the whole string as UTF-16.
+  const bytesPerCharacter = /[\u0100-\uffff]/.test(json) ? 2 : 1;
+  return (
+    bytesPerCharacter * json.length + BYTES_PER_VALUE * occurrences(",{[", json)
+  );
+}
+
+/** How often any of the characters occurs. Does not collect them, as `match` and `split` would. */
+export function occurrences(characters: string, text: string): number {
+  let count = 0;
+  for (const character of characters) {
+    let index = text.indexOf(character);
+    while (index !== -1) {
+      count += 1;
+      index = text.indexOf(character, index + 1);
+    }
+  }
+  return count;
+}
