@@ -21,7 +21,7 @@ export interface SavedClusters {
 }
 
 /** Each node is a series with the name of its cluster. This is enough for 1,000 clusters of 32 nodes. */
-const MAX_SERIES_BYTES = 4 * 1024 * 1024;
+const MAX_SERIES_BYTES = 3 * 1024 * 1024;
 const BYTES_PER_SERIES = 64;
 const SERIES_PER_CLUSTER = 2;
 
