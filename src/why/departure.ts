@@ -89,8 +89,9 @@ export function outagesAround(
   node: NodeId,
   atMs: number,
   timeline: Timeline,
+  firstSignMs = atMs,
 ): readonly Outage[] {
-  const fromMs = earliestFailure(atMs, timeline.timersAt(atMs));
+  const fromMs = earliestFailure(firstSignMs, timeline.timersAt(atMs));
   return (
     timeline.outages
       .of(node, fromMs, atMs + 2 * TOLERANCE_MS)
@@ -109,8 +110,14 @@ function decidingOutage(
   drop: Separation,
   timeline: Timeline,
 ): Outage | undefined {
-  const outages = outagesAround(node, drop.startMs, timeline).filter((outage) =>
-    canExplain(outage, node, drop, timeline),
+  const { startMs, links } = drop;
+  // The timeouts may be longer than assumed. Then the links, which fail sooner, tell how far to look back.
+  const firstSignMs =
+    links.kind === "down" && !timeline.timersAt(startMs).areKnown
+      ? Math.min(links.downMs, startMs)
+      : startMs;
+  const outages = outagesAround(node, startMs, timeline, firstSignMs).filter(
+    (outage) => canExplain(outage, node, drop, timeline),
   );
   const [first] = outages;
   if (first === undefined) return undefined;

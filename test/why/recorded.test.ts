@@ -33,7 +33,23 @@ for (const file of readdirSync(folder)) {
   for (const line of lines) {
     const recording = JSON.parse(line) as Recording;
     test(`${file}: ${recording.name}`, () => check(recording));
+    if (recording.totem === undefined) continue;
+    test(`${file}: ${recording.name}: unknown timeouts do not turn a reset into fencing`, () => {
+      assert.deepEqual(
+        probablyFenced(recording, undefined),
+        probablyFenced(recording, recording.totem),
+      );
+    });
   }
+}
+
+function probablyFenced(
+  { journals, isTwoNode }: Recording,
+  totem: TotemSettings | undefined,
+): readonly number[] {
+  return findIncidents(clusterOf(journals, totem, isTwoNode))
+    .flatMap(({ faults }) => faults)
+    .flatMap(({ reset }) => reset);
 }
 
 function check(recording: Recording): void {
