@@ -48,6 +48,8 @@ interface Replay {
     Subject,
     { readonly up: Period[]; readonly down: Period[] }
   >;
+  /** Also before the window. */
+  readonly wereUp: Set<Subject>;
   readonly nearMisses: NearMiss[];
   readonly unobserved: Period[];
   lastDepartureMs: number;
@@ -72,6 +74,7 @@ export async function replayJournal(
     nodeIds: nodes.map(({ nodeId }) => nodeId),
     states: new Map(),
     periods: new Map(),
+    wereUp: new Set(),
     nearMisses: [],
     unobserved: [],
     lastDepartureMs: -Infinity,
@@ -152,12 +155,24 @@ function apply(replay: Replay, change: RecordedChange): void {
         set(replay, `node ${nodeId}`, change.members.includes(nodeId), atMs);
       }
       break;
-    case "corosync-paused":
     case "expected-votes-changed":
+      if (change.to > change.from) forgetAbsenceOfNewNodes(replay, atMs);
+      break;
+    case "corosync-paused":
     case "total-votes-changed":
     case "totem-configured":
     case "ring-degraded":
       break;
+  }
+}
+
+/** The journal has no node list. A node that was never a member may have been added just now, and was not missing. */
+function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
+  for (const nodeId of replay.nodeIds) {
+    const subject: Subject = `node ${nodeId}`;
+    if (replay.wereUp.has(subject) || !replay.states.has(subject)) continue;
+    replay.periods.delete(subject);
+    replay.states.set(subject, { isUp: false, sinceMs: atMs });
   }
 }
 
@@ -227,6 +242,7 @@ function set(
   atMs: number,
 ): void {
   const state = replay.states.get(subject);
+  if (isUp || state?.isUp) replay.wereUp.add(subject);
   if (state?.isUp === isUp) return;
   // After the clock was set back, the length of the period is lost, but not the period.
   if (state !== undefined && state.sinceMs > atMs) {

@@ -54,6 +54,21 @@ test("outages of nodes and links have their times, even if they began before the
   assert.equal(up("quorum"), "5000-0");
 });
 
+test("a new node is not missing before it was added, unlike one that had left", async () => {
+  const { up, down } = await replay({
+    missing: [3],
+    events: [
+      observing(5000, 5000, 4),
+      ...vanishes(2000, 3),
+      event(300, { kind: "expected-votes-changed", from: 4, to: 5 }),
+      ...returns(280, 5),
+    ],
+  });
+  assert.equal(down("node 5"), "300-280");
+  assert.equal(up("node 5"), "280-0");
+  assert.equal(down("node 3"), "2000-0");
+});
+
 test("nothing is claimed from a reset of this host until corosync answers again", async () => {
   const { up, down, unobserved } = await replay({
     events: [
