@@ -36,7 +36,8 @@ export interface WebhookConfig extends EndpointConfig {
   readonly sendResolved: boolean;
 }
 
-const ACCEPTED = "one URL that starts with http:// or https://, without spaces";
+const ACCEPTED =
+  "one URL that starts with http:// or https://, without spaces, and with %2F for a / in the login and %40 for an @ in the path";
 
 const endpointKeys = [
   "url",
@@ -112,7 +113,10 @@ function parseUrl(input: string): string | undefined {
   const isOneUrl =
     /^https?:\/\/[^\s/][^\s\ufffd]*$/i.test(text) && !/,https?:/i.test(text);
   if (!isOneUrl || !URL.canParse(text)) return undefined;
-  const { hostname, href } = new URL(text);
+  const { hostname, pathname, href } = new URL(text);
+  // In https://to/ken@example.org, the start of the login would be logged and looked up as the host. Microsoft's
+  // webhooks have an @ in their path, but also a domain.
+  if (/^[^.:]+$/.test(hostname) && pathname.includes("@")) return undefined;
   // 10.0.0.010 would become 10.0.0.8.
   return isIPv4(hostname) && !text.includes(hostname) ? undefined : href;
 }
