@@ -11,6 +11,7 @@ import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
 import { errorText, printable } from "./text.ts";
 
+const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;
 const EXIT_UNKNOWN = 3;
 
@@ -44,7 +45,7 @@ const deps: CommandDeps = {
   print: stdout.print,
 };
 
-await exit(await run(process.argv.slice(2)).catch(reportUsageError));
+await exit(await run(process.argv.slice(2)).catch(reportError));
 
 async function run(argv: readonly string[]): Promise<number> {
   const [first, ...rest] = argv;
@@ -106,17 +107,20 @@ async function runCommand(
     return await command.run(readCommandLine(argv, command.flags), deps);
   } catch (error) {
     if (!command.isPlugin) throw error;
-    // Also for a bug: Node.js would exit with 1, which scripts read as WARNING or NO.
-    const prefix = error instanceof UsageError ? "" : "internal error: ";
-    stdout.print(`VOTEQUORUM UNKNOWN: ${prefix}${printable(errorText(error))}`);
+    // Also for a bug, because scripts read 1 as WARNING or NO.
+    stdout.print(`VOTEQUORUM UNKNOWN: ${describeError(error)}`);
     return EXIT_UNKNOWN;
   }
 }
 
-function reportUsageError(error: unknown): number {
-  if (!(error instanceof UsageError)) throw error;
-  stderr.print(`votequorum-exporter: ${printable(error.message)}`);
-  return EXIT_USAGE;
+function reportError(error: unknown): number {
+  stderr.print(`votequorum-exporter: ${describeError(error)}`);
+  return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILURE;
+}
+
+function describeError(error: unknown): string {
+  const prefix = error instanceof UsageError ? "" : "internal error: ";
+  return prefix + printable(errorText(error));
 }
 
 async function exit(code: number): Promise<never> {

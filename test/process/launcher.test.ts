@@ -50,6 +50,25 @@ test("output that cannot be written is reported in one line, and is no success",
   assert.equal(exitCode, 3);
 });
 
+test("an unexpected error is one line without a stack trace, and is no success", async (t) => {
+  const folder = folderOf(t, {
+    "broken.cjs":
+      'require("os").hostname = () => { throw new Error("no host name"); };',
+    "client.yml": "peers: { node1: 127.0.0.1 }",
+  });
+  const program = `NODE_OPTIONS=--require=${join(folder, "broken.cjs")} "$@"`;
+  assert.deepEqual(
+    await shell(
+      `${program} doctor --http.config.file=${join(folder, "client.yml")}`,
+    ),
+    {
+      exitCode: 1,
+      stdout: "",
+      stderr: "votequorum-exporter: internal error: no host name\n",
+    },
+  );
+});
+
 test("only the services have a small heap", async (t) => {
   const folder = folderOf(t, {
     "heap.cjs":
