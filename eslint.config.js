@@ -15,11 +15,18 @@ const layers = [
   ["why/", "log.ts"],
   ["api/", "config/", "clock.ts"],
   ["quorum/"],
-  ["text.ts", "background.ts"],
+  ["groups.ts", "text.ts", "background.ts"],
 ];
 
 /** Values in, values out: no files, no network, no timers. */
-const pureParts = ["alerting/", "why/", "api/", "quorum/", "text.ts"];
+const pureParts = [
+  "alerting/",
+  "why/",
+  "api/",
+  "quorum/",
+  "groups.ts",
+  "text.ts",
+];
 
 for (const name of readdirSync(new URL("src", import.meta.url))) {
   const part = name.endsWith(".ts") ? name : `${name}/`;

@@ -15,6 +15,7 @@ import {
   type FindingCode,
   findings,
   missing,
+  missingIds,
   summary,
 } from "./quorum/explain.ts";
 import { judgeLinks } from "./quorum/degradation.ts";
@@ -105,7 +106,7 @@ function allFindings(
   quorum: Current,
   now: Instant,
 ): readonly Finding<FindingCode>[] {
-  const aboutMissing = explainMissing(missing(quorum), state, history).map(
+  const aboutMissing = explainMissing(missingIds(quorum), state, history).map(
     (message): Finding<FindingCode> => ({
       code: "node-missing",
       severity: "info",

@@ -2,7 +2,7 @@
 import type { Change, RecordedChange } from "../quorum/change.ts";
 import type { Instant } from "../quorum/corosync-event.ts";
 import type { Current } from "../quorum/current.ts";
-import { causes, missing, summary } from "../quorum/explain.ts";
+import { causes, missing, missingIds, summary } from "../quorum/explain.ts";
 import type { Severity } from "../quorum/finding.ts";
 import { hasFlag } from "../quorum/flags.ts";
 import { identity } from "../quorum/names.ts";
@@ -181,7 +181,7 @@ function describeLoss(
     sentences.push(`Missing: ${listNodes(absent, state)}.`);
   return [
     ...sentences,
-    ...explainMissing(absent, state, history),
+    ...explainMissing(missingIds(quorum), state, history),
     ...causes(state, quorum, now),
   ].join(" ");
 }

@@ -3,7 +3,7 @@ import { hasFinding } from "../api/findings.ts";
 import type { Severity } from "../quorum/finding.ts";
 import {
   type Conclusion,
-  groupBy,
+  groupByValue,
   namesOf,
   type NodeStatus,
   type View,
@@ -114,7 +114,7 @@ function compare(
   { code, severity, name, read, advice = SAME_FILE }: Setting,
   views: readonly View[],
 ): readonly Conclusion<SettingsCode>[] {
-  const values = groupBy(views, read).map(
+  const values = groupByValue(views, read).map(
     ({ value, items }) => `${value} on ${namesOf(items)}`,
   );
   if (values.length < 2) return [];

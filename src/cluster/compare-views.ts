@@ -7,7 +7,7 @@ import { type Severity, severities } from "../quorum/finding.ts";
 import { compareSettings, type SettingsCode } from "./compare-settings.ts";
 import {
   type Conclusion,
-  groupBy,
+  groupByValue,
   namesOf,
   type NodeStatus,
   type View,
@@ -145,7 +145,9 @@ export function splitBrain(views: readonly View[]): Concluded {
 /** Partitions have no member in common. Views that overlap are from before and after a membership change. */
 function differentMembers(views: readonly View[]): Concluded {
   const membersOf = ({ quorum }: View) => memberIds(quorum).join();
-  const sides = groupBy(views, membersOf).map(({ items }) => namesOf(items));
+  const sides = groupByValue(views, membersOf).map(({ items }) =>
+    namesOf(items),
+  );
   if (sides.length < 2) return undefined;
   const isSettled = views.every((a) =>
     views.every((b) => membersOf(a) === membersOf(b) || areApart(a, b)),

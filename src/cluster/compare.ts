@@ -1,5 +1,6 @@
 // What the comparisons between nodes share.
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
+import { groupBy } from "../groups.ts";
 import type { Severity } from "../quorum/finding.ts";
 
 export interface NodeStatus {
@@ -25,7 +26,7 @@ export interface Conclusion<Code extends string = string> {
   readonly advice?: string;
 }
 
-export interface Group<Item> {
+export interface ValueGroup<Item> {
   readonly value: string;
   readonly items: readonly Item[];
 }
@@ -40,25 +41,19 @@ export function viewsOf(nodes: readonly NodeStatus[]): readonly View[] {
 export function explainMissingViews(
   nodes: readonly NodeStatus[],
 ): readonly string[] {
-  return groupBy(nodes, ({ status }) =>
+  return groupByValue(nodes, ({ status }) =>
     status?.quorum === null ? status.summary : undefined,
   ).map(({ value, items }) => `On ${namesOf(items)}: ${value}.`);
 }
 
 /** Items whose value is unknown are left out. */
-export function groupBy<Item>(
+export function groupByValue<Item>(
   items: readonly Item[],
   valueOf: (item: Item) => string | undefined,
-): readonly Group<Item>[] {
-  const groups = new Map<string, { value: string; items: Item[] }>();
-  for (const item of items) {
-    const value = valueOf(item);
-    if (value === undefined) continue;
-    const group = groups.get(value) ?? { value, items: [] };
-    group.items.push(item);
-    groups.set(value, group);
-  }
-  return [...groups.values()];
+): readonly ValueGroup<Item>[] {
+  return [...groupBy(items, valueOf)].flatMap(([value, group]) =>
+    value === undefined ? [] : [{ value, items: group }],
+  );
 }
 
 export function namesOf(nodes: readonly { readonly name: string }[]): string {

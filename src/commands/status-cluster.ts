@@ -5,7 +5,7 @@ import type { ClusterState } from "../cluster/compare-views.ts";
 import {
   conclusionText,
   explainMissingViews,
-  groupBy,
+  groupByValue,
   namesOf,
   viewsOf,
 } from "../cluster/compare.ts";
@@ -64,7 +64,7 @@ function findingNotes(nodes: readonly NodeAnswer[]): readonly string[] {
     findingsOf(status).map((finding) => ({ ...finding, name })),
   );
   const printedSteps = new Set<string>();
-  return groupBy(findings, ({ message }) => message).map(
+  return groupByValue(findings, ({ message }) => message).map(
     ({ value: message, items }) => {
       const sentences = [message];
       for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {

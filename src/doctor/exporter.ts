@@ -7,7 +7,7 @@ import type {
   ReceiverStatus,
   StatusDocument,
 } from "../api/status.ts";
-import { groupBy } from "../cluster/compare.ts";
+import { groupByValue } from "../cluster/compare.ts";
 import { listNames } from "../cluster/members.ts";
 import type { FindingCode } from "../quorum/explain.ts";
 import { findingText } from "../quorum/finding.ts";
@@ -50,11 +50,12 @@ export function checkRedundantLinks(status: StatusDocument): readonly Check[] {
       .filter(({ connected }) => !connected)
       .map(({ link }) => ({ link, name }));
   });
-  return groupBy(down, ({ link }) => String(link)).map(({ value, items }) =>
-    warning(
-      "link-down",
-      `Link ${value} to ${listNames(items)} is down, while another link still works. Check its cables, switch ports and firewall.`,
-    ),
+  return groupByValue(down, ({ link }) => String(link)).map(
+    ({ value, items }) =>
+      warning(
+        "link-down",
+        `Link ${value} to ${listNames(items)} is down, while another link still works. Check its cables, switch ports and firewall.`,
+      ),
   );
 }
 

@@ -44,16 +44,18 @@ export function missing({ nodes }: Current): readonly string[] {
     .map((node) => distinctName(node, nodes));
 }
 
+export function missingIds({ nodes }: Current): readonly number[] {
+  return nodes.filter((node) => !isMember(node)).map(({ nodeId }) => nodeId);
+}
+
 /** Everything that this node has noticed. It cannot know why another node left. */
 export function findings(
   state: State,
   quorum: Current,
   now: Instant,
 ): readonly Finding<FindingCode>[] {
-  const config = currentConfig(state, now);
-  const stats = currentStats(state, now);
   return [
-    ...quorumFindings({ state, quorum, config, stats }),
+    ...findingsAboutQuorum(state, quorum, now),
     ...ringFindings(state, quorum, now),
   ];
 }
@@ -64,7 +66,15 @@ export function causes(
   quorum: Current,
   now: Instant,
 ): readonly string[] {
+  return findingsAboutQuorum(state, quorum, now).map(findingText);
+}
+
+function findingsAboutQuorum(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): readonly Finding<QuorumFindingCode>[] {
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);
-  return quorumFindings({ state, quorum, config, stats }).map(findingText);
+  return quorumFindings({ state, quorum, config, stats });
 }

@@ -2,7 +2,7 @@
 // only the newest events.
 import type { Cause } from "../api/incidents.ts";
 import { totemSettings } from "../quorum/cluster-config.ts";
-import { displayName, distinctName } from "../quorum/names.ts";
+import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import type { Fault } from "./fault.ts";
 import { findFaults } from "./faults.ts";
@@ -14,6 +14,7 @@ import {
   isTwoNode,
   type Journal,
   type NameOf,
+  type NodeId,
   nodeNames,
 } from "./records.ts";
 import {
@@ -34,24 +35,18 @@ const causesSeenFromOutside: readonly Cause[] = [
   "link",
 ];
 
-/** Why the nodes with these names are missing. */
+/** Why these nodes are missing. */
 export function explainMissing(
-  missing: readonly string[],
+  missing: readonly NodeId[],
   state: State,
   changes: Journal,
 ): readonly string[] {
   if (missing.length === 0 || !areLinksRead(state, changes)) return [];
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
-  const listed = state.config?.nodes ?? [];
-  const missingIds = listed
-    .filter((node) => missing.includes(distinctName(node, listed)))
-    .map(({ nodeId }) => nodeId);
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
     (causesSeenFromOutside.includes(cause) &&
-      nodes.some(
-        (node) => missingIds.includes(node) || missing.includes(nameOf(node)),
-      ));
+      nodes.some((node) => missing.includes(node)));
   return faultsIn(cluster)
     .filter((fault) => fault.endMs === Infinity && isRelevant(fault))
     .map((fault) => explainFault(fault, nameOf).message);

@@ -1,18 +1,13 @@
 // Finds all faults by applying the rules: first to the nodes that were dropped, then to whatever that leaves unexplained.
 import type { Cause } from "../api/incidents.ts";
+import { groupBy } from "../groups.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
 import { type Departure, findDeparture } from "./departure.ts";
 import { type Fault, seriesFault, timeoutFault } from "./fault.ts";
 import { networkFaults } from "./network-rules.ts";
 import { causeOfDeparture } from "./node-rules.ts";
 import type { Outage } from "./observations.ts";
-import {
-  groupBy,
-  groupByTime,
-  indexPeriods,
-  minOf,
-  nodesOf,
-} from "./periods.ts";
+import { groupByTime, indexPeriods, minOf, nodesOf } from "./periods.ts";
 import {
   bootedAfterwards,
   degradedBefore,

@@ -1,4 +1,5 @@
 // Incidents: faults at about the same time, and what they did to the cluster. The entry point of this folder.
+import { type Group, groupBy } from "../groups.ts";
 import {
   faultBehindOutage,
   faultBehindQuorumChange,
@@ -19,8 +20,6 @@ import {
 import { isReported, isReportedBy } from "./losses.ts";
 import {
   firstStart,
-  type Group,
-  groupBy,
   groupByTime,
   indexPeriods,
   lastEnd,

@@ -1,7 +1,8 @@
 // Why running nodes lost each other. Each rule is a row of the second table in docs/why.md, and the first that applies wins.
+import { groupBy } from "../groups.ts";
 import { type Fault, timeoutFault } from "./fault.ts";
 import { isReported } from "./losses.ts";
-import { concerns, groupBy, nodesOf } from "./periods.ts";
+import { concerns, nodesOf } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Separation, Timeline } from "./timeline.ts";
 import { TOLERANCE_MS } from "./timers.ts";

@@ -1,4 +1,5 @@
 // Periods of time that concern some nodes, and how to find and group them in about linear time.
+import type { Group } from "../groups.ts";
 import type { NodeId } from "./records.ts";
 
 export interface Period {
@@ -9,8 +10,6 @@ export interface Period {
 }
 
 type Dated = Pick<Period, "startMs">;
-
-export type Group<Item> = readonly [Item, ...Item[]];
 
 /** All results are sorted by their start. */
 export interface PeriodIndex<Item extends Period> {
@@ -109,21 +108,6 @@ export function groupByTime<Item extends Dated>(
     if (hasRoom && startMs < previousMs + gapMs) group.push(period);
     else groups.push([period]);
     previousMs = startMs;
-  }
-  return groups;
-}
-
-/** Like `Map.groupBy`, which Node.js 18 lacks. */
-export function groupBy<Item, Key>(
-  items: readonly Item[],
-  keyOf: (item: Item) => Key,
-): ReadonlyMap<Key, Group<Item>> {
-  const groups = new Map<Key, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
   }
   return groups;
 }

@@ -1,8 +1,9 @@
 // What the circumstances add to a fault. Each rule is a row of the last table in docs/why.md.
 import type { Cause } from "../api/incidents.ts";
+import { groupBy } from "../groups.ts";
 import { faultBehindOutage, type Known } from "./consequences.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
-import { groupBy, minOf, nodesOf } from "./periods.ts";
+import { minOf, nodesOf } from "./periods.ts";
 import { isBoot, type Separation, type Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 

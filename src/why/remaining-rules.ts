@@ -1,4 +1,5 @@
 // Faults for which no node was dropped. Each rule is a row of the third table in docs/why.md.
+import type { Group } from "../groups.ts";
 import {
   faultBehindExpectedVotes,
   faultBehindLinkFailure,
@@ -15,7 +16,6 @@ import type { Outage, Stall } from "./observations.ts";
 import {
   concerns,
   firstStart,
-  type Group,
   groupByTime,
   lastEnd,
   lengthOf,

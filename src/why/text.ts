@@ -1,11 +1,11 @@
 // Faults and incidents as plain text, for the command, the status page and alerts.
 import type { Cause } from "../api/incidents.ts";
+import { groupBy } from "../groups.ts";
 import { listText } from "../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
-import { groupBy } from "./periods.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { LAST_SIGN_MS } from "./timers.ts";
 import { FENCING_HISTORY, type Subject, wordings } from "./wording.ts";

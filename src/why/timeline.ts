@@ -1,4 +1,5 @@
 // All that the journals show, indexed by node and time. The rules read nothing else.
+import type { Group } from "../groups.ts";
 import type { ChangeKind } from "../quorum/change.ts";
 import { type Entry, mergeJournals } from "./clocks.ts";
 import { allLosses, isReported, isReportedBy, type Loss } from "./losses.ts";
@@ -12,7 +13,6 @@ import {
 } from "./observations.ts";
 import {
   getOrAdd,
-  type Group,
   indexPeriods,
   lastEnd,
   type Period,

@@ -18,31 +18,31 @@ const gone = (...nodes: readonly string[]): Lines =>
 test("a node that lost all others does not say that they failed", () => {
   const lines = recorded(gone("node2", "node3"));
   assert.match(
-    explainMissing(["node2", "node3"], state, lines).join(),
+    explainMissing([2, 3], state, lines).join(),
     /^node1 lost contact with all other nodes\. Either its network failed, all other nodes went down, or their corosync\.conf no longer lists its node ID\.$/,
   );
   const back = recorded([[105, "node-joined", { nodeName: "node2" }]]);
-  const isBack = explainMissing(["node3"], state, [...lines, ...back]);
+  const isBack = explainMissing([3], state, [...lines, ...back]);
   assert.doesNotMatch(isBack.join(), /lost contact with all other/);
 });
 
 test("why another node left is open, unless its links stayed up", () => {
-  const cut = explainMissing(["node3"], state, recorded(gone("node3")));
+  const cut = explainMissing([3], state, recorded(gone("node3")));
   assert.match(cut.join(), /^Contact with node3 was lost: network failure, po/);
   const stopped = recorded(absence(100, "node3", "up").slice(0, 2));
-  const found = explainMissing(["node3"], state, stopped);
+  const found = explainMissing([3], state, stopped);
   assert.match(found.join(), /^node3 left as if corosync had been stopped/);
 });
 
 test("a link that failed long before is reported as well, and that it was not the reason", () => {
   const first = { nodeName: "node3", link: 1 };
   const lines = recorded([[10, "link-down", first], ...gone("node3")]);
-  const found = explainMissing(["node3"], state, lines);
+  const found = explainMissing([3], state, lines);
   assert.match(
     found.join(" "),
     /^node1 and node3 lost link 1; no node left because of that\. Contact with node3 was lost/,
   );
-  assert.deepEqual(explainMissing(["node2"], state, lines), []);
+  assert.deepEqual(explainMissing([2], state, lines), []);
 });
 
 test("that a node was removed from corosync.conf is not for one node to say", () => {
@@ -51,7 +51,7 @@ test("that a node was removed from corosync.conf is not for one node to say", ()
     ...gone("node3"),
     [100, "expected-votes-changed", fewer],
   ]);
-  assert.deepEqual(explainMissing(["node3"], state, lines), []);
+  assert.deepEqual(explainMissing([3], state, lines), []);
 });
 
 test("a node that came back while nobody watched is not explained", () => {
