@@ -23,7 +23,7 @@ struct Request {
   std::vector<std::string> names;
 };
 
-// See Sampling in src/quorum/token-sample.ts.
+// See Sampling in src/cmap/token-sample.ts.
 struct Sampling {
   Request request;
   double interval_ms;

@@ -1,4 +1,4 @@
-import type { Instant } from "./quorum/corosync-event.ts";
+import type { Instant } from "./instant.ts";
 
 /** Reads the same clocks as the native threads, so their times can be compared. */
 export function now(): Instant {

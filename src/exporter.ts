@@ -12,9 +12,9 @@ import { createMetrics } from "./metrics/metrics.ts";
 import { createClient } from "./net/client.ts";
 import { createPager } from "./notify/pager.ts";
 import type { SavedPager } from "./notify/saved.ts";
-import type { Instant } from "./quorum/corosync-event.ts";
+import type { Instant } from "./instant.ts";
 import { current } from "./quorum/current.ts";
-import { summary } from "./quorum/explain.ts";
+import { summary } from "./health/explain.ts";
 import {
   initialState,
   save,

@@ -9,18 +9,19 @@ import {
   isMember,
   type SeenNode,
 } from "./quorum/current.ts";
-import { type ClusterConfig, totemSettings } from "./quorum/cluster-config.ts";
-import { DEAD, type Instant, LEAVING } from "./quorum/corosync-event.ts";
+import { type ClusterConfig, totemSettings } from "./cmap/cluster-config.ts";
+import type { Instant } from "./instant.ts";
+import { DEAD, LEAVING } from "./quorum/corosync-event.ts";
 import {
   type FindingCode,
   findings,
   missing,
   missingIds,
   summary,
-} from "./quorum/explain.ts";
-import { judgeLinks } from "./quorum/degradation.ts";
-import { type Finding, findingText } from "./quorum/finding.ts";
-import { HISTORY_MS, lossRatio } from "./quorum/link-quality.ts";
+} from "./health/explain.ts";
+import { judgeLinks } from "./ring/degradation.ts";
+import { type Finding, findingText } from "./health/finding.ts";
+import { HISTORY_MS, lossRatio } from "./ring/link-quality.ts";
 import { type Flag, flagBits, hasFlag } from "./quorum/flags.ts";
 import { identity, nodeName } from "./quorum/names.ts";
 import type { State } from "./quorum/state.ts";

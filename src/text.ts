@@ -34,3 +34,14 @@ export function listText(
   if (items.length < 2) return items.join();
   return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
 }
+
+/** "node1, node2 and node3" */
+export function listNames(
+  nodes: readonly { readonly name: string }[],
+  conjunction: "and" | "or" = "and",
+): string {
+  return listText(
+    nodes.map(({ name }) => name),
+    conjunction,
+  );
+}

@@ -3,7 +3,7 @@
 //   idle ──► (pending) ──► firing ◄──► recovering ──► resolved
 //                             ▲            ▲
 //                             └ unconfirmed┘
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 
 /**
  * How long the condition must be gone before an alert resolves. If it returns earlier, it is the same incident. After

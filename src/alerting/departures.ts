@@ -1,7 +1,7 @@
 // Tells nodes that vanished from nodes that were stopped. A stopping corosync announces that it leaves, and the token
 // keeps circulating. A node that fails or is cut off takes the token with it.
 import type { Change } from "../quorum/change.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import type { State } from "../quorum/state.ts";
 import type { Peer } from "./alert.ts";
 

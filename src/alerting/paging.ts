@@ -1,7 +1,7 @@
 // All alerts of a node: applies what the rules observe to them.
 import { isDeepStrictEqual } from "node:util";
 import type { Change } from "../quorum/change.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import { current } from "../quorum/current.ts";
 import {
   type Alert,

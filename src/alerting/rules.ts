@@ -1,6 +1,6 @@
 // One rule per alert: when its condition begins, and whether it holds now.
 import type { Change } from "../quorum/change.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import { type Current, isMember, type SeenNode } from "../quorum/current.ts";
 import { hasFlag } from "../quorum/flags.ts";
 import {

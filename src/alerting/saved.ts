@@ -1,7 +1,7 @@
 // The alerts in the journal. Version 0.1.0 wrote, and can read, the fields of `savedAlertSchema` up to `details`.
 import * as v from "valibot";
 import { count, type Parsed } from "../api/schema.ts";
-import { type Instant, instantAt } from "../quorum/corosync-event.ts";
+import { type Instant, instantAt } from "../instant.ts";
 import {
   type Alert,
   alertNames,

@@ -1,9 +1,9 @@
 // Labels and annotations of the alerts.
 import type { Change, RecordedChange } from "../quorum/change.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import type { Current } from "../quorum/current.ts";
-import { causes, missing, missingIds, summary } from "../quorum/explain.ts";
-import type { Severity } from "../quorum/finding.ts";
+import { causes, missing, missingIds, summary } from "../health/explain.ts";
+import type { Severity } from "../health/finding.ts";
 import { hasFlag } from "../quorum/flags.ts";
 import { identity } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";

@@ -1,8 +1,8 @@
 // Events, as GET /api/v1/events returns them and the journal stores them.
 import * as v from "valibot";
+import { degradationSigns } from "../ring/degradation.ts";
 import {
   type ChangeKind,
-  degradationSigns,
   isChangeKind,
   type RecordedChange,
   type RecordedEvent,

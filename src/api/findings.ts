@@ -1,7 +1,7 @@
 // The findings in a status, from an exporter of any version.
-import type { FindingCode } from "../quorum/explain.ts";
-import { RELOAD_REFUSED } from "../quorum/quorum-findings.ts";
-import type { Finding } from "../quorum/finding.ts";
+import type { FindingCode } from "../health/explain.ts";
+import { RELOAD_REFUSED } from "../health/quorum-findings.ts";
+import type { Finding } from "../health/finding.ts";
 import type { StatusDocument } from "./status.ts";
 
 export function findingsOf(status: StatusDocument): readonly Finding[] {

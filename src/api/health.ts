@@ -1,5 +1,5 @@
 // How well the cluster works for one node, in the terms of Nagios.
-import type { FindingCode } from "../quorum/explain.ts";
+import type { FindingCode } from "../health/explain.ts";
 import { findingsOf, hasFinding } from "./findings.ts";
 import type { StatusDocument } from "./status.ts";
 

@@ -1,6 +1,6 @@
 // The response of GET /api/v1/status. `null` means not known now. Optional fields are those that version 0.1.0 lacks.
 import * as v from "valibot";
-import { severities } from "../quorum/finding.ts";
+import { severities } from "../health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
 import {
   amount,

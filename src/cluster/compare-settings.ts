@@ -1,6 +1,6 @@
 // Settings that should be the same on all nodes, and are not.
 import { hasFinding } from "../api/findings.ts";
-import type { Severity } from "../quorum/finding.ts";
+import type { Severity } from "../health/finding.ts";
 import {
   type Conclusion,
   groupByValue,
@@ -9,7 +9,7 @@ import {
   type View,
   viewsOf,
 } from "./compare.ts";
-import { listNames } from "./members.ts";
+import { listNames } from "../text.ts";
 
 export type SettingsCode =
   | "expected-votes-differ"

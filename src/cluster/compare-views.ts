@@ -2,8 +2,8 @@
 import { hasFinding } from "../api/findings.ts";
 import { hasRisk, type Health, ringRisks } from "../api/health.ts";
 import type { StatusDocument } from "../api/status.ts";
-import type { FindingCode } from "../quorum/explain.ts";
-import { type Severity, severities } from "../quorum/finding.ts";
+import type { FindingCode } from "../health/explain.ts";
+import { type Severity, severities } from "../health/finding.ts";
 import { compareSettings, type SettingsCode } from "./compare-settings.ts";
 import {
   type Conclusion,

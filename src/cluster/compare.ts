@@ -1,7 +1,7 @@
 // What the comparisons between nodes share.
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
 import { groupBy } from "../groups.ts";
-import type { Severity } from "../quorum/finding.ts";
+import type { Severity } from "../health/finding.ts";
 
 export interface NodeStatus {
   readonly nodeId: number;

@@ -1,7 +1,8 @@
 // May these nodes be stopped? YES needs proof: whatever no exporter can confirm counts against it.
 import { findNodes, type NamedNode } from "../api/node-names.ts";
 import type { StatusDocument } from "../api/status.ts";
-import { listNames, memberIds } from "./members.ts";
+import { listNames } from "../text.ts";
+import { memberIds } from "./members.ts";
 import {
   couldBeQuorate,
   countRemainingVotes,

@@ -1,5 +1,5 @@
 // `doctor`: prints one paragraph for each check.
-import { findExporter, type Found } from "../cluster/find-exporter.ts";
+import { findExporter, type Found } from "../peers/find-exporter.ts";
 import { ClientFileError } from "../config/client-file.ts";
 import { flagTable } from "../config/flag-table.ts";
 import type { Outcome } from "../doctor/check.ts";

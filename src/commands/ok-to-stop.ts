@@ -1,9 +1,9 @@
 // `ok-to-stop`: the first word and the exit code are for scripts, the rest is for people.
 import { ownNodeId } from "../api/node-names.ts";
-import { explainFailures, failureText } from "../cluster/failure.ts";
-import { findExporter, type Found } from "../cluster/find-exporter.ts";
+import { explainFailures, failureText } from "../peers/failure.ts";
+import { findExporter, type Found } from "../peers/find-exporter.ts";
 import { okToStop, stopAnswers, type Verdict } from "../cluster/ok-to-stop.ts";
-import { askNodes } from "../cluster/peers.ts";
+import { askNodes } from "../peers/peers.ts";
 import { flagTable } from "../config/flag-table.ts";
 import { paragraph } from "../help/layout.ts";
 import { printable } from "../text.ts";

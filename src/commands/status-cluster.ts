@@ -9,9 +9,9 @@ import {
   namesOf,
   viewsOf,
 } from "../cluster/compare.ts";
-import { explainFailures } from "../cluster/failure.ts";
+import { explainFailures } from "../peers/failure.ts";
 import { memberIds } from "../cluster/members.ts";
-import type { NodeAnswer } from "../cluster/peers.ts";
+import type { NodeAnswer } from "../peers/peers.ts";
 import type { Check } from "../doctor/check.ts";
 import { bullets, type Row, table } from "../help/layout.ts";
 import { ownName } from "./status-node.ts";

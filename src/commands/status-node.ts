@@ -3,7 +3,7 @@ import { findingsOf } from "../api/findings.ts";
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
 import { bullets, type Row, table } from "../help/layout.ts";
-import { findingText } from "../quorum/finding.ts";
+import { findingText } from "../health/finding.ts";
 import { dateText } from "../text.ts";
 
 export function nodeDetails(status: StatusDocument): readonly string[] {

@@ -1,9 +1,9 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
 import { type Health, healthOf, healthSummary } from "../api/health.ts";
 import { compareViews } from "../cluster/compare-views.ts";
-import { failureText } from "../cluster/failure.ts";
-import { findExporter, type FirstExporter } from "../cluster/find-exporter.ts";
-import { askNodes } from "../cluster/peers.ts";
+import { failureText } from "../peers/failure.ts";
+import { findExporter, type FirstExporter } from "../peers/find-exporter.ts";
+import { askNodes } from "../peers/peers.ts";
 import type { Environment } from "../config/command-line.ts";
 import { flagTable } from "../config/flag-table.ts";
 import { checkRingAddresses } from "../doctor/ring-addresses.ts";

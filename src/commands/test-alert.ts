@@ -1,12 +1,12 @@
 // `test-alert`: asks the running exporter to test every receiver, with its own configuration, user and network.
 import * as v from "valibot";
 import { type TestResult, testResultSchema } from "../api/test-alert.ts";
-import { ask, controlTarget } from "../cluster/ask.ts";
-import { failureText } from "../cluster/failure.ts";
+import { ask, controlTarget } from "../peers/ask.ts";
+import { failureText } from "../peers/failure.ts";
 import { oneOf, valueOf } from "../config/command-line.ts";
 import { flagTable } from "../config/flag-table.ts";
 import { paragraph } from "../help/layout.ts";
-import { severities, type Severity } from "../quorum/finding.ts";
+import { severities, type Severity } from "../health/finding.ts";
 import type { Command } from "./command.ts";
 
 /** Longer than the exporter waits for a receiver. */

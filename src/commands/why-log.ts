@@ -1,6 +1,6 @@
 // Asks the system log of this host about the incident that `why` explains.
 import type { Cause } from "../api/incidents.ts";
-import type { NodeAnswer } from "../cluster/peers.ts";
+import type { NodeAnswer } from "../peers/peers.ts";
 import type { Environment } from "../config/command-line.ts";
 import { readEvidence } from "../syslog/evidence.ts";
 import type { Incident } from "../why/incidents.ts";

@@ -1,6 +1,6 @@
 // The answer of `why`, laid out for a terminal.
-import { explainFailures } from "../cluster/failure.ts";
-import type { Journals } from "../cluster/journals.ts";
+import { explainFailures } from "../peers/failure.ts";
+import type { Journals } from "../peers/journals.ts";
 import { paragraph } from "../help/layout.ts";
 import { dateText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents.ts";

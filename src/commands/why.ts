@@ -5,10 +5,10 @@ import {
   namedNodes,
   ownNodeId,
 } from "../api/node-names.ts";
-import { explainFailures, failureText } from "../cluster/failure.ts";
-import { findExporter } from "../cluster/find-exporter.ts";
-import { readJournals } from "../cluster/journals.ts";
-import { askNodes } from "../cluster/peers.ts";
+import { explainFailures, failureText } from "../peers/failure.ts";
+import { findExporter } from "../peers/find-exporter.ts";
+import { readJournals } from "../peers/journals.ts";
+import { askNodes } from "../peers/peers.ts";
 import { valueOf } from "../config/command-line.ts";
 import { parseDuration } from "../config/duration.ts";
 import { flagTable } from "../config/flag-table.ts";

@@ -8,7 +8,7 @@ import {
   type CmapValues,
   NODE_LIST,
   settingNames,
-} from "../quorum/cluster-config.ts";
+} from "../cmap/cluster-config.ts";
 import {
   type CmapName,
   type CmapStats,
@@ -18,8 +18,8 @@ import {
   statsSource,
   totemNames,
   withLinks,
-} from "../quorum/cmap-stats.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+} from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
 import type { CmapAnswer } from "./addon.ts";
 
 export type Ask = (

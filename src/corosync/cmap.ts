@@ -2,16 +2,17 @@
 // the native thread samples the token.
 import { inBackground } from "../background.ts";
 import type { Log } from "../log.ts";
-import type { CorosyncEvent, Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
+import type { CorosyncEvent } from "../quorum/corosync-event.ts";
 import {
   type CmapAnswer,
   type CmapSample,
   type CmapThread,
   loadAddon,
 } from "./addon.ts";
-import type { CmapValues } from "../quorum/cluster-config.ts";
-import type { CmapName } from "../quorum/cmap-stats.ts";
-import { tokenSample, tokenSampling } from "../quorum/token-sample.ts";
+import type { CmapValues } from "../cmap/cluster-config.ts";
+import type { CmapName } from "../cmap/cmap-stats.ts";
+import { tokenSample, tokenSampling } from "../cmap/token-sample.ts";
 import { checkQuickly, readCompletely, type Reading } from "./cmap-reading.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";
 

@@ -1,9 +1,9 @@
 // All checks of `doctor`.
 import type { StatusDocument } from "../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
-import { failureText } from "../cluster/failure.ts";
-import type { Found } from "../cluster/find-exporter.ts";
-import { askNodes } from "../cluster/peers.ts";
+import { failureText } from "../peers/failure.ts";
+import type { Found } from "../peers/find-exporter.ts";
+import { askNodes } from "../peers/peers.ts";
 import { type Check, failed, passed } from "./check.ts";
 import {
   checkCorosyncStart,

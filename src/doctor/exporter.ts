@@ -8,9 +8,9 @@ import type {
   StatusDocument,
 } from "../api/status.ts";
 import { groupByValue } from "../cluster/compare.ts";
-import { listNames } from "../cluster/members.ts";
-import type { FindingCode } from "../quorum/explain.ts";
-import { findingText } from "../quorum/finding.ts";
+import { listNames } from "../text.ts";
+import type { FindingCode } from "../health/explain.ts";
+import { findingText } from "../health/finding.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 
 /** With these findings, something is broken now, even if there is quorum. */

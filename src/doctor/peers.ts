@@ -8,9 +8,9 @@ import {
   explainMissingViews,
   viewsOf,
 } from "../cluster/compare.ts";
-import { explainFailures, type FailureCode } from "../cluster/failure.ts";
-import { listNames } from "../cluster/members.ts";
-import type { NodeAnswer } from "../cluster/peers.ts";
+import { explainFailures, type FailureCode } from "../peers/failure.ts";
+import { listNames } from "../text.ts";
+import type { NodeAnswer } from "../peers/peers.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 
 /**

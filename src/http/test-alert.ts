@@ -1,7 +1,7 @@
 // POST /-/test-alert?severity=critical. It can page somebody, so it belongs on the control socket only.
 import type { Express } from "express";
 import type { Pager } from "../notify/pager.ts";
-import { severities } from "../quorum/finding.ts";
+import { severities } from "../health/finding.ts";
 import type { AppOptions } from "./app.ts";
 import { HttpError } from "./http-error.ts";
 

@@ -12,7 +12,7 @@ import {
   type RecordedChange,
   type RecordedEvent,
 } from "../quorum/change.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";
 import type { Entry } from "./content.ts";
 import {

@@ -1,7 +1,7 @@
 // Links, token, scheduling and configuration from cmap, which explain a quorum loss.
 import { createHash } from "node:crypto";
-import type { ClusterConfig } from "../quorum/cluster-config.ts";
-import type { KnetLink } from "../quorum/cmap-stats.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { KnetLink } from "../cmap/cmap-stats.ts";
 import type { Current } from "../quorum/current.ts";
 import { hasFlag } from "../quorum/flags.ts";
 import { listedVotes } from "../quorum/margin.ts";

@@ -1,8 +1,8 @@
 // What the metrics of each subject have in common.
 import type { AlertmanagerStatus, ReceiverStatus } from "../api/status.ts";
-import type { ClusterConfig } from "../quorum/cluster-config.ts";
-import type { CmapStats } from "../quorum/cmap-stats.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
 import type { Counters } from "../quorum/counters.ts";
 import type { Current } from "../quorum/current.ts";
 import type { State } from "../quorum/state.ts";

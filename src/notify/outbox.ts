@@ -10,7 +10,7 @@ import {
 } from "../alerting/alert.ts";
 import { labelsSchema, timeSchema } from "../alerting/saved.ts";
 import type { Parsed } from "../api/schema.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 
 /** Beyond this the oldest are dropped. docs/webhooks.md states it. */
 const MAX_RESOLVED = 32;

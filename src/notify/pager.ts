@@ -9,7 +9,7 @@ import type { TestResult } from "../api/test-alert.ts";
 import type { ReceiversConfig } from "../config/alertmanager-config.ts";
 import type { Change, RecordedChange } from "../quorum/change.ts";
 import { current } from "../quorum/current.ts";
-import type { Severity } from "../quorum/finding.ts";
+import type { Severity } from "../health/finding.ts";
 import type { State } from "../quorum/state.ts";
 import { errorText } from "../text.ts";
 import { startAlertmanager } from "./alertmanager.ts";

@@ -3,7 +3,7 @@ import type { Notification } from "../alerting/alert.ts";
 import type { ReceiverStatus } from "../api/status.ts";
 import type { Log } from "../log.ts";
 import type { ClientSource, Send } from "../net/client.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 
 /** Each receiver has its own requests and timers, so that none can delay another. */
 export interface Receiver {

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { keyOf } from "../alerting/alert.ts";
 import type { Paging } from "../alerting/paging.ts";
 import { restorePaging, type SavedPaging } from "../alerting/saved.ts";
-import type { Instant } from "../quorum/corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import { type Outbox, outboxSchema } from "./outbox.ts";
 
 export interface SavedPager extends SavedPaging {

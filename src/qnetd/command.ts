@@ -132,7 +132,7 @@ async function forget(
   { print }: CommandDeps,
 ): Promise<number> {
   // Loaded on demand, because the service does not need an HTTP client.
-  const { ask, socketTarget } = await import("../cluster/ask.ts");
+  const { ask, socketTarget } = await import("../peers/ask.ts");
   const path = `/-/forget/${encodeURIComponent(name)}`;
   const { value, failure } = await ask(socketTarget(socketPath), {
     method: "POST",

@@ -3,19 +3,17 @@
 import type { Change } from "./change.ts";
 import { count } from "./counters.ts";
 import { isAnswering } from "./current.ts";
-import { type ClusterConfig, totemSettings } from "./cluster-config.ts";
-import {
-  CMAP_INTERVAL_MS,
-  type CorosyncEvent,
-  type Instant,
-} from "./corosync-event.ts";
+import { type ClusterConfig, totemSettings } from "../cmap/cluster-config.ts";
+import type { Instant } from "../instant.ts";
+import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
+import type { CorosyncEvent } from "./corosync-event.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { followChange } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import { applyPoll } from "./poll.ts";
 import { followRing } from "./ring.ts";
 import { nothingKnown, type State, type Transition } from "./state.ts";
-import { unseenToken } from "./token.ts";
+import { unseenToken } from "../ring/token.ts";
 
 export function apply(before: State, event: CorosyncEvent): Transition {
   const ring = followRing(before, applyEvent(before, event), event);

@@ -1,13 +1,12 @@
 // Changes, which the journal, the log and the API report. The API calls them events.
-import type { Failure, Instant } from "./corosync-event.ts";
+import type { TotemSettings } from "../cmap/cluster-config.ts";
+import type { Instant, Observed } from "../instant.ts";
+import type { DegradationSign } from "../ring/degradation.ts";
+import type { TokenFacts } from "../ring/token-change.ts";
+import type { Failure } from "./corosync-event.ts";
 
 /** A value that changed. The first known value is not a change. */
-export type Change = ChangeFacts & {
-  /** When the change was observed. */
-  readonly at: Instant;
-  /** Set if the change was not observed directly: it happened between `since` and `at`. */
-  readonly since?: Instant;
-};
+export type Change = ChangeFacts & Observed;
 
 export type ChangeKind = ChangeFacts["kind"];
 
@@ -43,18 +42,7 @@ export type ChangeFacts =
     }
   /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
   | ({ readonly kind: "totem-configured" } & TotemSettings)
-  /** Near misses between `since` and `at`: the token came back, but after more than half its timeout. */
-  | {
-      readonly kind: "token-late";
-      readonly count: number;
-      /** The longest of them. */
-      readonly gapSeconds: number;
-      readonly tokenTimeoutSeconds: number;
-    }
-  /** The token has been away for a whole timeout. It was last seen at `since`. */
-  | { readonly kind: "token-lost" }
-  /** The token circulates again, `gapSeconds` after it was last seen. */
-  | { readonly kind: "token-back"; readonly gapSeconds: number }
+  | TokenFacts
   /** Signs of a bad network in the minute before an incident, which began at `since`. */
   | {
       readonly kind: "ring-degraded";
@@ -68,24 +56,6 @@ interface Peer {
   readonly nodeId: number;
   readonly nodeName: string;
 }
-
-export interface TotemSettings {
-  readonly tokenTimeoutSeconds: number;
-  readonly consensusTimeoutSeconds: number;
-  /** knet, udp or udpu. */
-  readonly transport: string;
-  /** The configured link numbers. */
-  readonly links: readonly number[];
-}
-
-/** A cable that is simply cut shows none of them. */
-export const degradationSigns = [
-  "loss",
-  "latency",
-  "retransmits",
-  "mtu",
-] as const;
-export type DegradationSign = (typeof degradationSigns)[number];
 
 /** A value is null if it was not measured. */
 export interface DegradedLink extends Peer {

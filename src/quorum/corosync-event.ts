@@ -1,29 +1,8 @@
 // Events of corosync: callbacks, answers to polls, and data from cmap.
-import type { ClusterConfig } from "./cluster-config.ts";
-import type { CmapStats } from "./cmap-stats.ts";
-import type { TokenSample } from "./token-sample.ts";
-
-/** A time on two clocks: CLOCK_REALTIME for people, CLOCK_MONOTONIC for durations. */
-export interface Instant {
-  readonly realtimeMs: number;
-  readonly monotonicMs: number;
-}
-
-/** `at` on both clocks, counted back from `now`. */
-export function instantAt(realtimeMs: number, now: Instant): Instant {
-  const monotonicMs = now.monotonicMs - (now.realtimeMs - realtimeMs);
-  return { realtimeMs, monotonicMs };
-}
-
-export function earlier(
-  { realtimeMs, monotonicMs }: Instant,
-  ms: number,
-): Instant {
-  return { realtimeMs: realtimeMs - ms, monotonicMs: monotonicMs - ms };
-}
-
-/** How often to read cmap. */
-export const CMAP_INTERVAL_MS = 5_000;
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
+import type { TokenSample } from "../cmap/token-sample.ts";
 
 /** `VOTEQUORUM_NODESTATE_*`. Unknown numbers are kept. */
 export const MEMBER = 1;

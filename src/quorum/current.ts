@@ -1,18 +1,14 @@
 // The current state. Metrics, status page and API all read it here, so they agree.
-import { type ClusterConfig, totemTimers } from "./cluster-config.ts";
-import type { CmapStats } from "./cmap-stats.ts";
-import {
-  CMAP_INTERVAL_MS,
-  DEAD,
-  type Instant,
-  MEMBER,
-} from "./corosync-event.ts";
+import { type ClusterConfig, totemTimers } from "../cmap/cluster-config.ts";
+import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
+import { DEAD, MEMBER } from "./corosync-event.ts";
 import { hasFlag } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
 import { blockedSince, isChanging } from "./member-change.ts";
 import { displayName, nodeName } from "./names.ts";
 import type { State } from "./state.ts";
-import { type CurrentToken, describeToken } from "./token.ts";
+import { type CurrentToken, describeToken } from "../ring/token.ts";
 
 export interface Current {
   readonly quorate: boolean;

@@ -1,14 +1,15 @@
 // Links that went down or up, and pauses of corosync, from the statistics in cmap.
 import type { Change } from "./change.ts";
 import {
+  CMAP_INTERVAL_MS,
   type CmapStats,
   findLink,
   type KnetLink,
   type SchedulingPause,
-} from "./cmap-stats.ts";
-import { CMAP_INTERVAL_MS, type Instant, instantAt } from "./corosync-event.ts";
-import { followTraffic } from "./degradation.ts";
-import { followLink, type LinkQuality } from "./link-quality.ts";
+} from "../cmap/cmap-stats.ts";
+import { type Instant, instantAt } from "../instant.ts";
+import { followTraffic } from "../ring/degradation.ts";
+import { followLink, type LinkQuality } from "../ring/link-quality.ts";
 import { isGathering } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import type { State } from "./state.ts";

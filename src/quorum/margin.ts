@@ -1,5 +1,5 @@
 // How many nodes may fail before quorum is lost.
-import type { ClusterConfig } from "./cluster-config.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import { MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { isQdeviceVoting } from "./flags.ts";
 

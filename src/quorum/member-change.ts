@@ -2,8 +2,8 @@
 // callback. Until then corosync delivers no messages, so that services hang, although it reports the old quorum state.
 // votequorum calls back late or not at all. So it also counts that totem gathers members again and again, and that cmap
 // does not answer: during a sync corosync only serves votequorum.
-import type { CmapStats } from "./cmap-stats.ts";
-import { CMAP_INTERVAL_MS, type Instant } from "./corosync-event.ts";
+import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
 import type { MemberChange, State } from "./state.ts";
 
 /** A sync takes milliseconds. */

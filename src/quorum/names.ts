@@ -1,5 +1,5 @@
 // Names of nodes and the cluster, the same in metrics, alerts, log and journal.
-import type { ClusterConfig } from "./cluster-config.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { State } from "./state.ts";
 
 /** `nodelist.node.N.name`, or the node ID if not set. */

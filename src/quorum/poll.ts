@@ -1,7 +1,8 @@
 // Applies the answer to a poll. During a sync it is provisional: votequorum recalculates as the nodes report in, and the
 // quorate flag can drop and return without corosync ever declaring it. So the quorum callback decides, unless membership
 // is stuck and the callback may never come.
-import { DEAD, type Instant, MEMBER, type NodeInfo } from "./corosync-event.ts";
+import type { Instant } from "../instant.ts";
+import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { blockedSince, isChanging } from "./member-change.ts";
 import type { State } from "./state.ts";

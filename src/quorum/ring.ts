@@ -1,16 +1,22 @@
 // Applies an event to what is known about the token, and reports the signs that led up to an incident.
-import { totemTimers } from "./cluster-config.ts";
+import { totemTimers } from "../cmap/cluster-config.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
 import { isAnswering } from "./current.ts";
-import { degradationBefore } from "./degradation.ts";
+import { constantRetransmits, judgeLinks } from "../ring/degradation.ts";
+import { earlier, type Instant } from "../instant.ts";
+import { lossRatio, RECENT_MS } from "../ring/link-quality.ts";
+import type { Change } from "./change.ts";
+import { nodeName } from "./names.ts";
 import type { State, Transition } from "./state.ts";
-import { addGap, reportNearMisses } from "./token-gaps.ts";
+import { addGap, reportNearMisses } from "../ring/token-gaps.ts";
 import {
   tokenAfterMembership,
   tokenAfterPoll,
   tokenAfterSample,
   type TokenStep,
-} from "./token.ts";
+} from "../ring/token.ts";
+
+const MAX_REPORTED_LINKS = 4;
 
 /** @param after the state with everything else of the event applied */
 export function followRing(
@@ -70,4 +76,30 @@ function hasExtraMember({ known }: State, other: State): boolean {
   if (members === undefined || known.members === undefined) return false;
   if (members === known.members) return false;
   return known.members.some((nodeId) => !members.includes(nodeId));
+}
+
+/** What was wrong in the minute before an incident. Nothing, if a cable was simply cut. */
+function degradationBefore(state: State, at: Instant): readonly Change[] {
+  const retransmits = constantRetransmits(state, at);
+  const degraded = judgeLinks(state, RECENT_MS, at).filter(
+    ({ signs }) => signs.length > 0,
+  );
+  const signs = new Set(degraded.flatMap((each) => each.signs));
+  if (retransmits > 0) signs.add("retransmits");
+  if (signs.size === 0) return [];
+  const links = degraded
+    .sort((a, b) => b.loss.lost - a.loss.lost)
+    .slice(0, MAX_REPORTED_LINKS)
+    .map(({ link, loss, recentLatencySeconds: latency }) => ({
+      nodeId: link.nodeId,
+      nodeName: nodeName(state.config, link.nodeId),
+      link: link.link,
+      lossRatio: lossRatio(loss) ?? null,
+      recentLatencySeconds: latency ?? null,
+      mtuBytes: link.mtuBytes ?? null,
+    }));
+  const since = earlier(at, RECENT_MS);
+  return [
+    { kind: "ring-degraded", at, since, signs: [...signs], retransmits, links },
+  ];
 }

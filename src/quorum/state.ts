@@ -1,18 +1,14 @@
 // The state of corosync, and the part of it that survives a restart of the exporter.
 import type { Change } from "./change.ts";
 import { count, type Counters, noCounts } from "./counters.ts";
-import type { ClusterConfig } from "./cluster-config.ts";
-import type { CmapStats } from "./cmap-stats.ts";
-import {
-  type Failure,
-  type Instant,
-  instantAt,
-  type NodeInfo,
-} from "./corosync-event.ts";
-import type { Traffic } from "./degradation.ts";
-import type { LinkQuality } from "./link-quality.ts";
-import { noTokenGaps, type TokenGaps } from "./token-gaps.ts";
-import { type Token, unseenToken } from "./token.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import { type Instant, instantAt } from "../instant.ts";
+import type { Failure, NodeInfo } from "./corosync-event.ts";
+import type { Traffic } from "../ring/degradation.ts";
+import type { LinkQuality } from "../ring/link-quality.ts";
+import { noTokenGaps, type TokenGaps } from "../ring/token-gaps.ts";
+import { type Token, unseenToken } from "../ring/token.ts";
 
 /** The state is current only while `answering`. */
 export type Connection =

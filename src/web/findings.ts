@@ -1,7 +1,7 @@
 // What this node has noticed, worst first, each with its runbook.
 import type { StatusDocument } from "../api/status.ts";
-import type { FindingCode } from "../quorum/explain.ts";
-import { type Finding, severities, type Severity } from "../quorum/finding.ts";
+import type { FindingCode } from "../health/explain.ts";
+import { type Finding, severities, type Severity } from "../health/finding.ts";
 import { type Html, html } from "./html.ts";
 import { marked } from "./tone.ts";
 

@@ -1,7 +1,7 @@
 // What a node can say by itself: the same rules, as if no other exporter answered. This runs in the service, so it reads
 // only the newest events.
 import type { Cause } from "../api/incidents.ts";
-import { totemSettings } from "../quorum/cluster-config.ts";
+import { totemSettings } from "../cmap/cluster-config.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import type { Fault } from "./fault.ts";

@@ -1,9 +1,6 @@
 // What the minute before a network fault says about its kind.
-import {
-  type DegradationSign,
-  degradationSigns,
-  type DegradedLink,
-} from "../quorum/change.ts";
+import { type DegradationSign, degradationSigns } from "../ring/degradation.ts";
+import type { DegradedLink } from "../quorum/change.ts";
 import { listText } from "../text.ts";
 import type { Degradation } from "./observations.ts";
 import { maxOf } from "./periods.ts";

@@ -1,5 +1,6 @@
 // Turns events into periods. This is the one place that says what each kind of event means for `why`.
-import type { DegradationSign, DegradedLink } from "../quorum/change.ts";
+import type { DegradationSign } from "../ring/degradation.ts";
+import type { DegradedLink } from "../quorum/change.ts";
 import type { Failure } from "../quorum/corosync-event.ts";
 import type { Entry } from "./clocks.ts";
 import { type LossHistory, type LossTracker, trackLosses } from "./losses.ts";

@@ -1,6 +1,6 @@
 // The input of `why`: what the exporters of a cluster have recorded, and what they see now.
-import type { RecordedChange, TotemSettings } from "../quorum/change.ts";
-import type { CmapValues } from "../quorum/cluster-config.ts";
+import type { CmapValues, TotemSettings } from "../cmap/cluster-config.ts";
+import type { RecordedChange } from "../quorum/change.ts";
 
 export type NodeId = number;
 

@@ -1,5 +1,5 @@
 // How long things take: by the cluster's own timers as they were at the time, and by how exporters observe.
-import type { TotemSettings } from "../quorum/change.ts";
+import type { TotemSettings } from "../cmap/cluster-config.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
 import type { Entry } from "./clocks.ts";
 import { countStarted } from "./periods.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/clock.ts";
-import { cmapStats } from "../../src/quorum/cmap-stats.ts";
+import { cmapStats } from "../../src/cmap/cmap-stats.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {

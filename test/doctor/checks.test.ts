@@ -22,7 +22,7 @@ import {
   checkServiceStart,
 } from "../../src/doctor/service.ts";
 import { checkWatchdogs } from "../../src/doctor/watchdogs.ts";
-import { RELOAD_REFUSED } from "../../src/quorum/quorum-findings.ts";
+import { RELOAD_REFUSED } from "../../src/health/quorum-findings.ts";
 import { folderOf } from "../http/serve.ts";
 import {
   clusterOf,

@@ -6,8 +6,8 @@ import type {
   StatusQuorum,
 } from "../../src/api/status.ts";
 import type { NodeStatus } from "../../src/cluster/compare.ts";
-import type { FindingCode } from "../../src/quorum/explain.ts";
-import type { Finding, Severity } from "../../src/quorum/finding.ts";
+import type { FindingCode } from "../../src/health/explain.ts";
+import type { Finding, Severity } from "../../src/health/finding.ts";
 import { partition, quorate } from "../api/statuses.ts";
 
 export const NODE_IDS = [1, 2, 3, 4, 5];

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { sections } from "../../src/metrics/metrics.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
-import { CMAP_INTERVAL_MS } from "../../src/quorum/corosync-event.ts";
+import { CMAP_INTERVAL_MS } from "../../src/cmap/cmap-stats.ts";
 import { flagBits } from "../../src/quorum/flags.ts";
 import type { State } from "../../src/quorum/state.ts";
 import {

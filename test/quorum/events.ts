@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { apply } from "../../src/quorum/apply.ts";
 import type { Change } from "../../src/quorum/change.ts";
 import { unobservedMs } from "../../src/quorum/current.ts";
-import type { ClusterConfig } from "../../src/quorum/cluster-config.ts";
-import type { CmapStats, KnetLink } from "../../src/quorum/cmap-stats.ts";
+import type { ClusterConfig } from "../../src/cmap/cluster-config.ts";
+import type { CmapStats, KnetLink } from "../../src/cmap/cmap-stats.ts";
+import type { Instant } from "../../src/instant.ts";
 import {
   type CorosyncEvent,
   DEAD,
-  type Instant,
   MEMBER,
   type NodeInfo,
 } from "../../src/quorum/corosync-event.ts";
@@ -19,7 +19,7 @@ import {
   save,
   type State,
 } from "../../src/quorum/state.ts";
-import type { TokenSample } from "../../src/quorum/token-sample.ts";
+import type { TokenSample } from "../../src/cmap/token-sample.ts";
 
 /** Poll interval plus timeout. */
 export const FRESH_MS = 3_000;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { current } from "../../src/quorum/current.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
-import { summary } from "../../src/quorum/explain.ts";
+import { summary } from "../../src/health/explain.ts";
 import type { State } from "../../src/quorum/state.ts";
 import {
   at,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Finding } from "../../src/quorum/finding.ts";
+import type { Finding } from "../../src/health/finding.ts";
 import { runbookOfFinding } from "../../src/web/findings.ts";
 import { shownNodes } from "../../src/web/nodes.ts";
 import { verdictOf } from "../../src/web/verdict.ts";

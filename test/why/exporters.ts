@@ -5,11 +5,8 @@ import type { AddressInfo } from "node:net";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
 import { readCommandLine } from "../../src/config/command-line.ts";
-import {
-  changeKinds,
-  type RecordedEvent,
-  type TotemSettings,
-} from "../../src/quorum/change.ts";
+import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
+import { changeKinds, type RecordedEvent } from "../../src/quorum/change.ts";
 import { timeOf } from "./journals.ts";
 
 export interface StandIn {

@@ -1,7 +1,7 @@
 // It never lies: a cause is named only where the journals decide it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TotemSettings } from "../../src/quorum/change.ts";
+import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
 import { findIncidents } from "../../src/why/incidents.ts";
 import {
   absence,

@@ -1,11 +1,8 @@
 // Journals written as short lines. A node's name ends with its ID: n1, node2.
 import assert from "node:assert/strict";
 import { parseEvent } from "../../src/api/events.ts";
-import {
-  type ChangeKind,
-  isKnownChange,
-  type TotemSettings,
-} from "../../src/quorum/change.ts";
+import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
+import { type ChangeKind, isKnownChange } from "../../src/quorum/change.ts";
 import type { Incident } from "../../src/why/incidents.ts";
 import type {
   ClusterRecords,

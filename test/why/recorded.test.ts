@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import type { TotemSettings } from "../../src/quorum/change.ts";
+import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
 import { headline } from "../../src/why/headline.ts";
 import { findIncidents } from "../../src/why/incidents.ts";
 import { clusterOf, type Nodes, START_MS } from "./journals.ts";

@@ -5,7 +5,7 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import { parseStatus, type StatusDocument } from "../../../src/api/status.ts";
-import type { FindingCode } from "../../../src/quorum/explain.ts";
+import type { FindingCode } from "../../../src/health/explain.ts";
 
 const GAPS = "corosync_totem_token_gaps_total";
 

@@ -1,18 +1,18 @@
 // What this node can tell about the token and the network: failures that votequorum has not noticed yet, and early signs.
-import type { DegradationSign } from "./change.ts";
-import type { CmapStats } from "./cmap-stats.ts";
-import type { Instant } from "./corosync-event.ts";
-import { type Current, currentStats } from "./current.ts";
 import {
   constantRetransmits,
+  type DegradationSign,
   type JudgedLink,
   judgeLinks,
-} from "./degradation.ts";
+} from "../ring/degradation.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
+import { type Current, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import { HISTORY_MS, lossRatio } from "./link-quality.ts";
-import { displayName } from "./names.ts";
-import type { State } from "./state.ts";
-import { lateInLastHour } from "./token-gaps.ts";
+import { HISTORY_MS, lossRatio } from "../ring/link-quality.ts";
+import { displayName } from "../quorum/names.ts";
+import type { State } from "../quorum/state.ts";
+import { lateInLastHour } from "../ring/token-gaps.ts";
 
 export type RingFindingCode =
   | "token-lost"

@@ -1,10 +1,18 @@
 // The running configuration of corosync, from cmap.
-import type { TotemSettings } from "./change.ts";
 
 /** Without keys that do not exist. */
 export type CmapValues = Readonly<Record<string, string | number>>;
 
 /** A field is undefined if its key does not exist, or if an older exporter saved the configuration. */
+export interface TotemSettings {
+  readonly tokenTimeoutSeconds: number;
+  readonly consensusTimeoutSeconds: number;
+  /** knet, udp or udpu. */
+  readonly transport: string;
+  /** The configured link numbers. */
+  readonly links: readonly number[];
+}
+
 export interface ClusterConfig {
   readonly clusterName: string;
   readonly configVersion?: number | undefined;

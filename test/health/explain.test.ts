@@ -2,15 +2,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { current } from "../../src/quorum/current.ts";
-import type { ClusterConfig } from "../../src/quorum/cluster-config.ts";
-import type { CmapStats, KnetLink } from "../../src/quorum/cmap-stats.ts";
+import type { ClusterConfig } from "../../src/cmap/cluster-config.ts";
+import type { CmapStats, KnetLink } from "../../src/cmap/cmap-stats.ts";
 import type {
   CorosyncEvent,
   NodeInfo,
 } from "../../src/quorum/corosync-event.ts";
-import { causes, missing, summary } from "../../src/quorum/explain.ts";
+import { causes, missing, summary } from "../../src/health/explain.ts";
 import { flagBits } from "../../src/quorum/flags.ts";
-import { at, cmap, config, healthy, membership, poll, run } from "./events.ts";
+import {
+  at,
+  cmap,
+  config,
+  healthy,
+  membership,
+  poll,
+  run,
+} from "../quorum/events.ts";
 
 interface Facts {
   readonly members?: readonly number[];

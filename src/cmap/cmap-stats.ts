@@ -8,6 +8,9 @@ import {
   transport,
 } from "./cluster-config.ts";
 
+/** How often to read cmap. */
+export const CMAP_INTERVAL_MS = 5_000;
+
 /** A value is undefined if this version of corosync lacks it. */
 export interface CmapStats {
   /** Only the knet transport has statistics for each link. The same array as before if they were not read again. */

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import { current } from "../../src/quorum/current.ts";
-import { ringFindings } from "../../src/quorum/ring-findings.ts";
+import { ringFindings } from "../../src/health/ring-findings.ts";
 import type { State } from "../../src/quorum/state.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
 import {
@@ -15,7 +15,7 @@ import {
   poll,
   run,
   tokenAway,
-} from "./events.ts";
+} from "../quorum/events.ts";
 
 /** The link to node 2 for a while, with one ping and 20 messages a second. */
 interface Phase {

@@ -1,17 +1,17 @@
 // Describes the state to people: a summary, who is missing, and what this node's own facts show. Used by alerts, the
 // status page and commands.
-import type { Instant } from "./corosync-event.ts";
+import type { Instant } from "../instant.ts";
 import {
   type Current,
   currentConfig,
   currentStats,
   isMember,
-} from "./current.ts";
+} from "../quorum/current.ts";
 import { type Finding, findingText } from "./finding.ts";
-import { distinctName } from "./names.ts";
+import { distinctName } from "../quorum/names.ts";
 import { type QuorumFindingCode, quorumFindings } from "./quorum-findings.ts";
 import { type RingFindingCode, ringFindings } from "./ring-findings.ts";
-import type { State } from "./state.ts";
+import type { State } from "../quorum/state.ts";
 
 /** The codes in `findings` of the status document. They are part of the API. */
 export type FindingCode = QuorumFindingCode | RingFindingCode | "node-missing";

@@ -11,7 +11,7 @@ import {
 import { askStatus, type Exporter } from "./exporter.ts";
 import type { Failure } from "./failure.ts";
 import { readJournal } from "./journal-paging.ts";
-import { memberIds } from "./members.ts";
+import { memberIds } from "../cluster/members.ts";
 import type { NodeAnswer } from "./peers.ts";
 
 export interface Journals {

@@ -1,6 +1,11 @@
 // Recent loss and latency of a knet link, from the differences between reads of its statistics.
-import type { KnetLink, LinkId, Pings } from "./cmap-stats.ts";
-import { CMAP_INTERVAL_MS, type Instant } from "./corosync-event.ts";
+import {
+  CMAP_INTERVAL_MS,
+  type KnetLink,
+  type LinkId,
+  type Pings,
+} from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
 
 export interface LinkQuality extends LinkId {
   /** Since the exporter started. */

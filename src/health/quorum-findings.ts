@@ -1,12 +1,12 @@
 // What this node can tell about membership, votes and configuration. One function for each finding.
-import type { ClusterConfig } from "./cluster-config.ts";
-import type { CmapStats } from "./cmap-stats.ts";
-import { type Current, isMember } from "./current.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import { type Current, isMember } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import { hasFlag, isQdeviceVoting } from "./flags.ts";
-import { listedVotes } from "./margin.ts";
-import { displayName } from "./names.ts";
-import type { State } from "./state.ts";
+import { hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
+import { listedVotes } from "../quorum/margin.ts";
+import { displayName } from "../quorum/names.ts";
+import type { State } from "../quorum/state.ts";
 
 export type QuorumFindingCode =
   | "no-consensus"

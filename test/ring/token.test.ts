@@ -4,9 +4,9 @@ import { test } from "node:test";
 import type { Change } from "../../src/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import { current } from "../../src/quorum/current.ts";
-import { findings, summary } from "../../src/quorum/explain.ts";
+import { findings, summary } from "../../src/health/explain.ts";
 import type { State } from "../../src/quorum/state.ts";
-import { longestGapMs } from "../../src/quorum/token-gaps.ts";
+import { longestGapMs } from "../../src/ring/token-gaps.ts";
 import {
   at,
   cmap,
@@ -19,7 +19,7 @@ import {
   run,
   tokenArrived,
   tokenAway,
-} from "./events.ts";
+} from "../quorum/events.ts";
 
 const ALL = [1, 2, 3];
 const HOUR_MS = 3_600_000;

@@ -1,7 +1,6 @@
 // Judges the network: which links lose pings, are slow or have a small MTU, and whether messages must be resent.
-import type { Change, DegradationSign } from "./change.ts";
-import { type CmapStats, findLink, type KnetLink } from "./cmap-stats.ts";
-import { earlier, type Instant } from "./corosync-event.ts";
+import { type CmapStats, findLink, type KnetLink } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
 import {
   highestMtuBytes,
   type LinkQuality,
@@ -12,8 +11,23 @@ import {
   recentLatencySeconds,
   sustainedLatencySeconds,
 } from "./link-quality.ts";
-import { nodeName } from "./names.ts";
-import type { State } from "./state.ts";
+
+/** A cable that is simply cut shows none of them. */
+export const degradationSigns = [
+  "loss",
+  "latency",
+  "retransmits",
+  "mtu",
+] as const;
+export type DegradationSign = (typeof degradationSigns)[number];
+
+/** The latest statistics, and what was kept of earlier ones. */
+export interface Measurements {
+  readonly stats: CmapStats | undefined;
+  readonly statsAt: Instant | undefined;
+  readonly linkQualities: readonly LinkQuality[];
+  readonly traffic: readonly Traffic[];
+}
 
 /** Messages between two reads of the statistics. */
 export interface Traffic {
@@ -43,11 +57,10 @@ const FEW_RETRANSMITS = 10;
 const RETRANSMIT_STORM = 100;
 /** Besides the regular reads, there is one for each membership change. */
 const MAX_TRAFFIC_READS = 100;
-const MAX_REPORTED_LINKS = 4;
 
 /** Keeps the last minute. */
 export function followTraffic(
-  { traffic, stats: previous, statsAt }: State,
+  { traffic, stats: previous, statsAt }: Measurements,
   { totem }: CmapStats,
   at: Instant,
 ): readonly Traffic[] {
@@ -67,7 +80,10 @@ export function followTraffic(
 }
 
 /** The retransmits of the last minute, or 0 if they are normal. */
-export function constantRetransmits({ traffic }: State, now: Instant): number {
+export function constantRetransmits(
+  { traffic }: Measurements,
+  now: Instant,
+): number {
   const reads = recentTraffic(traffic, now);
   const retransmits = reads.reduce((sum, read) => sum + read.retransmits, 0);
   const received = reads.reduce((sum, read) => sum + read.received, 0);
@@ -81,7 +97,7 @@ export function constantRetransmits({ traffic }: State, now: Instant): number {
 
 /** @param lossWindowMs how far back lost pings count */
 export function judgeLinks(
-  { stats, linkQualities }: State,
+  { stats, linkQualities }: Measurements,
   lossWindowMs: number,
   now: Instant,
 ): readonly JudgedLink[] {
@@ -105,35 +121,6 @@ export function judgeLinks(
       },
     ];
   });
-}
-
-/** What was wrong in the minute before an incident. Nothing, if a cable was simply cut. */
-export function degradationBefore(
-  state: State,
-  at: Instant,
-): readonly Change[] {
-  const retransmits = constantRetransmits(state, at);
-  const degraded = judgeLinks(state, RECENT_MS, at).filter(
-    ({ signs }) => signs.length > 0,
-  );
-  const signs = new Set(degraded.flatMap((each) => each.signs));
-  if (retransmits > 0) signs.add("retransmits");
-  if (signs.size === 0) return [];
-  const links = degraded
-    .sort((a, b) => b.loss.lost - a.loss.lost)
-    .slice(0, MAX_REPORTED_LINKS)
-    .map(({ link, loss, recentLatencySeconds: latency }) => ({
-      nodeId: link.nodeId,
-      nodeName: nodeName(state.config, link.nodeId),
-      link: link.link,
-      lossRatio: lossRatio(loss) ?? null,
-      recentLatencySeconds: latency ?? null,
-      mtuBytes: link.mtuBytes ?? null,
-    }));
-  const since = earlier(at, RECENT_MS);
-  return [
-    { kind: "ring-degraded", at, since, signs: [...signs], retransmits, links },
-  ];
 }
 
 function isLossy(loss: Loss): boolean {

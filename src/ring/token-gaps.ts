@@ -1,6 +1,6 @@
 // Counts the gaps of the token that the cluster has survived, and reports the near misses.
-import type { Change } from "./change.ts";
-import { earlier, type Instant } from "./corosync-event.ts";
+import type { TokenChange } from "./token-change.ts";
+import { earlier, type Instant } from "../instant.ts";
 import { LATE_SHARE, type TokenGap } from "./token.ts";
 
 /** Since the exporter started. */
@@ -72,7 +72,7 @@ export function reportNearMisses(
   gaps: TokenGaps,
   at: Instant,
   isUrgent: boolean,
-): { readonly gaps: TokenGaps; readonly changes: readonly Change[] } {
+): { readonly gaps: TokenGaps; readonly changes: readonly TokenChange[] } {
   const { unreported, reportedMs, pauseMs } = gaps;
   const waitedMs = at.monotonicMs - reportedMs;
   if (unreported === undefined || (waitedMs < pauseMs && !isUrgent))

@@ -2,7 +2,7 @@
 // `time_since_token_last_received` is renewed only every 1.5 s, and is wrong after 49.7 days of uptime or a clear.
 import { type CmapValues, number } from "./cluster-config.ts";
 import { type CmapName, statsSource } from "./cmap-stats.ts";
-import type { Instant } from "./corosync-event.ts";
+import type { Instant } from "../instant.ts";
 
 /** What native/cmap.cc samples. It reports nothing while the first key keeps moving and the others stay the same. */
 export interface Sampling {

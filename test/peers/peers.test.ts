@@ -8,13 +8,13 @@ import net, { type AddressInfo, type Server } from "node:net";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { findNodes } from "../../src/api/node-names.ts";
-import { explainFailures } from "../../src/cluster/failure.ts";
-import { findExporter } from "../../src/cluster/find-exporter.ts";
-import { askNodes, type NodeAnswer } from "../../src/cluster/peers.ts";
+import { explainFailures } from "../../src/peers/failure.ts";
+import { findExporter } from "../../src/peers/find-exporter.ts";
+import { askNodes, type NodeAnswer } from "../../src/peers/peers.ts";
 import { readCommandLine } from "../../src/config/command-line.ts";
 import { flagTable } from "../../src/config/flag-table.ts";
 import { folderOf, makeCertificate } from "../http/serve.ts";
-import { type Seen, statusOf } from "./statuses.ts";
+import { type Seen, statusOf } from "../cluster/statuses.ts";
 
 const LOGIN = `Basic ${btoa("bob:s3cret")}`;
 const basic_auth = { username: "bob", password: "s3cret" };

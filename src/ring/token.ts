@@ -3,10 +3,10 @@
 // Only the node just behind a fault misses the token. The others keep receiving resent copies, until that node times out
 // and makes them gather members. They recognize the loss by how long the gathering takes: after a clean stop it ends at
 // once, after a failure only with the consensus timeout.
-import type { Change } from "./change.ts";
-import type { Timers } from "./cluster-config.ts";
-import { earlier, type Instant } from "./corosync-event.ts";
-import type { TokenSample } from "./token-sample.ts";
+import type { TokenChange } from "./token-change.ts";
+import type { Timers } from "../cmap/cluster-config.ts";
+import { earlier, type Instant } from "../instant.ts";
+import type { TokenSample } from "../cmap/token-sample.ts";
 
 export interface Token {
   /** The latest sample. They are rare while the token circulates normally. */
@@ -50,7 +50,7 @@ export interface Membership {
 
 export interface TokenStep {
   readonly token: Token;
-  readonly changes: readonly Change[];
+  readonly changes: readonly TokenChange[];
   readonly gap?: TokenGap;
 }
 
