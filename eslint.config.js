@@ -3,6 +3,7 @@ import { readdirSync } from "node:fs";
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
 import tseslint from "typescript-eslint";
+import { noImportCycles } from "./scripts/no-import-cycles.js";
 
 /** A part imports only from the rows below its own, so there are no cycles. docs/architecture.md describes the parts. */
 const layers = [
@@ -75,7 +76,7 @@ function borders(part, below) {
 }
 
 export default defineConfig(
-  { ignores: ["dist/", "**/build/", "**/*.js"] },
+  { ignores: ["dist/", "**/build/", "src/**/*.js", "test/**/*.js", "*.js"] },
   js.configs.recommended,
   tseslint.configs.strictTypeChecked,
   tseslint.configs.stylisticTypeChecked,
@@ -100,7 +101,9 @@ export default defineConfig(
   },
   {
     files: ["src/**/*.ts"],
+    plugins: { project: { rules: { "no-import-cycles": noImportCycles } } },
     rules: {
+      "project/no-import-cycles": "error",
       "@typescript-eslint/explicit-module-boundary-types": "error",
       "no-restricted-syntax": [
         "error",
@@ -117,6 +120,7 @@ export default defineConfig(
       ],
     },
   },
+  { files: ["scripts/*.js"], extends: [tseslint.configs.disableTypeChecked] },
   layers.flatMap((parts, index) =>
     parts.map((part) => borders(part, layers.slice(index + 1).flat())),
   ),

@@ -16,6 +16,18 @@ export function dateText(realtimeMs: number): string {
   return new Date(realtimeMs).toISOString().slice(0, 19).replace("T", " ");
 }
 
+/** Rounded to one unit: "40 ms", "95 s", "12 min", "5 h", "7 days" */
+export function durationText(ms: number): string {
+  const seconds = ms / 1_000;
+  const minutes = seconds / 60;
+  const hours = minutes / 60;
+  if (seconds < 1) return `${Math.round(ms)} ms`;
+  if (minutes < 3) return `${Math.round(seconds)} s`;
+  if (hours < 3) return `${Math.round(minutes)} min`;
+  if (hours < 72) return `${Math.round(hours)} h`;
+  return `${Math.round(hours / 24)} days`;
+}
+
 /** Escapes control characters and line breaks. The meaning of JSON does not change. */
 export function printable(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu, (character) =>

@@ -2,12 +2,11 @@
 import { explainFailures } from "../peers/failure.ts";
 import type { Journals } from "../peers/journals.ts";
 import { paragraph } from "../help/layout.ts";
-import { dateText, listText } from "../text.ts";
+import { dateText, durationText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents.ts";
 import type { NameOf } from "../why/records.ts";
 import { affectsQuorum, type Question } from "../why/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text.ts";
-import { durationText } from "../why/wording.ts";
 import type { LogFacts } from "./why-log.ts";
 
 export interface Report {

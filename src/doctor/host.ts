@@ -1,10 +1,10 @@
 // What the checks can read on this host. Nothing here rejects, and everything has a time limit: `doctor` is run on hosts
 // whose name servers and file systems may be stuck.
-import { execFile } from "node:child_process";
 import { lookup } from "node:dns/promises";
 import { readFile, statfs } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
 import type { Environment } from "../config/command-line.ts";
+import { toolRunner } from "../subprocess.ts";
 import { codeOf } from "../text.ts";
 
 export interface Host {
@@ -59,32 +59,25 @@ async function read(path: string): Promise<FileContent> {
   }
 }
 
-function run(
+async function run(
   program: string,
   args: readonly string[],
   env: Environment,
 ): Promise<ToolResult> {
-  const options = {
-    env: { ...env },
-    timeout: TIMEOUT_MS,
-    killSignal: "SIGKILL",
-  } as const;
-  return new Promise((done) => {
-    execFile(program, args, options, (error, stdout, stderr) => {
-      if (error === null) {
-        done({ state: "succeeded", output: stdout.trim() });
-      } else if (typeof error.code === "number") {
-        done({
-          state: "failed",
-          error: stderr.trim() || `${program} exited with ${error.code}`,
-        });
-      } else {
-        const reason =
-          error.code === "ENOENT" ? "is not in the PATH" : "did not finish";
-        done({ state: "not-run", error: `${program} ${reason}` });
-      }
-    });
-  });
+  const runTool = toolRunner(env, TIMEOUT_MS);
+  const { stdout, stderr, failure } = await runTool(program, args);
+  switch (failure) {
+    case undefined:
+      return { state: "succeeded", output: stdout.trim() };
+    case "failed":
+      return { state: "failed", error: stderr.trim() || `${program} failed` };
+    case "not-installed":
+      return { state: "not-run", error: `${program} is not in the PATH` };
+    case "too-slow":
+    case "too-large":
+    case "aborted":
+      return { state: "not-run", error: `${program} did not finish` };
+  }
 }
 
 async function freeBytes(path: string): Promise<number | undefined> {

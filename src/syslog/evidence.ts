@@ -4,7 +4,7 @@ import { ringInterfaces } from "./interfaces.ts";
 import { readSystemLog, type SystemLog } from "./journalctl.ts";
 import { carrierLosses, oomKills } from "./kernel.ts";
 import { pacemakerFencing } from "./pacemaker.ts";
-import { type RunTool, toolRunner } from "./tool.ts";
+import { type RunTool, toolRunner } from "../subprocess.ts";
 import type { Evidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
 import { proxmoxFencing, sbdFencing } from "./watchdog.ts";
 
@@ -65,7 +65,8 @@ function gapIn(
       return `was not read completely: journalctl took more than ${TIMEOUT_MS / 1000} s`;
     case "too-large":
       return "was not read completely: it has too many entries for that time";
-    case "failed": {
+    case "failed":
+    case "aborted": {
       const lastLine = log.stderr.trim().split("\n").at(-1) ?? "";
       const error =
         printable(lastLine.slice(0, 200).replace(/\.$/, "")) ||

@@ -1,7 +1,7 @@
 // The network interfaces that carry corosync's rings. os.networkInterfaces() would leave out those without carrier.
 import { isIP } from "node:net";
 import * as v from "valibot";
-import type { RunTool } from "./tool.ts";
+import type { RunTool } from "../subprocess.ts";
 
 const interfaceSchema = v.object({
   ifname: v.string(),

@@ -1,7 +1,7 @@
 // Reads the entries that can be trusted. Any user can log under any identifier, but fields that start with an
 // underscore are set by journald.
 import { type Entry, parseEntries } from "./entry.ts";
-import type { RunTool, ToolFailure } from "./tool.ts";
+import type { RunTool, ToolFailure } from "../subprocess.ts";
 import type { TimeRange } from "./types.ts";
 
 const DAEMONS = [

@@ -16,7 +16,8 @@ import {
 } from "./nodes.ts";
 import { renderReceivers } from "./receivers.ts";
 import { giveWay } from "./steps.ts";
-import { DAY_MS, renderTime, roughDuration } from "./time.ts";
+import { durationText } from "../text.ts";
+import { DAY_MS, renderTime } from "./time.ts";
 import { marked, symbols } from "./tone.ts";
 import { type Verdict, verdictOf } from "./verdict.ts";
 
@@ -103,6 +104,6 @@ function renderRecentLoss({ counters, time }: StatusDocument): Html {
   if (!isRecent) return html``;
   return html`<p>
     This node last lost quorum
-    <a href="#incidents">${roughDuration(ageMs)} ago</a>.
+    <a href="#incidents">${durationText(ageMs)} ago</a>.
   </p>`;
 }

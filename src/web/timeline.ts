@@ -6,13 +6,8 @@ import { type Html, html } from "./html.ts";
 import type { ShownNode } from "./nodes.ts";
 import { type Past, type Period, replayJournal } from "./replay.ts";
 import { inSteps } from "./steps.ts";
-import {
-  clockText,
-  DAY_MS,
-  HOUR_MS,
-  MINUTE_MS,
-  roughDuration,
-} from "./time.ts";
+import { durationText } from "../text.ts";
+import { clockText, DAY_MS, HOUR_MS, MINUTE_MS } from "./time.ts";
 
 export interface Range {
   /** The value of the parameter `range`. */
@@ -172,7 +167,7 @@ function totalTime(periods: readonly Period[], window: Period): string {
   if (periods.length === 0) return "";
   const lengthOf = ({ startMs, endMs }: Period) =>
     Math.min(endMs, window.endMs) - Math.max(startMs, window.startMs);
-  return roughDuration(periods.reduce((sum, each) => sum + lengthOf(each), 0));
+  return durationText(periods.reduce((sum, each) => sum + lengthOf(each), 0));
 }
 
 function renderRow({ label, layers, total }: Row, window: Period): Html {

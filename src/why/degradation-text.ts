@@ -1,11 +1,10 @@
 // What the minute before a network fault says about its kind.
 import { type DegradationSign, degradationSigns } from "../ring/degradation.ts";
 import type { DegradedLink } from "../quorum/change.ts";
-import { listText } from "../text.ts";
+import { durationText, listText } from "../text.ts";
 import type { Degradation } from "./observations.ts";
 import { maxOf } from "./periods.ts";
 import type { NameOf } from "./records.ts";
-import { durationText } from "./wording.ts";
 
 export interface DegradationText {
   readonly message: string;

@@ -1,9 +1,8 @@
 // One line on what an incident did to the cluster.
-import { listText } from "../text.ts";
+import { durationText, listText } from "../text.ts";
 import { keepsRingUnstable } from "./consequences.ts";
 import type { Incident } from "./incidents.ts";
 import type { NameOf, NodeId } from "./records.ts";
-import { durationText } from "./wording.ts";
 
 const ONGOING = " (still going on)";
 

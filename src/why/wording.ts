@@ -157,11 +157,3 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
       nextSteps: [`"journalctl -u corosync" on ${nodes}`],
     }),
   };
-
-export function durationText(ms: number): string {
-  const seconds = ms / 1000;
-  if (seconds < 1) return `${Math.round(ms)} ms`;
-  if (seconds < 180) return `${Math.round(seconds)} s`;
-  if (seconds < 180 * 60) return `${Math.round(seconds / 60)} min`;
-  return `${Math.round(seconds / 3600)} h`;
-}

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { readEvidence } from "../../src/syslog/evidence.ts";
-import { type RunTool, toolRunner } from "../../src/syslog/tool.ts";
+import { type RunTool, toolRunner } from "../../src/subprocess.ts";
 import type { EvidenceQuery, LogReport } from "../../src/syslog/types.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "syslog-"));

@@ -1,10 +1,11 @@
 // Runs a program of the host, with limits on its time and its output.
-import { execFile } from "node:child_process";
-import { codeOf } from "../text.ts";
+import { execFile, type ExecFileException } from "node:child_process";
 
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 
-export type ToolFailure = "not-installed" | "too-slow" | "too-large" | "failed";
+/** "failed": its exit code says so. "aborted": it could not be started, or a signal ended it. */
+export type ToolFailure =
+  "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
 
 export interface ToolResult {
   /** After a failure, what was printed until then. */
@@ -52,8 +53,9 @@ export function toolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
     });
 }
 
-function failureOf(error: unknown): ToolFailure {
-  switch (codeOf(error)) {
+function failureOf({ code }: ExecFileException): ToolFailure {
+  if (typeof code === "number") return "failed";
+  switch (code) {
     case "ENOENT":
       return "not-installed";
     case "ABORT_ERR":
@@ -61,6 +63,6 @@ function failureOf(error: unknown): ToolFailure {
     case "ERR_CHILD_PROCESS_STDIO_MAXBUFFER":
       return "too-large";
     default:
-      return "failed";
+      return "aborted";
   }
 }
