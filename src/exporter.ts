@@ -43,6 +43,8 @@ export interface ExporterDeps {
   readonly journal: Journal;
   readonly log: Log;
   readonly now: () => Instant;
+  /** The source of corosync's events. The demo plays a recording instead. */
+  readonly watchCorosync?: typeof watchCorosync;
 }
 
 export interface RunningExporter {
@@ -92,7 +94,7 @@ export async function startExporter(
     }, LOG_DELAY_MS);
   });
   const saveTimer = setInterval(saveNow, SAVE_INTERVAL_MS);
-  const corosync = watchCorosync(
+  const corosync = (deps.watchCorosync ?? watchCorosync)(
     { ...config, ...deps },
     { apply: (events) => store.apply(events), log, now },
   );
