@@ -1,9 +1,9 @@
 // `--alertmanager.config.file`: Alertmanagers and external labels as in prometheus.yml, webhooks and heartbeats.
 import { isIPv4 } from "node:net";
 import { type Environment, type Format, nearest } from "./command-line.ts";
+import type { EndpointConfig } from "./endpoint-config.ts";
 import {
   defaultClient,
-  type HttpClient,
   httpClientKeys,
   readHttpClient,
 } from "./http-client.ts";
@@ -18,7 +18,6 @@ import {
   wordOf,
 } from "./item.ts";
 import {
-  type EndpointConfig,
   readHeartbeat,
   readWebhook,
   type WebhookConfig,
@@ -34,14 +33,8 @@ export interface ReceiversConfig {
   readonly externalLabels: Readonly<Record<string, string>>;
 }
 
-/** One Alertmanager. */
-export interface AlertmanagerConfig {
-  /** Without credentials: `http://10.0.0.9:9093/prefix`. Also used in labels and logs. */
-  readonly url: string;
-  readonly client: HttpClient;
-  /** Reads passwords and certificates again, so that a renewed one needs no restart. */
-  readonly reload: () => Promise<HttpClient>;
-}
+/** Its URL has no credentials, and is also its name: `http://10.0.0.9:9093/prefix`. */
+export type AlertmanagerConfig = EndpointConfig;
 
 /** `--alertmanager.url` */
 export const alertmanagerUrl: Format<AlertmanagerConfig> = {
@@ -55,9 +48,9 @@ export function alertmanagerFromUrl(
   text: string,
 ): AlertmanagerConfig | undefined {
   const url = normalUrl(text);
-  const client = defaultClient;
-  const reload = () => Promise.resolve(client);
-  return url === undefined ? undefined : { url, client, reload };
+  return url === undefined
+    ? undefined
+    : { name: url, url, client: defaultClient };
 }
 
 /** Without a slash at the end. Returns undefined if invalid. */
@@ -130,9 +123,13 @@ async function readAlertmanager(
   ]);
   wordOf(map.api_version, { v2: true });
   const urls = urlsOf(item, map);
-  const reload = () => readHttpClient(map);
-  const client = await reload();
-  return urls.map((url) => ({ url, client, reload }));
+  const client = await readHttpClient(map);
+  return urls.map((url) => ({
+    name: url,
+    url,
+    client,
+    reload: async () => ({ name: url, url, client: await readHttpClient(map) }),
+  }));
 }
 
 function urlsOf(

@@ -14,10 +14,11 @@ import {
   valuesOf,
 } from "./command-line.ts";
 import { parseDuration } from "./duration.ts";
+import { distinct } from "./endpoint-config.ts";
 import { flagTable } from "./flag-table.ts";
 import { readServerFlags, type ServerConfig } from "./flags.ts";
 import { formatListenAddress } from "./listen-address.ts";
-import { distinct, endpointUrl, webhookUrl } from "./webhook-config.ts";
+import { endpointUrl, webhookUrl } from "./webhook-config.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
   readonly pollIntervalMs: number;

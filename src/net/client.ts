@@ -1,16 +1,13 @@
 // The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
 import type { IncomingMessage } from "node:http";
-import type { SecureContext, SecureContextOptions } from "node:tls";
-import { isDeepStrictEqual } from "node:util";
 import { type HttpClient, loginOfUrl } from "../config/http-client.ts";
-import { systemAuthorities } from "../config/system-authorities.ts";
+import { withDeadline } from "./deadline.ts";
 import { type Exchange, exchange, type Route } from "./exchange.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
+import { cacheSecureContext } from "./secure-context.ts";
 
 export interface ClientSource {
   readonly client: HttpClient;
-  /** Reads certificates and passwords again. Called after a failure, so that renewed ones need no restart. */
-  readonly reload?: () => Promise<HttpClient>;
 }
 
 export interface HttpRequest {
@@ -26,8 +23,8 @@ export interface HttpRequest {
   readonly timeoutMs?: number | undefined;
   /** Read the whole body, and fail if it is larger. Default: read only its first chunk. */
   readonly maxBytes?: number | undefined;
-  /** Do not wait for the body at all. */
-  readonly ignoresBody?: boolean | undefined;
+  /** The status is enough: a body that is late or breaks off is read as "". */
+  readonly isBodyOptional?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */
   readonly onSent?: (() => void) | undefined;
@@ -49,54 +46,19 @@ export interface HttpResponse {
 export type Send = (request: HttpRequest) => Promise<HttpResponse>;
 
 const MAX_REDIRECTS = 5;
+const OPTIONAL_BODY_MS = 500;
 
 export function isSuccess({ status }: HttpResponse): boolean {
   return status >= 200 && status <= 299;
 }
 
-export function createClient(source: ClientSource): Send {
-  let { client } = source;
-  let tls: SecureContextOptions | undefined;
-  let context: SecureContext | undefined;
-  let isReloading = false;
-
-  async function updateContext(): Promise<SecureContext> {
-    // Loaded only for TLS, because it takes memory.
-    const { createSecureContext } = await import("node:tls");
-    const ca = client.tls.ca ?? (await systemAuthorities());
-    // As in Go, an intermediate CA or the certificate itself is enough.
-    const next = { ...client.tls, ca, allowPartialTrustChain: true };
-    // Parsing the system's CAs takes 25 ms.
-    if (context === undefined || !isDeepStrictEqual(next, tls)) {
-      context = createSecureContext(next);
-      tls = next;
-    }
-    return context;
-  }
-
-  /** Runs in the background, because a disk can be stuck. */
-  async function reload(): Promise<void> {
-    if (isReloading || source.reload === undefined) return;
-    isReloading = true;
-    try {
-      client = await source.reload();
-      if (context !== undefined) await updateContext();
-    } catch {
-      // The last valid settings stay in use.
-    }
-    isReloading = false;
-  }
-
+export function createClient({ client }: ClientSource): Send {
+  const context = cacheSecureContext(client.tls);
   return async (request) => {
-    const secureContext = async () => context ?? (await updateContext());
     try {
-      const response = await send(request, client, secureContext);
-      // The login page of a proxy can have status 200.
-      if (!isSuccess(response) || /html/i.test(response.contentType))
-        void reload();
-      return response;
+      return await send(request, client, context.get);
     } catch (error) {
-      void reload();
+      context.refresh();
       throw toRequestError(error);
     }
   };
@@ -127,31 +89,6 @@ async function send(
     });
     return readResponse(response, request);
   });
-}
-
-/** Aborts `work` when the time is up or the caller gives up. */
-async function withDeadline<Result>(
-  timeoutMs: number,
-  caller: AbortSignal | undefined,
-  work: (signal: AbortSignal) => Promise<Result>,
-): Promise<Result> {
-  const stop = new AbortController();
-  const cancel = () => stop.abort(new RequestError("aborted", "cancelled"));
-  const timer = setTimeout(() => {
-    const message = `no answer within ${timeoutMs / 1_000} s`;
-    stop.abort(new RequestError("timeout", message));
-  }, timeoutMs);
-  if (caller?.aborted) cancel();
-  caller?.addEventListener("abort", cancel);
-  try {
-    return await work(stop.signal);
-  } catch (error) {
-    stop.signal.throwIfAborted();
-    throw error;
-  } finally {
-    clearTimeout(timer);
-    caller?.removeEventListener("abort", cancel);
-  }
 }
 
 async function followRedirects(first: Exchange): Promise<IncomingMessage> {
@@ -193,17 +130,25 @@ function withoutLogin(url: URL): URL {
 
 async function readResponse(
   response: IncomingMessage,
-  { maxBytes, ignoresBody = false }: HttpRequest,
+  { maxBytes, isBodyOptional = false }: HttpRequest,
 ): Promise<HttpResponse> {
-  if (ignoresBody) response.destroy();
   const { statusCode = 0, headers } = response;
   return {
     status: statusCode,
-    text: ignoresBody ? "" : await readBody(response, maxBytes),
+    text: isBodyOptional
+      ? await readOptionalBody(response)
+      : await readBody(response, maxBytes),
     contentType: headers["content-type"] ?? "",
     date: headers.date,
     retryAfterMs: retryAfterMs(headers["retry-after"], headers.date),
   };
+}
+
+async function readOptionalBody(response: IncomingMessage): Promise<string> {
+  const timer = setTimeout(() => response.destroy(), OPTIONAL_BODY_MS);
+  const text = await readBody(response, undefined).catch(() => "");
+  clearTimeout(timer);
+  return text;
 }
 
 /** Leaving the loop closes the connection, so an endless body does no harm. */

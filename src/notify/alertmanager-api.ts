@@ -1,7 +1,7 @@
 // The requests to version 2 of Alertmanager's API. Only the start of each response is read.
 import type { Labels, Notification } from "../alerting/alert.ts";
-import type { AlertmanagerConfig } from "../config/alertmanager-config.ts";
 import { type HttpResponse, isSuccess } from "../net/client.ts";
+import type { Endpoint } from "./endpoint.ts";
 import type { ReceiverDeps } from "./receiver.ts";
 
 /** `endsAt` of an open alert. Long, so that the alert of a node that was powered off does not resolve. */
@@ -19,10 +19,9 @@ export interface AlertmanagerApi {
 }
 
 export function connectAlertmanager(
-  config: AlertmanagerConfig,
-  { log, now, generatorUrl, createClient }: ReceiverDeps,
+  endpoint: Endpoint,
+  { log, now, generatorUrl }: ReceiverDeps,
 ): AlertmanagerApi {
-  const send = createClient(config);
   let clockSkewSeconds: number | null = null;
 
   async function request(
@@ -30,8 +29,11 @@ export function connectAlertmanager(
     path: string,
     body?: string,
   ): Promise<string> {
-    const response = await send({ method, url: config.url + path, body });
-    assertSuccess(response);
+    const { url } = await endpoint.reload();
+    const response = await endpoint.request(
+      { method, url: url + path, body },
+      objection,
+    );
     compareClocks(response);
     return response.text;
   }
@@ -45,7 +47,7 @@ export function connectAlertmanager(
     clockSkewSeconds = isSkewed ? Math.round(skewMs / 1_000) : null;
     if (isSkewed && !wasSkewed) {
       log.warn(
-        { alertmanager: config.url, clockSkewSeconds },
+        { alertmanager: endpoint.status().name, clockSkewSeconds },
         "The clocks of this node and Alertmanager differ: alerts may resolve late or not at all",
       );
     }
@@ -82,12 +84,12 @@ export function connectAlertmanager(
   };
 }
 
-function assertSuccess(response: HttpResponse): void {
+/** The URL of an Alertmanager is no secret, so its answer may be quoted. */
+function objection(response: HttpResponse): string | undefined {
   const { status, contentType, text } = response;
   // The login page of a proxy can have status 200.
-  if (/html/i.test(contentType))
-    throw new Error(`answered ${status} with a web page`);
-  if (isSuccess(response)) return;
+  if (/html/i.test(contentType)) return `answered ${status} with a web page`;
+  if (isSuccess(response)) return undefined;
   const excerpt = text.replace(/\s+/g, " ").trim().slice(0, 200);
-  throw new Error(`answered ${status}${excerpt && `: ${excerpt}`}`);
+  return `answered ${status}${excerpt && `: ${excerpt}`}`;
 }

@@ -11,7 +11,7 @@ import type { AlertmanagerStatus } from "../api/status.ts";
 import type { AlertmanagerConfig } from "../config/alertmanager-config.ts";
 import { errorText } from "../text.ts";
 import { connectAlertmanager } from "./alertmanager-api.ts";
-import { createOutageLog } from "./outage-log.ts";
+import { connectEndpoint } from "./endpoint.ts";
 import { backoffMs, type Receiver, type ReceiverDeps } from "./receiver.ts";
 
 const LONGEST_RETRY_MS = 5_000;
@@ -65,14 +65,12 @@ export function startAlertmanager(
   config: AlertmanagerConfig,
   deps: AlertmanagerDeps,
 ): Alertmanager {
-  const { log, now, onAccepted } = deps;
-  const api = connectAlertmanager(config, deps);
-  const outageLog = createOutageLog(log, "alertmanager", config.url);
+  const { now, onAccepted } = deps;
+  const endpoint = connectEndpoint("alertmanager", config, deps);
+  const api = connectAlertmanager(endpoint, deps);
   const deliveries: Delivery[] = [];
   const running = new Set<Promise<void>>();
   let isClosed = false;
-  let sent = 0;
-  let failed = 0;
 
   /** Returns the alert's delivery if it has something new to send. */
   function note(alert: Alert): Delivery | undefined {
@@ -99,9 +97,11 @@ export function startAlertmanager(
     clearTimeout(delivery.timer);
     delivery.attempt += 1;
     if (isClosed || isBehindPost(delivery)) return;
-    // Queries give way to pages: with a slow name server they would occupy the few threads that resolve names.
-    if (needsQuery(delivery) && deliveries.some(isUndeliveredPage)) {
-      delivery.timer = setTimeout(start, LONGEST_RETRY_MS, delivery);
+    // Queries give way to pages.
+    const givesWay = needsQuery(delivery) && deliveries.some(isUndeliveredPage);
+    const waitMs = givesWay ? LONGEST_RETRY_MS : endpoint.waitMs();
+    if (waitMs > 0) {
+      delivery.timer = setTimeout(start, waitMs, delivery);
       return;
     }
     const attempt = run(delivery).finally(() => running.delete(attempt));
@@ -113,7 +113,7 @@ export function startAlertmanager(
     const isOvertaken = () => delivery.attempt !== attempt;
     try {
       const isNeeded = !needsQuery(delivery) || (await isExpected(delivery));
-      if (isNeeded && !isOvertaken()) await counted(deliver(delivery));
+      if (isNeeded && !isOvertaken()) await endpoint.count(deliver(delivery));
       if (!isOvertaken()) finish(delivery, undefined);
     } catch (error) {
       if (!isOvertaken()) finish(delivery, errorText(error));
@@ -163,23 +163,12 @@ export function startAlertmanager(
     if (!isKept) throw new Error(DROPPED);
   }
 
-  async function counted(sending: Promise<void>): Promise<void> {
-    try {
-      await sending;
-      sent += 1;
-    } catch (error) {
-      failed += 1;
-      throw error;
-    }
-  }
-
   /** @param reason why the attempt failed, if it did */
   function finish(delivery: Delivery, reason: string | undefined): void {
     const count = (delivery.failure?.count ?? 0) + 1;
     delivery.failure = reason === undefined ? undefined : { reason, count };
     delivery.isPending = reason !== undefined;
-    if (reason !== undefined) outageLog.failed(reason);
-    else if (health().error === null) outageLog.recovered();
+    endpoint.report(worstFailure(deliveries));
     if (isClosed) return;
     delivery.timer = setTimeout(
       start,
@@ -189,14 +178,9 @@ export function startAlertmanager(
   }
 
   function health(): Omit<AlertmanagerStatus, "url" | "clockSkewSeconds"> {
-    const failing = deliveries.filter(({ failure }) => failure !== undefined);
-    const worst = failing.find(({ latest }) => latest.isFiring) ?? failing[0];
-    return {
-      pending: deliveries.some(({ isPending }) => isPending) ? 1 : 0,
-      error: worst?.failure?.reason ?? null,
-      sent,
-      failed,
-    };
+    const { error, sent, failed } = endpoint.status();
+    const pending = deliveries.some(({ isPending }) => isPending) ? 1 : 0;
+    return { pending, error, sent, failed };
   }
 
   return {
@@ -209,9 +193,9 @@ export function startAlertmanager(
       const endsAtMs =
         notification.startsAtMs + (isPage ? TEST_PAGE_MS : TEST_TICKET_MS);
       const posted = api.post({ ...notification, endsAtMs });
-      return counted(posted.then(() => assertKept(notification)));
+      return endpoint.count(posted.then(() => assertKept(notification)));
     },
-    status: () => ({ kind: "alertmanager", name: config.url, ...health() }),
+    status: () => ({ ...endpoint.status(), ...health() }),
     details: () => ({
       url: config.url,
       ...health(),
@@ -245,6 +229,12 @@ function versionOf({
 /** The versions of an alert are sent in order, but a page does not wait for the end of the previous incident. */
 function isBehindPost({ latest, posting }: Delivery): boolean {
   return [...posting].some(({ isFiring }) => isFiring || !latest.isFiring);
+}
+
+function worstFailure(deliveries: readonly Delivery[]): string | null {
+  const failing = deliveries.filter(({ failure }) => failure !== undefined);
+  const worst = failing.find(({ latest }) => latest.isFiring) ?? failing[0];
+  return worst?.failure?.reason ?? null;
 }
 
 function needsQuery({ latest, accepted }: Delivery): boolean {

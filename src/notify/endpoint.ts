@@ -1,118 +1,144 @@
-// Requests to the secret URL of a webhook or heartbeat, and what their outcome means for the next one.
-import { STATUS_CODES } from "node:http";
+// The way to one receiver of any kind: its current secrets, its requests, Retry-After, and its health.
+import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../api/status.ts";
-import { inBackground } from "../background.ts";
-import type { Endpoint, EndpointConfig } from "../config/webhook-config.ts";
+import type { EndpointConfig, Target } from "../config/endpoint-config.ts";
 import {
   type HttpRequest,
   type HttpResponse,
   isSuccess,
 } from "../net/client.ts";
 import { errorText } from "../text.ts";
+import { assertAccepted, type Objection, Rejection } from "./answer.ts";
 import { createOutageLog } from "./outage-log.ts";
-import type { ReceiverDeps } from "./receiver.ts";
+import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
-/** Long enough to stay below the rate limits of public services. */
-export const LONGEST_RETRY_MS = 30_000;
-/** A wrong header must not silence a node for days. */
-const LONGEST_RETRY_AFTER_MS = 3_600_000;
+/** A proxy that asks for an hour must not hold back a page once the receiver is back. */
+const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
+  alertmanager: 30_000,
+  webhook: 120_000,
+  notify: 120_000,
+  heartbeat: 120_000,
+};
 /** A disk can be stuck. */
-const RELOAD_TIMEOUT_MS = 500;
+const RELOAD_TIMEOUT_MS = 250;
 
 export type Outcome =
   | { readonly kind: "accepted" }
-  /** The same request would be rejected again. */
-  | { readonly kind: "rejected"; readonly reason: string }
-  /** Worth retrying, but not before `retryAfterMs`. */
-  | {
-      readonly kind: "failed";
-      readonly reason: string;
-      readonly retryAfterMs: number;
-    };
+  /** "rejected" stands for a `Rejection`. */
+  | { readonly kind: "failed" | "rejected"; readonly reason: string };
 
-type Request = Pick<HttpRequest, "method" | "body" | "onSent">;
-
-export interface EndpointClient {
-  /** Never rejects. */
-  readonly request: (request: Request) => Promise<Outcome>;
+export interface Endpoint<To extends Target = Target> {
+  /** Identifies the current URL without revealing it. The same on every node. */
+  readonly id: () => string;
+  /** Reads the files of the receiver again, so that a renewed secret needs no restart. */
+  readonly reload: () => Promise<To>;
+  /** Rejects unless the receiver accepts it. */
+  readonly request: (
+    request: HttpRequest,
+    objection: Objection,
+  ) => Promise<HttpResponse>;
+  /** Counts an attempt to deliver as sent or failed. */
+  readonly count: (attempt: Promise<unknown>) => Promise<void>;
+  /** Logs and shows what is wrong, or that nothing is. */
+  readonly report: (error: string | null) => void;
+  /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
+  readonly deliver: (
+    send: (target: To) => Promise<unknown>,
+  ) => Promise<Outcome>;
+  /** How much longer `Retry-After` applies. */
+  readonly waitMs: () => number;
   readonly status: () => Omit<ReceiverStatus, "pending">;
 }
 
-export function connectEndpoint(
-  kind: "webhook" | "heartbeat",
-  config: EndpointConfig,
-  { log, createClient }: ReceiverDeps,
-): EndpointClient {
-  const outageLog = createOutageLog(log, kind, config.name);
-  let endpoint: Endpoint = { url: config.url, client: config.client };
-  let send = createClient(endpoint);
+export function connectEndpoint<To extends Target>(
+  kind: ReceiverKind,
+  config: EndpointConfig<To>,
+  { log, now, createClient }: ReceiverDeps,
+): Endpoint<To> {
+  const outageLog = createOutageLog(log, kind);
+  let target: To = config;
+  let send = createClient(target);
+  let reloading: Promise<void> | undefined;
+  /** On the monotonic clock. */
+  let notBeforeMs = 0;
   let error: string | null = null;
   let sent = 0;
   let failed = 0;
 
-  const reloading = inBackground(async () => {
+  async function readFiles(read: () => Promise<To>): Promise<void> {
     // The last valid settings stay in use.
-    const next = await config.reload().catch(() => endpoint);
-    if (isDeepStrictEqual(next, endpoint)) return;
-    endpoint = next;
-    send = createClient(next);
-  });
+    const next = await read().catch(() => target);
+    if (!isDeepStrictEqual(next.client, target.client))
+      send = createClient(next);
+    target = next;
+    reloading = undefined;
+  }
 
-  async function attempt(request: Request): Promise<Outcome> {
-    const used = endpoint;
-    const outcome = await send({
-      ...request,
-      url: used.url,
-      ignoresBody: true,
-    }).then(outcomeOf, failureOf);
-    if (outcome.kind !== "accepted") reloading.start();
-    if (outcome.kind !== "rejected") return outcome;
-    // A page must not be lost because a token was renewed since the last one.
-    await Promise.race([
-      reloading.ended(),
+  async function reload(): Promise<To> {
+    if (config.reload === undefined) return target;
+    // While a read is stuck, no further one starts and nobody waits again.
+    reloading ??= Promise.race([
+      readFiles(config.reload),
       sleep(RELOAD_TIMEOUT_MS, undefined, { ref: false }),
     ]);
-    return endpoint === used ? outcome : failureOf(outcome.reason);
+    await reloading;
+    return target;
+  }
+
+  function noteRetryAfter({ retryAfterMs = 0 }: HttpResponse): void {
+    const delayMs = Math.min(retryAfterMs, LONGEST_RETRY_AFTER_MS[kind]);
+    notBeforeMs = Math.max(notBeforeMs, now().monotonicMs + delayMs);
+  }
+
+  async function count(attempt: Promise<unknown>): Promise<void> {
+    try {
+      await attempt;
+      sent += 1;
+    } catch (failure) {
+      failed += 1;
+      throw failure;
+    }
+  }
+
+  function report(latest: string | null): void {
+    error = latest;
+    if (error === null) outageLog.recovered(target.name);
+    else outageLog.failed(target.name, error);
   }
 
   return {
-    async request(request) {
-      const outcome = await attempt(request);
-      if (outcome.kind === "accepted") {
-        sent += 1;
-        error = null;
-        outageLog.recovered();
-      } else {
-        failed += 1;
-        error = outcome.reason;
-        outageLog.failed(error);
-      }
-      return outcome;
+    id: () => idOf(target.url),
+    reload,
+    async request(request, objection) {
+      const response = await send(request);
+      if (!isSuccess(response)) noteRetryAfter(response);
+      assertAccepted(response, objection);
+      return response;
     },
-    status: () => ({ kind, name: config.name, error, sent, failed }),
+    count,
+    report,
+    async deliver(sendTo) {
+      try {
+        await count(reload().then(sendTo));
+        report(null);
+        return { kind: "accepted" };
+      } catch (failure) {
+        const reason = errorText(failure);
+        report(reason);
+        const isRejected = failure instanceof Rejection;
+        return { kind: isRejected ? "rejected" : "failed", reason };
+      }
+    },
+    waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
+    status: () => ({ kind, name: target.name, error, sent, failed }),
   };
 }
 
-function outcomeOf(response: HttpResponse): Outcome {
-  if (isSuccess(response)) return { kind: "accepted" };
-  const { status, retryAfterMs = 0 } = response;
-  // Without the body, because error pages quote the path.
-  const reason = `answered ${status} ${STATUS_CODES[status] ?? ""}`.trim();
-  const isTemporary = status === 408 || status === 429 || status >= 500;
-  if (!isTemporary)
-    return {
-      kind: "rejected",
-      reason: `${reason}: check the URL and the login`,
-    };
-  return {
-    kind: "failed",
-    reason,
-    retryAfterMs: Math.min(retryAfterMs, LONGEST_RETRY_AFTER_MS),
-  };
-}
-
-function failureOf(error: unknown): Outcome {
-  return { kind: "failed", reason: errorText(error), retryAfterMs: 0 };
+/** The digest is too short to reveal the secret part of the URL. */
+function idOf(url: string): string {
+  const { protocol, host } = new URL(url);
+  const digest = createHash("sha256").update(url).digest("hex");
+  return `${protocol}//${host} ${digest.slice(0, 4)}`;
 }

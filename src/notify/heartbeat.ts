@@ -1,7 +1,8 @@
 // A dead man's switch: requests a URL once a minute, as long as the cluster works on this node.
-import type { EndpointConfig } from "../config/webhook-config.ts";
+import type { EndpointConfig } from "../config/endpoint-config.ts";
+import type { HttpResponse } from "../net/client.ts";
 import type { Current } from "../quorum/current.ts";
-import { connectEndpoint, LONGEST_RETRY_MS } from "./endpoint.ts";
+import { connectEndpoint, type Outcome } from "./endpoint.ts";
 import { backoffMs, type Receiver, type ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
@@ -27,17 +28,20 @@ export function startHeartbeat(
     timer = setTimeout(() => void beat().then(schedule), delayMs).unref();
   }
 
+  function ping(): Promise<Outcome> {
+    return endpoint.deliver(({ url }) =>
+      endpoint.request({ method: "GET", url, isBodyOptional: true }, objection),
+    );
+  }
+
   /** Resolves with the time until the next attempt. */
   async function beat(): Promise<number> {
     if (reasonForSilence(deps.quorum()) !== undefined) return CHECK_MS;
     const nextMs = deps.now().monotonicMs + INTERVAL_MS;
-    const outcome = await endpoint.request({ method: "GET" });
+    const outcome = await ping();
     if (outcome.kind === "failed") {
       failures += 1;
-      return Math.max(
-        outcome.retryAfterMs,
-        backoffMs(failures, LONGEST_RETRY_MS),
-      );
+      return Math.max(endpoint.waitMs(), backoffMs(failures));
     }
     failures = 0;
     return Math.max(0, nextMs - deps.now().monotonicMs);
@@ -50,7 +54,7 @@ export function startHeartbeat(
       // Even a test must not claim that the cluster works.
       const reason = reasonForSilence(deps.quorum());
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
-      const outcome = await endpoint.request({ method: "GET" });
+      const outcome = await ping();
       if (outcome.kind !== "accepted") throw new Error(outcome.reason);
     },
     close() {
@@ -59,6 +63,18 @@ export function startHeartbeat(
       return Promise.resolve();
     },
   };
+}
+
+/** Healthchecks answers with status 200 even if it ignores a ping. */
+function objection({ text }: HttpResponse): string | undefined {
+  switch (text.trim()) {
+    case "OK (not found)":
+      return 'answered "not found": check the UUID in the URL';
+    case "OK (rate limited)":
+      return 'answered "rate limited": set this URL on fewer nodes';
+    default:
+      return undefined;
+  }
 }
 
 function reasonForSilence(quorum: Current | undefined): string | undefined {

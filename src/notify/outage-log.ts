@@ -1,5 +1,6 @@
 // Logs each reason for a receiver's outage once, however often a request is retried, and then its recovery.
 import type { Log } from "../log.ts";
+import type { ReceiverKind } from "./receiver.ts";
 
 const MAX_REASONS = 5;
 
@@ -12,6 +13,10 @@ const messages = {
     failed: "Cannot send alerts to the webhook",
     recovered: "The webhook accepts alerts again",
   },
+  notify: {
+    failed: "Cannot send the notification",
+    recovered: "Notifications are delivered again",
+  },
   heartbeat: {
     failed: "Cannot send the heartbeat",
     recovered: "The heartbeat is delivered again",
@@ -19,23 +24,19 @@ const messages = {
 } as const;
 
 export interface OutageLog {
-  readonly failed: (reason: string) => void;
-  readonly recovered: () => void;
+  readonly failed: (name: string, reason: string) => void;
+  readonly recovered: (name: string) => void;
 }
 
-export function createOutageLog(
-  log: Log,
-  kind: keyof typeof messages,
-  name: string,
-): OutageLog {
+export function createOutageLog(log: Log, kind: ReceiverKind): OutageLog {
   const reasons = new Set<string>();
   return {
-    failed(reason) {
+    failed(name, reason) {
       if (reasons.has(reason) || reasons.size === MAX_REASONS) return;
       reasons.add(reason);
       log.warn({ [kind]: name, reason }, messages[kind].failed);
     },
-    recovered() {
+    recovered(name) {
       if (reasons.size > 0)
         log.info({ [kind]: name }, messages[kind].recovered);
       reasons.clear();

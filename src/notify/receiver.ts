@@ -1,9 +1,11 @@
-// What Alertmanagers, webhooks and heartbeats have in common.
+// What all receivers have in common.
 import type { Notification } from "../alerting/alert.ts";
 import type { ReceiverStatus } from "../api/status.ts";
 import type { Log } from "../log.ts";
 import type { ClientSource, Send } from "../net/client.ts";
 import type { Instant } from "../instant.ts";
+
+export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 
 /** Each receiver has its own requests and timers, so that none can delay another. */
 export interface Receiver {
@@ -23,8 +25,13 @@ export interface ReceiverDeps {
 }
 
 const FIRST_RETRY_MS = 250;
+/** Long enough to stay below the rate limits of public services. */
+const LONGEST_RETRY_MS = 30_000;
 
 /** The delay after this many failures in a row. */
-export function backoffMs(failures: number, longestMs: number): number {
+export function backoffMs(
+  failures: number,
+  longestMs = LONGEST_RETRY_MS,
+): number {
   return Math.min(FIRST_RETRY_MS * 2 ** (failures - 1), longestMs);
 }

@@ -6,11 +6,7 @@ import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
 import { defaultClient } from "../../src/config/http-client.ts";
-import {
-  type ClientSource,
-  createClient,
-  type HttpRequest,
-} from "../../src/net/client.ts";
+import { createClient, type HttpRequest } from "../../src/net/client.ts";
 import {
   RequestError,
   type RequestErrorCode,
@@ -20,14 +16,13 @@ async function request(
   t: TestContext,
   handle: RequestListener,
   options: Partial<HttpRequest> = {},
-  source: ClientSource = { client: defaultClient },
 ) {
   const server = createServer(handle).listen(0, "127.0.0.1");
   await once(server, "listening");
   t.after(() => server.close());
   const { port } = server.address() as AddressInfo;
   const url = `http://bob:s3cret%21@127.0.0.1:${port}/s3cret?key=s3cret`;
-  return createClient(source)({
+  return createClient({ client: defaultClient })({
     method: "GET",
     url,
     ...options,
@@ -96,16 +91,4 @@ test("a GET follows five redirects with status 302, and a POST none", async (t) 
   assert.equal(count, 1);
   assert.equal((await request(t, loop)).status, 302);
   assert.equal(count, 1 + 6);
-});
-
-test("a proxy's login page with status 200 makes it read its credentials again", async (t) => {
-  let reloads = 0;
-  const reload = () => {
-    reloads += 1;
-    return Promise.resolve(defaultClient);
-  };
-  const loginPage: RequestListener = (_, response) =>
-    response.setHeader("Content-Type", "text/html").end("Log in");
-  await request(t, loginPage, {}, { client: defaultClient, reload });
-  assert.equal(reloads, 1);
 });

@@ -1,6 +1,7 @@
 // When webhooks and heartbeats are sent and retried, in simulated time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
 import { endpointUrl } from "../../src/config/webhook-config.ts";
 import { startHeartbeat } from "../../src/notify/heartbeat.ts";
 import { emptyOutbox, enqueue } from "../../src/notify/outbox.ts";
@@ -45,7 +46,7 @@ for (const answer of [
 
 for (const [retryAfterMs, seconds] of [
   [90_000, 90],
-  [1e15, 3_600],
+  [1e15, 120],
 ] as const) {
   test(`Retry-After of ${retryAfterMs} ms delays the next request by ${seconds} s`, async () => {
     using cluster = await startOne();
@@ -55,7 +56,7 @@ for (const [retryAfterMs, seconds] of [
   });
 }
 
-test("another 4xx is reported and not retried, and blocks no later message", async () => {
+test("another 4xx is reported and retried once a minute, so that the page is not lost", async () => {
   using cluster = await startOne();
   const status = () =>
     cluster
@@ -64,16 +65,17 @@ test("another 4xx is reported and not retried, and blocks no later message", asy
       .find(({ kind }) => kind === "webhook");
   cluster.answer = { status: 403 };
   await cluster.play("cut 1", "wait 100");
-  assert.equal(cluster.attempts.length, 1);
+  assert.deepEqual(secondsBetween(cluster.attempts), [60]);
   assert.match(status()?.error ?? "", /403 Forbidden/);
-  await cluster.play("receiver up", "heal 1", "wait 40");
+  await cluster.play("receiver up", "wait 60");
+  assert.deepEqual(cluster.lines, [FIRING]);
   assert.deepEqual(status(), {
     kind: "webhook",
     name: "http://receiver",
     error: null,
     pending: 0,
     sent: 1,
-    failed: 1,
+    failed: 2,
   });
 });
 
@@ -157,7 +159,7 @@ for (const [fault, repair] of [
   });
 }
 
-test("no heartbeat is sent while the token is lost, although corosync still reports quorum", (t) => {
+test("no heartbeat is sent while the token is lost, although corosync still reports quorum", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const quorate = current(healthy, at(1_000)) ?? assert.fail();
   const requests = (["circulating", "lost"] as const).map((state) => {
@@ -175,9 +177,13 @@ test("no heartbeat is sent while the token is lost, although corosync still repo
     );
     t.mock.timers.tick(1_000);
     void heartbeat.close();
-    return send.mock.callCount();
+    return send.mock;
   });
-  assert.deepEqual(requests, [1, 0]);
+  await settled();
+  assert.deepEqual(
+    requests.map((each) => each.callCount()),
+    [1, 0],
+  );
 });
 
 test("a failed heartbeat is retried, but not once quorum is lost", async () => {

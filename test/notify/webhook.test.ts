@@ -14,6 +14,7 @@ import {
 } from "../../src/config/config.ts";
 import { webhookUrl } from "../../src/config/webhook-config.ts";
 import { connectAlertmanager } from "../../src/notify/alertmanager-api.ts";
+import { connectEndpoint } from "../../src/notify/endpoint.ts";
 import { startWebhook, type Webhook } from "../../src/notify/webhook.ts";
 import { folderOf } from "../http/serve.ts";
 import { firingAlert, realDeps, resolved } from "./receivers.ts";
@@ -50,7 +51,11 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
   ];
   const { url } = await startAlertmanager(network, routes, 9093, flags);
   const api = connectAlertmanager(
-    alertmanagerFromUrl(url) ?? assert.fail(),
+    connectEndpoint(
+      "alertmanager",
+      alertmanagerFromUrl(url) ?? assert.fail(),
+      realDeps,
+    ),
     realDeps,
   );
   const webhook = startWebhook(

@@ -1,0 +1,13 @@
+// What a person is told, whatever the service.
+
+/** "urgent" should wake somebody up, and "quiet" make no sound. */
+export type Priority = "urgent" | "normal" | "quiet";
+
+/** Plain text of any length. Each format escapes and shortens it. */
+export interface Message {
+  readonly title: string;
+  readonly body: string;
+  readonly priority: Priority;
+  /** The absolute URL that a tap opens. */
+  readonly link?: string | undefined;
+}

@@ -1,0 +1,38 @@
+// The TLS settings of a client, with the certificate authorities of the system unless it has its own.
+import type { SecureContext, SecureContextOptions } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
+import { inBackground } from "../background.ts";
+import { systemAuthorities } from "../config/system-authorities.ts";
+
+export interface ContextCache {
+  readonly get: () => Promise<SecureContext>;
+  /** Call after a failure, because a CA may have been installed. Runs in the background, because a disk can be stuck. */
+  readonly refresh: () => void;
+}
+
+export function cacheSecureContext(tls: SecureContextOptions): ContextCache {
+  let options: SecureContextOptions | undefined;
+  let context: SecureContext | undefined;
+
+  async function update(): Promise<SecureContext> {
+    // Loaded only for TLS, because it takes memory.
+    const { createSecureContext } = await import("node:tls");
+    const ca = tls.ca ?? (await systemAuthorities());
+    // As in Go, an intermediate CA or the certificate itself is enough.
+    const next = { ...tls, ca, allowPartialTrustChain: true };
+    // Parsing the system's CAs takes 25 ms.
+    if (context === undefined || !isDeepStrictEqual(next, options)) {
+      context = createSecureContext(next);
+      options = next;
+    }
+    return context;
+  }
+
+  return {
+    get: async () => context ?? (await update()),
+    refresh: inBackground(async () => {
+      // The last valid settings stay in use.
+      if (context !== undefined) await update().catch(() => undefined);
+    }).start,
+  };
+}
