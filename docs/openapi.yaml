@@ -128,6 +128,11 @@ components:
         time:
           type: string
           format: date-time
+        monotonicSeconds:
+          type: number
+          minimum: 0
+          maximum: 10000000000
+          description: CLOCK_MONOTONIC at `time`, as in events
         clusterName:
           anyOf:
             - type: string

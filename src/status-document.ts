@@ -61,6 +61,7 @@ export function statusDocument(
   return {
     version,
     time: new Date(now.realtimeMs).toISOString(),
+    monotonicSeconds: Math.round(now.monotonicMs) / 1e3,
     clusterName: clusterName || null,
     nodeName: ownName || null,
     up: quorum !== undefined,

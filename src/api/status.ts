@@ -183,6 +183,9 @@ const findingSchema = v.looseObject({
 export const statusSchema = v.looseObject({
   version: v.string(),
   time: timestamp,
+  monotonicSeconds: v.exactOptional(
+    described("CLOCK_MONOTONIC at `time`, as in events", amount),
+  ),
   clusterName: described(
     "Null until corosync has been read once",
     v.nullable(v.string()),
