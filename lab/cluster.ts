@@ -26,6 +26,8 @@ export interface ClusterOptions extends CorosyncOptions {
   readonly twoRings?: boolean;
   /** If false, corosync is not started. */
   readonly start?: boolean;
+  /** If true, the caller makes corosync fail on purpose. */
+  readonly mayFail?: boolean;
   /** If true, `nodeN` and `nodeN.lab.test` resolve to management addresses on every node. */
   readonly resolveNames?: boolean;
   /** How nodes reach the quorum device, default "management". */
@@ -40,6 +42,7 @@ export interface Cluster extends Network, AsyncDisposable {
   readonly qnetd: Service;
   /** Resolves when every node sees all nodes. */
   readonly untilComplete: () => Promise<void>;
+  /** Rejects if corosync has failed on any node. */
   readonly end: () => Promise<void>;
 }
 
@@ -62,7 +65,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   const { hub } = network;
   const nodes = await Promise.all(
     Array.from({ length: options.nodes }, (_, index) =>
-      createNode(network, index + 1, qdevice !== false),
+      createNode(network, index + 1, options),
     ),
   );
   const conf = corosyncConf(
@@ -97,6 +100,9 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   async function end(): Promise<void> {
     await Promise.all(nodes.map((node) => node.end()));
     await hub.end();
+    const failures = nodes.flatMap(({ corosync }) => corosync.failures);
+    if (failures.length > 0 && options.mayFail !== true)
+      throw new Error(failures.join("\n"));
   }
   if (qdevice !== false) {
     await hub.run("mkdir /run/corosync-qnetd");
@@ -126,23 +132,32 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   };
 }
 
-/** On an overloaded host, corosync 3.1.7 sometimes exits while a cluster with a quorum device forms. No exporter runs yet. */
+/**
+ * Keeps corosync-qdevice running, as systemd does: it ends with corosync. If it registers just as its node first joins,
+ * the peers abort with "Assertion `sender_node != NULL'". So it waits for all nodes, or until they are evidently away.
+ */
+function qdeviceScript(nodes: number): string {
+  return `
+    waited=0
+    while sleep 0.5; do
+      members=$(corosync-quorumtool -si | sed -n 's/^Nodes: *//p')
+      [ -n "$members" ] && waited=$((waited + 1)) || waited=0
+      [ "$members" = ${nodes} ] || [ $waited -gt 20 ] || continue
+      setpriv --pdeathsig KILL corosync-qdevice -f
+      waited=0
+    done`;
+}
+
 async function untilQdeviceRegistered(node: ClusterNode): Promise<void> {
-  await until(`${node.name} has registered its quorum device`, async () => {
-    if (node.corosync.pid === undefined) {
-      console.error(
-        `Restarting corosync on ${node.name}: ${node.corosync.stderr.slice(-500)}`,
-      );
-      await node.corosync.start();
-    }
-    return (await node.quorumtool()).flags.includes("Qdevice");
-  });
+  await until(`${node.name} has registered its quorum device`, async () =>
+    (await node.quorumtool()).flags.includes("Qdevice"),
+  );
 }
 
 async function createNode(
   network: Network,
   number: number,
-  hasQdevice: boolean,
+  { nodes, qdevice = false }: ClusterOptions,
 ): Promise<ClusterNode> {
   const machine = await startMachine(`node${number}`);
   const cables = await network.connect(machine, number);
@@ -178,10 +193,8 @@ async function createNode(
         throw new Error(`${machine.name} is already on`);
       await machine.reset();
       await cables.heal();
-      // Restarted like by systemd, because it ends with corosync.
-      const qdevice =
-        "while sleep 1; do setpriv --pdeathsig KILL corosync-qdevice -f; done";
-      if (hasQdevice) machine.spawn(["sh", "-c", qdevice], { stdio: "ignore" });
+      if (qdevice !== false)
+        machine.spawn(["sh", "-c", qdeviceScript(nodes)], { stdio: "ignore" });
       await corosync.start();
     },
   };

@@ -9,6 +9,8 @@ export interface Service {
   /** undefined if it is not running. */
   readonly pid: number | undefined;
   readonly stderr: string;
+  /** How it crashed, or failed after it had answered, each time. */
+  readonly failures: readonly string[];
   /** Resolves when it answers. */
   readonly start: () => Promise<void>;
   /** Its connections stay open. */
@@ -18,6 +20,8 @@ export interface Service {
   /** Sends SIGTERM. Resolves with the exit code, or null if a signal ended it. */
   readonly stop: () => Promise<number | null>;
 }
+
+const SENT_SIGNALS: readonly NodeJS.Signals[] = ["SIGKILL", "SIGTERM"];
 
 /** @param isReady throws or returns false until the daemon answers */
 export function createService(
@@ -29,6 +33,7 @@ export function createService(
   const title = `${name} on ${machine.name}`;
   let child: ChildProcess | undefined;
   let stderr = () => "";
+  const failures: string[] = [];
 
   function running(): ChildProcess | undefined {
     const hasEnded = child?.exitCode !== null || child.signalCode !== null;
@@ -46,23 +51,26 @@ export function createService(
     get stderr() {
       return stderr();
     },
+    failures,
     async start(): Promise<void> {
       if (running() !== undefined)
         throw new Error(`${title} is already running`);
       child = machine.spawn(command, { stdio: ["ignore", "ignore", "pipe"] });
       stderr = collect(child.stderr);
-      child.once("close", (_code, signal) => {
-        // No test sends these, and its failure would not show the cause.
-        if (signal !== "SIGABRT" && signal !== "SIGSEGV" && signal !== "SIGBUS")
-          return;
-        console.error(
-          `${title} crashed with ${signal}: ${stderr().slice(-2000)}`,
-        );
+      let hasAnswered = false;
+      child.once("close", (code, signal) => {
+        const hasCrashed = signal !== null && !SENT_SIGNALS.includes(signal);
+        if (!hasCrashed && !(hasAnswered && code)) return;
+        const failure = `${title} ended with ${signal ?? `exit code ${code}`}: ${stderr().slice(-2000)}`;
+        failures.push(failure);
+        // A test that fails because of it would not show the cause.
+        if (hasCrashed) console.error(failure);
       });
       await until(`${title} answers`, async () => {
         return running() === undefined || (await isReady());
       });
-      if (running() !== undefined) return;
+      hasAnswered = running() !== undefined;
+      if (hasAnswered) return;
       throw new Error(`${title} exited: ${stderr()}`);
     },
     freeze: () => get().kill("SIGSTOP"),

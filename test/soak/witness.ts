@@ -41,7 +41,7 @@ export interface Witness {
   readonly restarts: Span[];
 }
 
-const LISTENER = "build/soak-listener";
+export const LISTENER = "build/soak-listener";
 
 export function clockMs(): number {
   return now().monotonicMs;
