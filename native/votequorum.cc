@@ -123,6 +123,7 @@ class Connection {
     current->members_ = {members.begin(), members.end()};
     current->Report("nodelist", [ring, members](Napi::Object& event) {
       event["ringNodeId"] = ring.nodeid;
+      event["ringSequence"] = static_cast<double>(ring.seq);
       event["members"] =
           ToArray(event.Env(), members, [](Napi::Env, auto id) { return id; });
     });

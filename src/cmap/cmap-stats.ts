@@ -13,8 +13,10 @@ export const CMAP_INTERVAL_MS = 5_000;
 
 /** A value is undefined if this version of corosync lacks it. */
 export interface CmapStats {
-  /** Only the knet transport has statistics for each link. The same array as before if they were not read again. */
+  /** Only the knet transport has statistics for each link. */
   readonly links: readonly KnetLink[];
+  /** `links` are those of the read before. */
+  readonly areLinksReused?: true;
   /** Only corosync 2 has redundant rings. */
   readonly rings: readonly RedundantRing[];
   readonly totem: TotemStats;
@@ -98,6 +100,7 @@ const LINK_KEYS = [
   "latency_ave",
   "latency_samples",
   "tx_ping_packets",
+  "tx_ping_retries",
   "rx_pong_packets",
   "mtu",
   "rx_total_bytes",
@@ -207,7 +210,9 @@ function knetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
     number(stats, `${prefix}.${key}`);
   const latencyMicroseconds = value("latency_ave") ?? 0;
   const mtuBytes = value("mtu") ?? 0;
-  const sent = value("tx_ping_packets");
+  const attempts = value("tx_ping_packets");
+  // knet counts each attempt to send a ping, and retries when the socket reports "port unreachable" of another peer.
+  const sent = attempts && attempts - (value("tx_ping_retries") ?? 0);
   const answered = value("rx_pong_packets");
   return {
     nodeId: id.nodeId,

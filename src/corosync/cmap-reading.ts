@@ -102,6 +102,9 @@ export async function checkQuickly(
     counters.some(({ name, value }) => answer.values[name] !== value)
   )
     return undefined;
-  const stats = withLinks(links, last.settings, answer.values);
+  const stats: CmapStats = {
+    ...withLinks(links, last.settings, answer.values),
+    areLinksReused: true,
+  };
   return { ...last, at: answer.at, stats, checksLeft: last.checksLeft - 1 };
 }

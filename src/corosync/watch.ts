@@ -1,4 +1,5 @@
 // Monitors corosync, also while it restarts, hangs or refuses access, and passes on its events.
+import { existsSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../config/config.ts";
 import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
@@ -27,6 +28,8 @@ const CLOSE_TIMEOUT_MS = 300;
 const LATE_ANSWER_MS = 100;
 /** How often to look for a missing library. */
 const LOAD_INTERVAL_MS = 10_000;
+/** corosync removes it only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
+const PID_FILE = "/run/corosync.pid";
 
 export function watchCorosync(
   options: CorosyncOptions,
@@ -65,7 +68,7 @@ export function watchCorosync(
 
   function pump(): void {
     if (thread === undefined) return;
-    const events = thread.take();
+    const events = thread.take().map(withCrash);
     if (events.length === 0) return;
     for (const event of events) follow(event);
     apply(events);
@@ -118,4 +121,10 @@ export function watchCorosync(
       }
     },
   };
+}
+
+function withCrash(event: CorosyncEvent): CorosyncEvent {
+  return event.kind === "disconnected" && event.code === "CS_ERR_LIBRARY"
+    ? { ...event, hasCrashed: existsSync(PID_FILE) }
+    : event;
 }

@@ -41,6 +41,8 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly kind: "nodelist";
         /** The representative of the ring. Partitions have different ones. */
         readonly ringNodeId: number;
+        /** With `ringNodeId` it is the ring ID, which is the same on all members. */
+        readonly ringSequence?: number;
         readonly members: readonly number[];
       }
     /** `votequorum_getinfo` of all known nodes, starting with the local node. */
@@ -51,7 +53,11 @@ export type CorosyncEvent = { readonly at: Instant } &
     /** corosync is connected but did not answer a poll in time. */
     | { readonly kind: "timeout" }
     /** Connecting failed, or the connection has ended. */
-    | ({ readonly kind: "disconnected" } & Failure)
+    | ({
+        readonly kind: "disconnected";
+        /** corosync is unreachable and has left its PID file behind. Also true for a moment while it starts or stops. */
+        readonly hasCrashed?: boolean;
+      } & Failure)
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
     /** cmap has not answered for a while. During a sync corosync only serves votequorum. */
