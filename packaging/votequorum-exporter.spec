@@ -3,7 +3,7 @@ Name:           votequorum-exporter
 Version:        %{version}
 Release:        %{revision}
 Summary:        Prometheus exporter and alerting sidecar for corosync's votequorum
-License:        Apache-2.0 AND MIT AND BSD-3-Clause AND ISC
+License:        Apache-2.0 AND MIT AND MIT-0 AND BSD-3-Clause AND ISC
 URL:            %{homepage}
 # SUSE names the package after the version.
 Requires:       (nodejs(engine) >= 18.19 or nodejs20 or nodejs22 or nodejs24)

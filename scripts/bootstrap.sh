@@ -12,7 +12,7 @@ packages='g++ make python3 libvotequorum-dev libcmap-dev'
 lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
 monitoring='prometheus prometheus-alertmanager systemd-journal-remote'
 packaging='git rpm binutils apt-utils createrepo-c gnupg'
-all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget debootstrap pacemaker pacemaker-cli-utils victoria-metrics"
+all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget debootstrap pacemaker pacemaker-cli-utils victoria-metrics python3-aiosmtpd"
 case "${1-}" in
   run) ;;
   lab) packages="$packages $lab" ;;
