@@ -42,10 +42,13 @@ test("molly-guard asks before a reboot that costs or may cost quorum, and only i
   );
   const nobodyReplies = `mkfifo /mnt/keys; PATIENCE=0.1 ${IN_TERMINAL} <>/mnt/keys`;
   assert.match(await question(nobodyReplies, /UNKNOWN/), /The host reboots/);
-  for (const script of ["true", "echo exit"]) {
-    assert.match(
-      await question(`${script} | ${IN_TERMINAL}`, /UNKNOWN/),
+  // script(1) types Ctrl-D at the end of its input.
+  const replies = ["nein", "nn", "cancel", "q", "yikes", ""];
+  for (const keys of ["true", ...replies.map((reply) => `echo ${reply}`)]) {
+    assert.doesNotMatch(
+      await question(`${keys} | ${IN_TERMINAL}`, /UNKNOWN/),
       /The host reboots/,
+      keys,
     );
   }
 
