@@ -16,6 +16,8 @@ find dist -name '*.js.map' | while read -r map; do
   module=${map%.js.map}
   [ -e "src/${module#dist/}.ts" ] || rm -f "$map" "$module.js"
 done
+# Not the revision of another repository that this folder happens to be in.
+git --git-dir=.git describe --always --dirty --exclude='*' >dist/revision 2>/dev/null || rm dist/revision
 cp src/http/*.js dist/http/
 cp src/web/*.js src/web/*.css dist/web/
 # All three files, because the compiler leaves out what it finds by itself in a folder called node_modules.

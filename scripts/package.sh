@@ -30,10 +30,10 @@ done
 (
   cd "$lib"
   npm ci --omit=dev --omit=optional --omit=peer --ignore-scripts --silent
-  npm pkg set "revision=$revision"
+  echo "$revision" >dist/revision
   rm -r package-lock.json .npmrc node_modules/.package-lock.json node_modules/.bin
   find . \( -name '*.map' -o -name '*.ts' -o -name '*.cts' -o -name '*.mts' \) -delete
-  rm -rf node_modules/*/test node_modules/*/docs
+  rm -rf node_modules/*/test node_modules/*/docs node_modules/nodemailer/dist/cjs
   find . -type f -exec chmod 644 {} +
 )
 
@@ -51,7 +51,8 @@ ln -s ../../$name "$tree/usr/share/doc/$name/alerts"
 ln -s ../../$name "$tree/usr/share/doc/$name/dashboards"
 # The Node.js that the package depends on, whatever else is in the PATH.
 sed 's|^exec node|exec /usr/bin/node|' packaging/start.sh >"$lib/packaging/start.sh"
-chmod 755 "$lib/packaging/start.sh"
+cp packaging/back-off.sh "$lib/packaging/"
+chmod 755 "$lib"/packaging/*.sh
 ln -s ../lib/$name/packaging/start.sh "$tree/usr/bin/$name"
 # The modes of the checkout may be stricter.
 chmod -R u=rwX,go=rX "$tree"

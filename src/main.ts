@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Runs what the command line asks for, and turns the result into an exit code. Everything else is loaded on demand, so that
 // the services do not carry the commands, and the commands do not wait for a web server to load.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Command, CommandDeps } from "./commands/command.ts";
 import { createOutput } from "./commands/output.ts";
@@ -28,9 +28,14 @@ const commands: Readonly<
 
 /** The parent of src/ in a checkout and of dist/ in a package. */
 const root = new URL("..", import.meta.url);
-const { version, revision = "unknown" } = JSON.parse(
+const { version } = JSON.parse(
   readFileSync(new URL("package.json", root), "utf8"),
-) as { readonly version: string; readonly revision?: string };
+) as { readonly version: string };
+/** Written by the build. */
+const revisionFile = new URL("revision", import.meta.url);
+const revision = existsSync(revisionFile)
+  ? readFileSync(revisionFile, "utf8").trim()
+  : "unknown";
 
 const VERSION = `votequorum-exporter, version ${version} (revision: ${revision})
   node version:     ${process.version}

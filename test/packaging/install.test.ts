@@ -15,6 +15,8 @@ import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian, type Debian } from "./debian.ts";
 
+const DROP_INS = "/run/systemd/system/votequorum-exporter.service.d";
+
 let cluster: Cluster;
 let debian: Debian;
 let server: Server;
@@ -148,6 +150,51 @@ test("an upgrade keeps counters and settings, and logs its version", async () =>
   assert.equal(`${version}-${revision}`, installed);
   const settings = await debian.run("cat /etc/default/votequorum-exporter");
   assert.ok(settings.includes(url));
+});
+
+/** Runs `script` in the service's sandbox before each start, for as long as /run/fault exists. */
+async function injectFault(script: string): Promise<void> {
+  await debian.run(`
+    systemctl stop votequorum-exporter
+    echo '${script}' >/run/fault
+    chmod 644 /run/fault
+    mkdir -p ${DROP_INS}
+    cat >${DROP_INS}/fault.conf <<END
+[Service]
+ExecStart=
+ExecStart=/bin/sh -c 'while [ -e /run/fault ]; do . /run/fault; done; exec votequorum-exporter'
+END
+    systemctl daemon-reload`);
+}
+
+async function removeFault(): Promise<void> {
+  await debian.run(`rm -r /run/fault ${DROP_INS}; systemctl daemon-reload`);
+}
+
+test("corosync does not wait for a slow start, and that start is not given up", async () => {
+  await injectFault("sleep 1");
+  await debian.run(`
+    systemctl stop corosync
+    systemctl start --no-block votequorum-exporter
+    systemctl start corosync`);
+  await removeFault();
+  await showsQuorum();
+  const restarts = "systemctl show --property=NRestarts votequorum-exporter";
+  assert.equal(await debian.run(restarts), "NRestarts=0\n");
+});
+
+test("restarts back off while the service keeps failing, and a restart by hand ends that", async () => {
+  await injectFault("exit 1");
+  await debian.run("systemctl start --no-block votequorum-exporter");
+  await until("the delay has grown", async () =>
+    /again in 2 s.*again in 4 s/s.test(
+      await debian.run("journalctl -u votequorum-exporter"),
+    ),
+  );
+  await removeFault();
+  await debian.run("systemctl restart votequorum-exporter");
+  assert.equal(await debian.run("ls /run/votequorum-exporter/failures"), "");
+  await showsQuorum();
 });
 
 test("purge removes all files, the user and its access to corosync", async () => {
