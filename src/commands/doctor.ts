@@ -11,7 +11,7 @@ import type { Command } from "./command.ts";
 
 const labels: Readonly<Record<Outcome, string>> = {
   passed: "ok    ",
-  warning: "later ",
+  warning: "WARN  ",
   failed: "FAIL  ",
 };
 

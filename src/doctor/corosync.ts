@@ -77,7 +77,7 @@ export async function checkNodeList(
   return [
     failed(
       "node-list",
-      `corosync is not running with the node IDs in ${COROSYNC_CONF}. Run "corosync-cfgtool -R", or restart corosync if this node's ID was changed.`,
+      `corosync is not running with the node IDs in ${COROSYNC_CONF}. Make sure that all nodes have the same file, and that the running nodes have a majority in it. Then run "corosync-cfgtool -R", which reloads all nodes. If this node's ID was changed, move its services away and restart corosync instead.`,
     ),
   ];
 }

@@ -29,7 +29,7 @@ function duplicateName({ nodes }: StatusConfig): Check | undefined {
   if (duplicate === undefined) return undefined;
   return warning(
     "duplicate-name",
-    `Two nodes are called ${duplicate}, so alerts and metrics mix them up. Rename one in corosync.conf.`,
+    `Two nodes are called ${duplicate}, so alerts and metrics mix them up. Remove one from the cluster, and add it again under another name: Pacemaker and Proxmox VE know nodes by name.`,
   );
 }
 
@@ -65,6 +65,6 @@ function evenSplit({
     return undefined;
   return warning(
     "even-split",
-    `If the ${votes} votes split evenly, neither side has quorum. Add a quorum device, or set auto_tie_breaker.`,
+    `If the ${votes} votes split evenly, neither side has quorum. Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both. A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
   );
 }

@@ -4,10 +4,15 @@ import { type Check, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
 
 const PROXMOX_WATCHDOG_SECONDS = 60;
+/** The most that Proxmox VE allows for with HA. */
+const PROXMOX_LIMIT_SECONDS = 45;
 /** Above this, Proxmox VE's manual suggests lowering the token coefficient. */
 const PROXMOX_SUGGESTED_SECONDS = 30;
 const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
 const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
+const SBD_MARGIN_SECONDS = 5;
+const RESTART =
+  'restart corosync on one node at a time, each after a YES from "votequorum-exporter ok-to-stop"';
 
 export async function checkWatchdogs(
   host: Host,
@@ -36,13 +41,13 @@ async function checkProxmox(
     return [passed("proxmox-watchdog", `${fact}, well within ${watchdog}`)];
   }
   const risk =
-    seconds >= PROXMOX_WATCHDOG_SECONDS
-      ? `too long for ${watchdog}: when one node fails, all nodes with active HA can be reset`
+    seconds > PROXMOX_LIMIT_SECONDS
+      ? `too long for ${watchdog}, which allows for ${PROXMOX_LIMIT_SECONDS} s: when one node fails, all nodes with active HA can be reset`
       : `more than half of ${watchdog}: if recovery from a node failure is delayed, all nodes with active HA can be reset`;
   return [
     warning(
       "proxmox-watchdog",
-      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s by lowering token_coefficient or token in /etc/pve/corosync.conf.`,
+      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in /etc/pve/corosync.conf, and increase config_version. A reload leaves knet_ping_timeout at its old value, so then ${RESTART}.`,
     ),
   ];
 }
@@ -59,10 +64,11 @@ async function checkSbd(
     ) / 1_000;
   if (watchdogSeconds === undefined || syncSeconds <= watchdogSeconds)
     return [];
+  const advisedSeconds = Math.ceil(syncSeconds) + SBD_MARGIN_SECONDS;
   return [
     warning(
       "sbd-watchdog",
-      `SBD_WATCHDOG_TIMEOUT (${watchdogSeconds} s) is shorter than the quorum device's sync_timeout (${syncSeconds} s), so SBD does not trust this quorum. Raise the former, or lower the latter.`,
+      `SBD_WATCHDOG_TIMEOUT (${watchdogSeconds} s) is shorter than the quorum device's sync_timeout (${syncSeconds} s), so SBD does not trust this quorum. First raise Pacemaker's stonith-watchdog-timeout to ${2 * advisedSeconds} s if it is positive and lower: Pacemaker exits if SBD's timeout exceeds it. Then set SBD_WATCHDOG_TIMEOUT=${advisedSeconds} on all nodes, and restart the cluster services on one node at a time.`,
     ),
   ];
 }

@@ -173,9 +173,9 @@ test("token + consensus is checked against the watchdog on Proxmox VE only", asy
   assert.match(await checked(proxmox, 13.4), /^passed: .* 29.5 s/);
   assert.match(
     await checked(proxmox, 14.05),
-    /^warning: .* 30.9 s, more than half .*token_coefficient/,
+    /^warning: .* 30.9 s, more than half .*token_coefficient.*config_version.*restart corosync/,
   );
-  assert.match(await checked(proxmox, 30), /^warning: .* 66 s, too long/);
+  assert.match(await checked(proxmox, 21), /^warning: .* 46.2 s, too long/);
   assert.equal(await checked({}, 30), "");
 });
 
@@ -188,7 +188,10 @@ test("diskless SBD must wait longer than the quorum device", async () => {
         status,
       ),
     );
-  assert.match(await checked(""), /^warning: .*\(5 s\).*\(30 s\)/);
+  assert.match(
+    await checked(""),
+    /^warning: .*\(5 s\).*\(30 s\).*First raise .*stonith-watchdog-timeout to 70 s.*Then set SBD_WATCHDOG_TIMEOUT=35 /,
+  );
   assert.equal(await checked("SBD_WATCHDOG_TIMEOUT='35'"), "");
   assert.equal(await checked('SBD_DEVICE="/dev/sdb"'), "");
 });

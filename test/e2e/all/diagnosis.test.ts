@@ -22,7 +22,7 @@ test("a full /dev/shm is named, before and after the exporter has to reconnect",
     await says(
       full,
       "doctor",
-      /corosync answers.* can query node2 later This node.* 0$/,
+      /corosync answers.* can query node2 WARN This node.* 0$/,
     ),
   );
   // Each node has a /dev/shm of its own.
@@ -117,7 +117,7 @@ test("nodes without a name are shown by their host name, and one that resolves t
   await says(
     node,
     "doctor",
-    /later .*lb1.example \(127.0.0.1\) is a loopback.* 0$/,
+    /WARN .*lb1.example \(127.0.0.1\) is a loopback.* 0$/,
   );
   await node.corosync.stop();
   await node.corosync.start();
@@ -180,6 +180,6 @@ test("doctor names the node with a smaller MTU", async () => {
   await says(
     cluster.node(3),
     "doctor",
-    /later The MTUs of link 0 differ: 14\d\d .* on node1, node2; 11\d\d .* on node3\..* 0$/,
+    /WARN The MTUs of link 0 differ: 14\d\d .* on node1, node2; 11\d\d .* on node3\..* 0$/,
   );
 });
