@@ -44,9 +44,24 @@ const common = {
       timestamp,
     ),
   ),
+  monotonicSeconds: v.exactOptional(
+    described(
+      "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot",
+      amount,
+    ),
+  ),
 };
 
 const peer = { nodeId: count, nodeName: v.string() };
+const member = {
+  ...peer,
+  ringId: v.exactOptional(
+    described(
+      "Of the new membership, as corosync prints it. Only if its forming was observed",
+      v.string(),
+    ),
+  ),
+};
 const votes = { from: count, to: count };
 
 export const totemFields = {
@@ -92,8 +107,16 @@ export const eventSchemas: EventSchemas = {
   "quorum-gained": event("quorum-gained", {}),
   "expected-votes-changed": event("expected-votes-changed", votes),
   "total-votes-changed": event("total-votes-changed", votes),
-  "node-joined": event("node-joined", peer),
-  "node-left": event("node-left", peer),
+  "node-joined": event("node-joined", member),
+  "node-left": event("node-left", {
+    ...member,
+    isTokenLost: v.exactOptional(
+      described(
+        "Whether the token was lost first, which a clean stop does not cause. Missing if not known",
+        v.boolean(),
+      ),
+    ),
+  }),
   "qdevice-vote-gained": event("qdevice-vote-gained", {}),
   "qdevice-vote-lost": event("qdevice-vote-lost", {}),
   "link-up": event("link-up", { ...peer, link: count }),
@@ -110,6 +133,9 @@ export const eventSchemas: EventSchemas = {
     wasStopped: described(
       "Whether the previous boot ended with a clean shutdown",
       v.boolean(),
+    ),
+    sinceMonotonicSeconds: v.exactOptional(
+      described("CLOCK_MONOTONIC of the previous boot at `since`", amount),
     ),
   }),
   "exporter-started": described(

@@ -111,6 +111,7 @@ const configuration = v.object({
 const lastSignOfLife = v.object({
   bootId: v.string(),
   savedAtMs: milliseconds,
+  savedAtMonotonicMs: v.exactOptional(v.pipe(milliseconds, v.maxValue(1e13))),
   isStopping: v.boolean(),
 });
 

@@ -13,7 +13,7 @@ import { nodeName } from "./names.ts";
 import { applyPoll } from "./poll.ts";
 import { followRing } from "./ring.ts";
 import { nothingKnown, type State, type Transition } from "./state.ts";
-import { unseenToken } from "../ring/token.ts";
+import { type Token, unseenToken } from "../ring/token.ts";
 
 export function apply(before: State, event: CorosyncEvent): Transition {
   const ring = followRing(before, applyEvent(before, event), event);
@@ -21,7 +21,7 @@ export function apply(before: State, event: CorosyncEvent): Transition {
   const changes = [
     ...settingsChanges(before, after, event.at),
     ...ring.changes,
-    ...findChanges(before, after, event.at),
+    ...findChanges(before, after, event),
     ...observationChanges(before, after, event),
   ];
   const counters = changes.reduce(count, after.counters);
@@ -135,28 +135,17 @@ function hasNoProvider({ config, configAt }: State, at: Instant): boolean {
 function findChanges(
   before: State,
   after: State,
-  at: Instant,
+  event: CorosyncEvent,
 ): readonly Change[] {
-  const { known: from, config } = before;
-  const { known: to, connection } = after;
+  const { at } = event;
+  const { known: from } = before;
+  const { known: to } = after;
   // `since` is set if corosync was not answering before.
   const seen = isAnswering(before, at)
     ? { at }
     : { at, since: before.countedUntil };
-  const members = from.members ?? to.members ?? [];
-  const nextMembers = to.members ?? members;
-  const node = (kind: "node-left" | "node-joined") => (nodeId: number) => {
-    const name = before.names[nodeId] ?? nodeName(config, nodeId);
-    return { kind, nodeId, nodeName: name, ...seen };
-  };
   return [
-    ...changed(before.isLost, after.isLost, (_, isLost): Change => {
-      if (!isLost) return { kind: "corosync-back", at };
-      const timeout = { call: "votequorum_getinfo", code: "TIMEOUT" };
-      const { call, code } =
-        connection.kind === "disconnected" ? connection : timeout;
-      return { kind: "corosync-lost", at, call, code };
-    }),
+    ...connectionChanges(before, after, at),
     ...changed(from.quorate, to.quorate, (_, isQuorate) => {
       return { kind: isQuorate ? "quorum-gained" : "quorum-lost", ...seen };
     }),
@@ -170,14 +159,74 @@ function findChanges(
       const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
       return { kind, ...seen };
     }),
-    ...members
-      .filter((nodeId) => !nextMembers.includes(nodeId))
-      .map(node("node-left")),
-    ...nextMembers
-      .filter((nodeId) => !members.includes(nodeId))
-      .map(node("node-joined")),
+    ...memberChanges(before, after, event),
     ...statsChanges(before, after, at),
   ];
+}
+
+function connectionChanges(
+  before: State,
+  { isLost, connection }: State,
+  at: Instant,
+): readonly Change[] {
+  if (!isLost) return before.isLost ? [{ kind: "corosync-back", at }] : [];
+  const hasHangEnded =
+    before.connection.kind === "timeout" && connection.kind === "disconnected";
+  if (before.isLost && !hasHangEnded) return [];
+  const timeout = { call: "votequorum_getinfo", code: "TIMEOUT" };
+  const { call, code } =
+    connection.kind === "disconnected" ? connection : timeout;
+  return [{ kind: "corosync-lost", at, call, code }];
+}
+
+function memberChanges(
+  before: State,
+  after: State,
+  event: CorosyncEvent,
+): readonly Change[] {
+  const { members: from } = before.known;
+  const { members: to } = after.known;
+  if (from === undefined || to === undefined || from === to) return [];
+  const { at } = event;
+  const isWatched = isAnswering(before, at);
+  const member = (nodeId: number) => ({
+    nodeId,
+    nodeName: before.names[nodeId] ?? nodeName(before.config, nodeId),
+    at,
+    ...(isWatched ? ringOf(event) : { since: before.countedUntil }),
+  });
+  const token = tokenAtDeparture(before.token, after.token, isWatched);
+  return [
+    ...from
+      .filter((nodeId) => !to.includes(nodeId))
+      .map((nodeId): Change => ({
+        kind: "node-left",
+        ...member(nodeId),
+        ...token,
+      })),
+    ...to
+      .filter((nodeId) => !from.includes(nodeId))
+      .map((nodeId): Change => ({ kind: "node-joined", ...member(nodeId) })),
+  ];
+}
+
+function ringOf(event: CorosyncEvent): { readonly ringId?: string } {
+  if (event.kind !== "nodelist" || event.ringSequence === undefined) return {};
+  return {
+    ringId: `${event.ringNodeId.toString(16)}.${event.ringSequence.toString(16)}`,
+  };
+}
+
+/** The one place that decides whether nodes left with the token lost. */
+function tokenAtDeparture(
+  before: Token,
+  after: Token,
+  isWatched: boolean,
+): { readonly isTokenLost?: boolean } {
+  if (after.endedLoss !== undefined) return { isTokenLost: true };
+  const wasCirculating =
+    isWatched && before.sample !== undefined && before.awayMs === 0;
+  return wasCirculating ? { isTokenLost: false } : {};
 }
 
 /** Reported at the first read too, so that the journal has the settings for each of its incidents. */

@@ -17,11 +17,16 @@ export type ChangeFacts =
       readonly from: number;
       readonly to: number;
     }
-  | ({ readonly kind: "node-joined" | "node-left" } & Peer)
+  | ({ readonly kind: "node-joined" } & Member)
+  | ({
+      readonly kind: "node-left";
+      /** A stopping corosync announces that it leaves. A node that fails takes the token with it. Missing if not known. */
+      readonly isTokenLost?: boolean;
+    } & Member)
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
   /** A knet link to another node. */
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
-  /** corosync exited, hangs or refuses access. */
+  /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & Failure)
   | { readonly kind: "corosync-back" }
   /** corosync got no CPU time for this long, until `at`. */
@@ -31,6 +36,8 @@ export type ChangeFacts =
       readonly kind: "host-booted";
       /** Whether the exporter was told to stop in the previous boot, as in a clean shutdown. */
       readonly wasStopped: boolean;
+      /** CLOCK_MONOTONIC of the previous boot at `since`. */
+      readonly sinceMonotonicSeconds?: number;
     }
   /** Nothing was observed between `since`, the last sign of life of the previous exporter, and `at`. */
   | { readonly kind: "exporter-started" }
@@ -64,6 +71,11 @@ export interface DegradedLink extends Peer {
   readonly lossRatio: number | null;
   readonly recentLatencySeconds: number | null;
   readonly mtuBytes: number | null;
+}
+
+interface Member extends Peer {
+  /** Of the new membership, if its forming was observed. All its members record it at the same moment. */
+  readonly ringId?: string;
 }
 
 /** How the log and the status page show a change. */
@@ -118,6 +130,8 @@ export interface RecordedEvent {
   readonly time: string;
   /** Only if it was not observed directly: it happened between `since` and `time`. */
   readonly since?: string;
+  /** CLOCK_MONOTONIC at `time`. Nobody can set it, and it starts anew with each boot. */
+  readonly monotonicSeconds?: number;
   readonly kind: string;
 }
 
@@ -133,6 +147,21 @@ export function record(
   { at, since, ...facts }: Change,
   id: number,
 ): RecordedChange {
-  const time = (each: Instant) => new Date(each.realtimeMs).toISOString();
-  return { id, time: time(at), ...(since && { since: time(since) }), ...facts };
+  return {
+    id,
+    time: new Date(at.realtimeMs).toISOString(),
+    ...(since && { since: new Date(onClockOf(at, since)).toISOString() }),
+    monotonicSeconds: Math.max(0, Math.round(at.monotonicMs)) / 1e3,
+    ...facts,
+  };
+}
+
+/** If the two clocks drift apart by more than this, CLOCK_REALTIME was set. */
+export const CLOCK_STEP_MS = 250;
+
+/** CLOCK_REALTIME of `since`, as if any step until `at` had come before it. */
+function onClockOf(at: Instant, since: Instant): number {
+  const countedMs = at.realtimeMs - (at.monotonicMs - since.monotonicMs);
+  const isStepped = Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_MS;
+  return isStepped ? countedMs : since.realtimeMs;
 }

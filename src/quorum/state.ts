@@ -160,6 +160,7 @@ export interface SavedState {
   /** CLOCK_REALTIME of `State.countedUntil`. */
   readonly countedUntilMs?: number;
   readonly savedAtMs?: number;
+  readonly savedAtMonotonicMs?: number;
   /** Whether the exporter was told to stop. */
   readonly isStopping?: boolean;
 }
@@ -178,6 +179,7 @@ export function save(
     bootId: state.bootId,
     countedUntilMs: state.countedUntil.realtimeMs,
     savedAtMs: now.realtimeMs,
+    savedAtMonotonicMs: Math.round(now.monotonicMs),
     isStopping,
   };
 }
@@ -193,7 +195,7 @@ export function resume(initial: State, saved: SavedState = {}): Transition {
   const at = initial.countedUntil;
   const { known = {}, isLost = false, config, isStopping = false } = saved;
   const { countedUntilMs = at.realtimeMs, savedAtMs = at.realtimeMs } = saved;
-  const { bootId = initial.bootId } = saved;
+  const { bootId = initial.bootId, savedAtMonotonicMs } = saved;
   const counters = { ...initial.counters, ...saved.counters };
   const gapMs = Math.max(0, at.realtimeMs - countedUntilMs);
   if (known.quorate === false) {
@@ -203,10 +205,17 @@ export function resume(initial: State, saved: SavedState = {}): Transition {
   }
   const hasBooted = bootId !== initial.bootId;
   const since = instantAt(savedAtMs, at);
+  const booted: Change = {
+    kind: "host-booted",
+    at,
+    since,
+    wasStopped: isStopping,
+    ...(savedAtMonotonicMs !== undefined && {
+      sinceMonotonicSeconds: savedAtMonotonicMs / 1e3,
+    }),
+  };
   const changes: readonly Change[] = [
-    ...(hasBooted
-      ? [{ kind: "host-booted", at, since, wasStopped: isStopping } as const]
-      : []),
+    ...(hasBooted ? [booted] : []),
     { kind: "exporter-started", at, ...(saved.savedAtMs && { since }) },
   ];
   const state: State = {

@@ -1,6 +1,7 @@
 // Replays the journal into periods: when quorum, the token, each node and each link were up or down. Nothing is assumed
 // about the time in which corosync was not observed.
 import type { StatusDocument } from "../api/status.ts";
+import { upgradeJournal } from "../api/upgrade-journal.ts";
 import {
   isKnownChange,
   type RecordedChange,
@@ -52,15 +53,14 @@ interface Replay {
   readonly wereUp: Set<Subject>;
   readonly nearMisses: NearMiss[];
   readonly unobserved: Period[];
-  lastDepartureMs: number;
+  /** The latest loss of the token, once it has ended. It is a near miss unless a node leaves with it. */
+  lastStall?: NearMiss;
   isObserving: boolean;
   /** When `isObserving` last changed. */
   sinceMs: number;
 }
 
 const EVENTS_PER_STEP = 500;
-/** The token is back just before the new membership is reported. */
-const MEMBERSHIP_DELAY_MS = 1000;
 
 /** @param window ends at the time of `status` */
 export async function replayJournal(
@@ -77,12 +77,12 @@ export async function replayJournal(
     wereUp: new Set(),
     nearMisses: [],
     unobserved: [],
-    lastDepartureMs: -Infinity,
     isObserving: true,
     sinceMs: Date.parse(events[0]?.time ?? status.time),
   };
-  for await (const batch of inSteps(events, EVENTS_PER_STEP)) {
-    for (const change of batch.filter(isKnownChange)) apply(replay, change);
+  const journal = upgradeJournal(events.filter(isKnownChange));
+  for await (const batch of inSteps(journal, EVENTS_PER_STEP)) {
+    for (const change of batch) apply(replay, change);
   }
   if (status.quorum === null) {
     skip(replay, Date.parse(events.at(-1)?.time ?? status.time), window.endMs);
@@ -108,7 +108,7 @@ function apply(replay: Replay, change: RecordedChange): void {
       break;
     case "node-left":
       flip(replay, `node ${change.nodeId}`, false, when);
-      noteDeparture(replay, atMs);
+      if (change.isTokenLost === true) blameDeparture(replay, atMs);
       break;
     case "node-joined":
       flip(replay, `node ${change.nodeId}`, true, when);
@@ -128,6 +128,7 @@ function apply(replay: Replay, change: RecordedChange): void {
       break;
     case "token-lost":
       set(replay, "token", false, sinceMs);
+      delete replay.lastStall;
       break;
     case "token-back":
       endStall(replay, atMs);
@@ -176,26 +177,19 @@ function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
   }
 }
 
-/** A lost token is a near miss unless a node was dropped. */
 function endStall(replay: Replay, endMs: number): void {
   const token = replay.states.get("token");
-  if (token?.isUp === false && replay.lastDepartureMs < token.sinceMs) {
-    keep(replay, replay.nearMisses, {
-      startMs: token.sinceMs,
-      endMs,
-      count: 1,
-    });
+  if (token?.isUp === false) {
+    replay.lastStall = { startMs: token.sinceMs, endMs, count: 1 };
+    keep(replay, replay.nearMisses, replay.lastStall);
   }
   set(replay, "token", true, endMs);
 }
 
-function noteDeparture(replay: Replay, atMs: number): void {
-  replay.lastDepartureMs = atMs;
-  const backMs = replay.states.get("token")?.sinceMs ?? -Infinity;
-  const endsStall =
-    replay.nearMisses.at(-1)?.endMs === backMs &&
-    atMs - backMs < MEMBERSHIP_DELAY_MS;
-  if (endsStall) replay.nearMisses.pop();
+/** The stall before it was no near miss. */
+function blameDeparture(replay: Replay, atMs: number): void {
+  set(replay, "token", true, atMs);
+  if (replay.nearMisses.at(-1) === replay.lastStall) replay.nearMisses.pop();
 }
 
 /** A change also reveals the state before it. `when` has a length if the change was not observed directly. */

@@ -164,7 +164,7 @@ test("a sync lasts from the node list callback to the quorum callback, and conne
   assert.equal(isSyncing(begun, ...again, poll(1700, [1, 2])), false);
 });
 
-test("an outage of corosync is reported once, and so is its end", () => {
+test("a hang of corosync, its exit and its return are each reported once", () => {
   const { state, changes } = run(
     [
       { kind: "timeout", at: at(4100) },
@@ -177,6 +177,7 @@ test("an outage of corosync is reported once, and so is its end", () => {
     healthy,
   );
   assert.deepEqual(kinds(changes), [
+    "corosync-lost",
     "corosync-lost",
     "corosync-back",
     "observation-started",
@@ -246,7 +247,13 @@ test("a boot is recorded with the last sign of life before it, and whether the e
   for (const wasStopped of [true, false]) {
     const { state, changes } = after(wasStopped, "next boot");
     assert.deepEqual(changes, [
-      { kind: "host-booted", at: at(60_000), since: at(7000), wasStopped },
+      {
+        kind: "host-booted",
+        at: at(60_000),
+        since: at(7000),
+        wasStopped,
+        sinceMonotonicSeconds: 7,
+      },
       { kind: "exporter-started", at: at(60_000), since: at(7000) },
     ]);
     const resetMs = wasStopped ? 0 : at(7000).realtimeMs;

@@ -107,7 +107,11 @@ test("any event is valid in any state, and counters never decrease", () => {
       const { counters } = state;
       assert.equal(counters.quorumLost, count("quorum-lost"));
       assert.equal(counters.quorumGained, count("quorum-gained"));
-      assert.ok(Math.abs(count("corosync-lost") - count("corosync-back")) <= 1);
+      const outages = reported.filter((kind) =>
+        /^corosync-(lost|back)$/.test(kind),
+      );
+      assert.equal(outages.at(-1) === "corosync-lost", state.isLost);
+      assert.doesNotMatch(outages.join(), /(^|back,)corosync-back/);
     }),
     { seed: 1, numRuns: 300 },
   );

@@ -1,0 +1,32 @@
+// Fills in what older versions did not record, as far as their other events show it. Whoever interprets a journal reads
+// it through this function, and needs to know only today's events.
+import type { RecordedChange } from "../quorum/change.ts";
+
+/** The token is back at most so long before the new membership is reported. */
+const MEMBERSHIP_DELAY_MS = 1_000;
+
+/** @param journal in the order in which it was recorded. One journal can have events of several versions. */
+export function upgradeJournal(
+  journal: readonly RecordedChange[],
+): readonly RecordedChange[] {
+  // Version 0.1.0 records neither the timeouts nor the token.
+  let isTokenWatched = false;
+  let tokenBackMs = -Infinity;
+  return journal.map((change) => {
+    const { kind, time, since, monotonicSeconds } = change;
+    if (monotonicSeconds !== undefined) return change;
+    if (kind === "exporter-started") isTokenWatched = false;
+    if (kind === "totem-configured") isTokenWatched = true;
+    if (kind === "token-lost") tokenBackMs = Infinity;
+    if (kind === "token-back") tokenBackMs = Date.parse(time);
+    if (kind === "exporter-started" || kind === "corosync-lost")
+      tokenBackMs = -Infinity;
+    if (kind !== "node-left") return change;
+    const isTokenLost =
+      tokenBackMs === Infinity ||
+      (tokenBackMs > 0 &&
+        Math.abs(Date.parse(time) - tokenBackMs) < MEMBERSHIP_DELAY_MS);
+    const isKnown = isTokenLost || (isTokenWatched && since === undefined);
+    return isKnown ? { isTokenLost, ...change } : change;
+  });
+}

@@ -1,0 +1,66 @@
+// It misses nothing: events carry what cannot be worked out later.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { record } from "../../src/quorum/change.ts";
+import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
+import {
+  at,
+  cmap,
+  healthy,
+  nodelist,
+  poll,
+  run,
+  tokenArrived,
+  tokenAway,
+} from "./events.ts";
+
+const sampled = run([cmap(1000), tokenArrived(1100, 1000)], healthy).state;
+const lost = tokenAway(2200, 1100);
+const back = tokenArrived(2400, 1100, { memberships: 2 });
+
+function departure(
+  events: readonly CorosyncEvent[],
+  from = sampled,
+  ms = 3000,
+) {
+  const { changes } = run(
+    [...events, { ...nodelist(ms, [1, 2]), ringSequence: 44 }],
+    from,
+  );
+  return changes.find((change) => change.kind === "node-left") ?? assert.fail();
+}
+
+test("a node left with the token lost, whichever thread reports first", () => {
+  assert.equal(departure([lost]).isTokenLost, true);
+  assert.equal(departure([lost, back]).isTokenLost, true);
+});
+
+test("a clean stop is not mistaken for a failure, also after a loss that all members survived", () => {
+  assert.equal(departure([]).isTokenLost, false);
+  assert.equal(
+    departure([lost, back, poll(2500, [1, 2, 3])]).isTokenLost,
+    false,
+  );
+});
+
+test("nothing is said about a token that was overdue, not sampled or not watched", () => {
+  assert.equal(departure([tokenAway(1900, 1100)]).isTokenLost, undefined);
+  assert.equal(departure([], healthy).isTokenLost, undefined);
+  assert.equal(departure([], sampled, 60_000).isTokenLost, undefined);
+});
+
+test("only a membership that was seen to form has its ring ID", () => {
+  assert.equal(departure([]).ringId, "1.2c");
+  assert.equal(departure([], sampled, 60_000).ringId, undefined);
+});
+
+test("a step of the clock does not change the length of an event", () => {
+  const stepped = { ...at(9000), realtimeMs: at(9000).realtimeMs - 3_600_000 };
+  const {
+    time,
+    since = "",
+    monotonicSeconds,
+  } = record({ kind: "token-lost", at: stepped, since: at(6000) }, 1);
+  assert.equal(Date.parse(time) - Date.parse(since), 3000);
+  assert.equal(monotonicSeconds, 9);
+});
