@@ -622,6 +622,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: quorum-lost
           required:
@@ -641,6 +646,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: quorum-gained
           required:
@@ -660,6 +670,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: expected-votes-changed
             from:
@@ -687,6 +702,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: total-votes-changed
             from:
@@ -714,6 +734,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: node-joined
             nodeId:
@@ -721,6 +746,9 @@ components:
               minimum: 0
             nodeName:
               type: string
+            ringId:
+              type: string
+              description: Of the new membership, as corosync prints it. Only if its forming was observed
           required:
             - id
             - time
@@ -740,6 +768,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: node-left
             nodeId:
@@ -747,6 +780,12 @@ components:
               minimum: 0
             nodeName:
               type: string
+            ringId:
+              type: string
+              description: Of the new membership, as corosync prints it. Only if its forming was observed
+            isTokenLost:
+              type: boolean
+              description: Whether the token was lost first, which a clean stop does not cause. Missing if not known
           required:
             - id
             - time
@@ -766,6 +805,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: qdevice-vote-gained
           required:
@@ -785,6 +829,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: qdevice-vote-lost
           required:
@@ -804,6 +853,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: link-up
             nodeId:
@@ -834,6 +888,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: link-down
             nodeId:
@@ -864,6 +923,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: corosync-lost
             call:
@@ -891,6 +955,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: corosync-back
           required:
@@ -910,6 +979,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: corosync-paused
             seconds:
@@ -935,11 +1009,21 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: host-booted
             wasStopped:
               type: boolean
               description: Whether the previous boot ended with a clean shutdown
+            sinceMonotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: CLOCK_MONOTONIC of the previous boot at `since`
           required:
             - id
             - time
@@ -958,6 +1042,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: exporter-started
           required:
@@ -978,6 +1067,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: observation-started
             quorate:
@@ -1008,6 +1102,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: totem-configured
             tokenTimeoutSeconds:
@@ -1048,6 +1147,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: token-late
             count:
@@ -1083,6 +1187,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: token-lost
           required:
@@ -1103,6 +1212,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: token-back
             gapSeconds:
@@ -1127,6 +1241,11 @@ components:
               type: string
               format: date-time
               description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: ring-degraded
             signs:

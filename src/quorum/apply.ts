@@ -82,7 +82,13 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         // All links are down when corosync starts, which is not a failure.
         stats: undefined,
         token: unseenToken,
-        connection: { kind: "disconnected", call, code: reason },
+        connection: {
+          kind: "disconnected",
+          call,
+          code: reason,
+          ...(event.hasCrashed === true &&
+            reason === code && { hasCrashed: true }),
+        },
         connectionErrors: { ...errors, [code]: (errors[code] ?? 0) + 1 },
       };
     }

@@ -13,7 +13,10 @@ import { type Token, unseenToken } from "../ring/token.ts";
 /** The state is current only while `answering`. */
 export type Connection =
   | { readonly kind: "connecting" | "connected" | "answering" | "timeout" }
-  | ({ readonly kind: "disconnected" } & Failure);
+  | ({
+      readonly kind: "disconnected";
+      readonly hasCrashed?: boolean;
+    } & Failure);
 
 /** Values whose changes are reported. Missing until known since the start of corosync. */
 export interface LastKnown {
