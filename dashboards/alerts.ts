@@ -1,6 +1,7 @@
 // The table of firing alerts on both dashboards.
-import { clusterLink, runbookLink } from "./dashboard.ts";
+import { clusterColumn, runbookLink } from "./dashboard.ts";
 import type { Json } from "./fields.ts";
+import { THIS_CLUSTER } from "./queries.ts";
 import { table } from "./tables.ts";
 
 /** @param clusters a label matcher, such as cluster_name="shop" */
@@ -10,8 +11,8 @@ export function firingAlerts(clusters: string): Json {
     description:
       "Alerts from Prometheus' rules, including silenced ones, and CorosyncQuorumLost from nodes that are still up. Other alerts that nodes send are only in Alertmanager. Click an alert to open its runbook.",
     columns: [
-      { heading: "Alert", label: "alertname", link: runbookLink },
-      { heading: "Cluster", label: "cluster_name", link: clusterLink },
+      { heading: "Alert", label: "alertname", link: runbookLink, width: 250 },
+      ...(clusters === THIS_CLUSTER ? [] : [clusterColumn]),
       { heading: "Node", label: "node_name" },
       { heading: "Instance", label: "instance" },
       { heading: "Severity", label: "severity" },

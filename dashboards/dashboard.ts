@@ -2,6 +2,7 @@
 import { colours, type Json } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
+import type { Column } from "./tables.ts";
 
 export interface Dashboard {
   /** Never change it, because links and bookmarks contain it. */
@@ -10,6 +11,14 @@ export interface Dashboard {
   readonly description: string;
   /** Adds the variable `$cluster_name`. */
   readonly isOfOneCluster: boolean;
+  /** The first screen. */
+  readonly rows: readonly Row[];
+  readonly sections: readonly Section[];
+}
+
+/** What Grafana calls a collapsed row. Its queries run only when it is opened. */
+export interface Section {
+  readonly title: string;
   readonly rows: readonly Row[];
 }
 
@@ -33,14 +42,17 @@ export const runbookLink = {
   url: `${RUNBOOKS}\${__value.text}.md`,
 };
 
-/** For a column with names of clusters. */
-export const clusterLink = {
-  title: "Open the cluster dashboard",
-  url: "/d/votequorum-cluster?var-datasource=${datasource}&var-cluster_name=${__value.text:percentencode}&${__url_time_range}",
+export const clusterColumn: Column = {
+  heading: "Cluster",
+  label: "cluster_name",
+  link: {
+    title: "Open the cluster dashboard",
+    url: "/d/votequorum-cluster?var-datasource=${datasource}&var-cluster_name=${__value.text:percentencode}&${__url_time_range}",
+  },
 };
 
 export function dashboardJson(dashboard: Dashboard): Json {
-  const { uid, title, description, isOfOneCluster, rows } = dashboard;
+  const { uid, title, description, isOfOneCluster } = dashboard;
   return {
     uid,
     title,
@@ -79,7 +91,7 @@ export function dashboardJson(dashboard: Dashboard): Json {
           ]
         : [],
     },
-    panels: place(rows),
+    panels: place(dashboard),
   };
 }
 
@@ -122,18 +134,34 @@ function mark(name: string, event: string, iconColor: string): Json {
   };
 }
 
-function place(rows: readonly Row[]): readonly Json[] {
+function place({ rows, sections }: Dashboard): readonly Json[] {
   let id = 0;
-  let y = 0;
-  return rows.flatMap(({ height, panels }) => {
-    let x = 0;
-    const placed = panels.map(({ panel, width }) => {
-      id += 1;
-      const gridPos = { x, y, w: width, h: height };
-      x += width;
-      return { id, gridPos, ...panel };
+  function at(panel: Json, gridPos: Json): Json {
+    id += 1;
+    return { id, gridPos, ...panel };
+  }
+  function placeRows(stacked: readonly Row[], top: number): readonly Json[] {
+    return stacked.flatMap(({ height, panels }, index) => {
+      const y = top + heightOf(stacked.slice(0, index));
+      let x = 0;
+      return panels.map(({ panel, width }) => {
+        const placed = at(panel, { x, y, w: width, h: height });
+        x += width;
+        return placed;
+      });
     });
-    y += height;
-    return placed;
-  });
+  }
+  function placeSection(section: Section, index: number): Json {
+    const y = heightOf(rows) + index;
+    const heading = { type: "row", title: section.title, collapsed: true };
+    return {
+      ...at(heading, { x: 0, y, w: 24, h: 1 }),
+      panels: placeRows(section.rows, y + 1),
+    };
+  }
+  return [...placeRows(rows, 0), ...sections.map(placeSection)];
+}
+
+function heightOf(rows: readonly Row[]): number {
+  return rows.reduce((sum, { height }) => sum + height, 0);
 }

@@ -1,18 +1,22 @@
 // Token headroom and link quality, on both dashboards.
-import { clusterLink } from "./dashboard.ts";
+import { clusterColumn } from "./dashboard.ts";
 import { colours } from "./fields.ts";
 import { chart } from "./panels.ts";
-import { ALL_CLUSTERS, THIS_CLUSTER } from "./queries.ts";
+import { ALL_CLUSTERS, THIS_CLUSTER, zeroIfBlocked } from "./queries.ts";
 import { table } from "./tables.ts";
 
 /** The exporter does not measure gaps under a quarter of the timeout, which are normal in an idle ring. */
 const FULL_HEADROOM = 0.75;
 
 const HEADROOM_EXPLAINED =
-  "How much of the token timeout was left after the longest stall that the cluster survived. 75% is the most that can be measured. At 0%, the token was lost. Needs exporter 0.2.0 and corosync 3.";
+  "How much of the token timeout was left after the longest stall. 75% is the most that can be measured. At 0%, the token was lost or membership was stuck. With corosync 2, only 0% is shown.";
 
-function headroom(gapRatio: string): string {
-  return `clamp(1 - ${gapRatio}, 0, ${FULL_HEADROOM})`;
+/** The gaps cover only stalls after which no node left, so a lost token is looked up separately. */
+function headroom(clusters: string, range: string, gapRatio: string): string {
+  return `
+(max by (cluster_name) (increase(corosync_totem_token_losses_total{${clusters}}[${range}])) > 0) * 0
+or ${zeroIfBlocked(clusters)}
+or clamp(1 - ${gapRatio}, 0, ${FULL_HEADROOM})`;
 }
 
 /** The peak of a gauge since the previous point of a chart, so that a view of a week misses nothing. */
@@ -22,14 +26,23 @@ function peak(metric: string): string {
 
 export const tokenHeadroom = chart({
   title: "Token headroom",
-  description: `${HEADROOM_EXPLAINED} Each stall is shown for 5 minutes.`,
+  description: `${HEADROOM_EXPLAINED} A stall after which no node left is shown for 5 minutes.`,
   unit: "percentunit",
   softMax: 1,
-  expr: headroom(`max(
+  lines: [
+    {
+      expr: headroom(
+        THIS_CLUSTER,
+        "$__rate_interval",
+        `max by (cluster_name) (
   ${peak("corosync_totem_token_longest_gap_seconds")}
   / ${peak("corosync_totem_token_timeout_seconds")}
-)`),
-  legend: "Timeout left after the longest stall (75% is healthy)",
+)`,
+      ),
+      legend: "Timeout left after the longest stall",
+      look: { colour: colours.neutral, style: "filled" },
+    },
+  ],
 });
 
 function pings(metric: string): string {
@@ -39,16 +52,21 @@ function pings(metric: string): string {
 export const packetLoss = chart({
   title: "Packet loss to each node",
   description:
-    "The share of the other members' pings that went unanswered. The highest line is the likely culprit. A link that is down does not count. Needs exporter 0.2.0 and knet.",
+    "The share of the other members' pings that went unanswered. The highest line is the likely culprit. 100%: no other node reaches it over this link. Needs the knet transport.",
   unit: "percentunit",
   softMax: 0.1,
-  expr: `
-clamp_min(
+  lines: [
+    {
+      expr: `
+(max by (peer_name, link) (corosync_knet_link_connected{${THIS_CLUSTER}}) == 0) + 1
+or clamp_min(
   1 - ${pings("corosync_knet_link_pings_answered_total")}
   / (${pings("corosync_knet_link_pings_sent_total")} > 0),
   0
 )`,
-  legend: "{{peer_name}} link {{link}}",
+      legend: "{{peer_name}} link {{link}}",
+    },
+  ],
 });
 
 export const latency = chart({
@@ -57,12 +75,16 @@ export const latency = chart({
     "The round-trip time over the last minute, averaged over the other nodes and accurate to 2 ms. Exporters before 0.2.0 report only knet's long-term average, which lags by half an hour or more.",
   unit: "s",
   softMax: 0.01,
-  expr: `
+  lines: [
+    {
+      expr: `
 avg by (peer_name, link) (
   ${peak("corosync_knet_link_recent_latency_seconds")}
   or corosync_knet_link_latency_seconds{${THIS_CLUSTER}}
 )`,
-  legend: "{{peer_name}} link {{link}}",
+      legend: "{{peer_name}} link {{link}}",
+    },
+  ],
 });
 
 /** Of a recorded series, per cluster, in the selected time range. */
@@ -74,10 +96,14 @@ export const clustersByHeadroom = table({
   title: "Token headroom, lowest first",
   description: `In the selected time range. ${HEADROOM_EXPLAINED}`,
   columns: [
-    { heading: "Cluster", label: "cluster_name", link: clusterLink },
+    clusterColumn,
     {
       heading: "Headroom",
-      expr: headroom(worst("cluster:corosync_totem_token_gap:max_ratio")),
+      expr: headroom(
+        ALL_CLUSTERS,
+        "$__range",
+        worst("cluster:corosync_totem_token_gap:max_ratio"),
+      ),
       unit: "percentunit",
       decimals: 0,
       states: [
@@ -98,12 +124,12 @@ const worstLatency = worst("path:corosync_knet_slow:seconds");
 const worstRetransmits = worst("cluster:corosync_totem_retransmitting:ratio");
 
 export const clustersByLinkQuality = table({
-  title: "Degraded links, worst first",
+  title: "Lossy and slow links, worst first",
   description:
-    "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. Needs exporter 0.2.0.",
+    "Peaks in the selected time range, for clusters that lost or retransmitted at least 1% of their packets, or had a link much slower than usual. A link that is down raises an alert instead.",
   by: "cluster_name",
   columns: [
-    { heading: "Cluster", label: "cluster_name", link: clusterLink },
+    clusterColumn,
     {
       heading: "Packet loss",
       expr: `${worstLoss}\nor ${worstLatency} * 0\nor ${worstRetransmits} * 0`,

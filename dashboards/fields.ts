@@ -9,6 +9,8 @@ export const colours = {
   warning: "#F5BB00",
   bad: "#D55E00",
   unknown: "#B8609A",
+  /** For what is neither good nor bad in itself. */
+  neutral: "#56B4E9",
   text: "text",
   transparent: "transparent",
 } as const;

@@ -1,6 +1,6 @@
 // The dashboard of all clusters.
 import { firingAlerts } from "./alerts.ts";
-import { clusterLink, type Dashboard, row } from "./dashboard.ts";
+import { clusterColumn, type Dashboard, row } from "./dashboard.ts";
 import { clustersByHeadroom, clustersByLinkQuality } from "./early-signs.ts";
 import { colours, zeroIsBad, zeroIsGood } from "./fields.ts";
 import { stat } from "./panels.ts";
@@ -10,7 +10,9 @@ import {
   clusterStates,
   clusterStatesExplained,
   knownClusters,
+  knownTargets,
   lastLosses,
+  toleratedFailures,
 } from "./queries.ts";
 import { table } from "./tables.ts";
 
@@ -21,40 +23,56 @@ export function fleetDashboard(): Dashboard {
     description: "All clusters, worst first.",
     isOfOneCluster: false,
     rows: [
-      row(4, { panel: urgent, width: 12 }, { panel: notMonitored, width: 12 }),
-      row(10, { panel: clusters, width: 24 }),
+      row(3, { panel: urgent, width: 12 }, { panel: notMonitored, width: 12 }),
+      row(8, { panel: clusters, width: 24 }),
       // Includes alerts that belong to no cluster.
-      row(9, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
-      row(
-        9,
-        { panel: clustersByHeadroom, width: 9 },
-        { panel: clustersByLinkQuality, width: 15 },
-      ),
-      row(9, { panel: quorumDevices, width: 24 }),
+      row(8, { panel: firingAlerts('cluster_name=~".*"'), width: 24 }),
+    ],
+    sections: [
+      {
+        title: "Early warnings",
+        rows: [
+          row(
+            8,
+            { panel: clustersByHeadroom, width: 9 },
+            { panel: clustersByLinkQuality, width: 15 },
+          ),
+        ],
+      },
+      {
+        title: "Quorum devices",
+        rows: [row(6, { panel: quorumDevices, width: 24 })],
+      },
     ],
   };
 }
 
-/** Members whose exporter is not responding. */
+/** Members whose exporter is not responding, and all nodes of a cluster in which none does. */
 const UNMONITORED_NODES = `
 label_replace(
   max by (cluster_name, peer_name) (votequorum_node_state{${ALL_CLUSTERS}, state="member"}) == 1,
   "node_name", "$1", "peer_name", "(.+)"
-) unless on (cluster_name, node_name) votequorum_up == 1`;
+) unless on (cluster_name, node_name) votequorum_up == 1
+or ${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) votequorum_up == 1`;
+
+/** Without any cluster, 0 would pass for good news. */
+const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
 
 const urgent = stat({
   title: "Clusters that need attention now",
   description:
     "Clusters that are unreachable, split or blocked, have nodes without quorum, or are at risk of losing it.",
-  expr: `count((${clusterState(ALL_CLUSTERS)}) < 6) or vector(0)`,
+  expr: `count((${clusterState(ALL_CLUSTERS)}) < 6) or ${ZERO_IF_SCRAPED}`,
+  noValue: "No cluster is scraped",
   thresholds: zeroIsGood,
 });
 
 const notMonitored = stat({
   title: "Nodes not monitored",
   description:
-    "Members whose exporter is not responding. A quorum loss there may go unnoticed.",
-  expr: `count(${UNMONITORED_NODES}) or vector(0)`,
+    "Members whose exporter is not responding, and all nodes of a cluster that does not respond. A quorum loss there may go unnoticed.",
+  expr: `count(${UNMONITORED_NODES}) or ${ZERO_IF_SCRAPED}`,
+  noValue: "No cluster is scraped",
   thresholds: zeroIsGood,
 });
 
@@ -63,7 +81,7 @@ const clusters = table({
   description: clusterStatesExplained,
   by: "cluster_name",
   columns: [
-    { heading: "Cluster", label: "cluster_name", link: clusterLink },
+    clusterColumn,
     {
       heading: "Quorum",
       expr: clusterState(ALL_CLUSTERS),
@@ -80,7 +98,7 @@ const clusters = table({
     },
     {
       heading: "Failures tolerated",
-      expr: `max by (cluster_name) (votequorum_node_failures_tolerated{${ALL_CLUSTERS}})`,
+      expr: toleratedFailures(ALL_CLUSTERS),
       thresholds: zeroIsBad,
     },
     {
@@ -110,7 +128,7 @@ const quorumDevices = table({
   by: "cluster_name",
   columns: [
     { heading: "Quorum device", label: "instance" },
-    { heading: "Cluster", label: "cluster_name", link: clusterLink },
+    clusterColumn,
     {
       heading: "Connected nodes",
       expr: `

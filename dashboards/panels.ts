@@ -19,8 +19,6 @@ export interface Heading {
 
 interface StatOptions extends Heading, ValueOptions {
   readonly expr: string;
-  /** Shows this text, with {{labels}}, instead of the value of each series. */
-  readonly names?: string;
   readonly isFilled?: boolean;
 }
 
@@ -34,11 +32,26 @@ interface TimelineOptions extends Heading, RangeQuery {
   readonly states: readonly State[];
 }
 
-interface ChartOptions extends Heading, RangeQuery {
-  readonly unit: string;
+interface Line extends RangeQuery {
+  /** Tells lines apart that lie on top of each other. Needs a legend without labels. */
+  readonly look?: {
+    readonly colour: string;
+    readonly style: keyof typeof lineStyles;
+  };
+}
+
+interface ChartOptions extends Heading {
+  readonly lines: readonly Line[];
+  /** A count moves in steps, and has no fractions. */
+  readonly unit: "count" | "percentunit" | "s";
   /** The axis reaches at least this far, so that noise does not look dramatic. */
   readonly softMax: number;
 }
+
+const lineStyles = {
+  filled: { "custom.fillOpacity": 20 },
+  dashed: { "custom.lineStyle": { fill: "dash", dash: [10, 10] } },
+};
 
 const legendBelow = {
   showLegend: true,
@@ -48,16 +61,16 @@ const legendBelow = {
 
 /** One large text or number. */
 export function stat(options: StatOptions): Json {
-  const { expr, names, isFilled = false } = options;
+  const { expr, isFilled = false } = options;
   return {
     ...panel("stat", options),
-    targets: [target(expr, { instant: true, legendFormat: names ?? "" })],
+    targets: [target(expr, { instant: true })],
     fieldConfig: { defaults: colouredByValue(options), overrides: [] },
     options: {
       colorMode: isFilled ? "background_solid" : "value",
       graphMode: "none",
       justifyMode: "center",
-      textMode: names === undefined ? "value" : "name",
+      textMode: "value",
       reduceOptions: { calcs: ["lastNotNull"], fields: "", values: false },
     },
   };
@@ -84,22 +97,26 @@ export function timeline(options: TimelineOptions): Json {
 
 /** Numbers over time. */
 export function chart(options: ChartOptions): Json {
-  const { expr, legend, unit, softMax } = options;
+  const { lines, unit, softMax } = options;
+  const isCount = unit === "count";
   return {
     ...panel("timeseries", options),
-    targets: [target(expr, { range: true, legendFormat: legend })],
+    targets: lines.map(({ expr, legend }, index) =>
+      target(expr, { refId: refId(index), range: true, legendFormat: legend }),
+    ),
     fieldConfig: {
       defaults: {
-        unit,
+        ...(isCount ? { decimals: 0 } : { unit }),
         color: { mode: "palette-classic" },
         custom: {
           lineWidth: 2,
+          lineInterpolation: isCount ? "stepAfter" : "linear",
           showPoints: "never",
           axisSoftMin: 0,
           axisSoftMax: softMax,
         },
       },
-      overrides: [],
+      overrides: lines.flatMap(lineOverrides),
     },
     options: {
       legend: legendBelow,
@@ -108,10 +125,35 @@ export function chart(options: ChartOptions): Json {
   };
 }
 
+function lineOverrides({ legend, look }: Line): readonly Json[] {
+  if (look === undefined) return [];
+  const color = { mode: "fixed", fixedColor: look.colour };
+  return [
+    override(
+      { id: "byName", options: legend },
+      { color, ...lineStyles[look.style] },
+    ),
+  ];
+}
+
 export function panel(type: string, { title, description }: Heading): Json {
   return { type, title, description, datasource };
 }
 
 export function target(expr: string, settings: Json): Json {
   return { refId: "A", datasource, expr: expr.trim(), ...settings };
+}
+
+export function override(matcher: Json, properties: Json): Json {
+  return {
+    matcher,
+    properties: Object.entries(properties).map(([id, value]) => ({
+      id,
+      value,
+    })),
+  };
+}
+
+export function refId(index: number): string {
+  return String.fromCharCode("A".charCodeAt(0) + index);
 }

@@ -11,7 +11,7 @@ export const clusterStates: readonly State[] = [
   { value: 1, text: "No response", colour: colours.unknown },
   { value: 2, text: "No quorum", colour: colours.bad },
   { value: 3, text: "Services blocked", colour: colours.bad },
-  { value: 4, text: "Not on all nodes", colour: colours.bad },
+  { value: 4, text: "Some nodes lack quorum", colour: colours.bad },
   { value: 5, text: "At risk", colour: colours.warning },
   { value: 6, text: "Voter missing", colour: colours.warning },
   { value: 7, text: "Yes", colour: colours.good },
@@ -19,14 +19,14 @@ export const clusterStates: readonly State[] = [
 
 /** For panel descriptions. */
 export const clusterStatesExplained =
-  "No response: no node reports its state. Services blocked: cluster membership is stuck, even if corosync reports quorum. Not on all nodes: some nodes have no quorum and have stopped their services. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster.";
+  "No response: no node reports its state. Services blocked: cluster membership is stuck, even if corosync reports quorum. Some nodes lack quorum: their services are stopped, while other nodes have quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster.";
 
 /** One of `clusterStates` per cluster. */
 export function clusterState(clusters: string): string {
   return `
 max by (cluster_name) (ALERTS{alertname="CorosyncSplitBrain", alertstate="firing", ${clusters}}) * 0
 or (max by (cluster_name) (votequorum_quorate{${clusters}}) == 0) + 2
-or (max by (cluster_name) (votequorum_sync_blocked_seconds{${clusters}}) > 0) * 0 + 3
+or ${zeroIfBlocked(clusters)} + 3
 or (min by (cluster_name) (votequorum_quorate{${clusters}}) == 0) + 4
 or (
   min by (cluster_name) (votequorum_missing_voters{${clusters}}) >= 2
@@ -37,12 +37,33 @@ or max by (cluster_name) (votequorum_quorate{${clusters}}) * 0 + 7
 or ${knownClusters(clusters)}`;
 }
 
-/** 1 per cluster that is a target. An unreachable one is known from the last hour, or from the recording rule. */
-export function knownClusters(clusters: string): string {
-  return `group by (cluster_name) (
+/** 1 per target. An unreachable one is known from the last hour, or from the recording rule. */
+export function knownTargets(clusters: string): string {
+  return `group by (cluster_name, job, instance) (
   last_over_time(votequorum_up{${clusters}}[1h]) and on (job, instance) up
   or instance:votequorum_cluster:last{${clusters}}
 )`;
+}
+
+export function knownClusters(clusters: string): string {
+  return `group by (cluster_name) (${knownTargets(clusters)})`;
+}
+
+/** 0 per cluster whose membership is stuck. */
+export function zeroIfBlocked(clusters: string): string {
+  return `(max by (cluster_name) (votequorum_sync_blocked_seconds{${clusters}}) > 0) * 0`;
+}
+
+/** A blocked cluster has stopped already, whatever its votes say. */
+export function toleratedFailures(clusters: string): string {
+  return `${zeroIfBlocked(clusters)}
+or max by (cluster_name) (votequorum_node_failures_tolerated{${clusters}})`;
+}
+
+/** The lowest value of a gauge since the previous point, so that a view of a week shows a short dip. */
+export function lowest(metric: string): string {
+  const series = `${metric}{${THIS_CLUSTER}}`;
+  return `min_over_time(${series}[$__interval]) or ${series}`;
 }
 
 /** Per cluster, in milliseconds; 0 if none. Includes the last value of unreachable nodes. */

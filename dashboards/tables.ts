@@ -7,7 +7,7 @@ import {
   type State,
   type ValueOptions,
 } from "./fields.ts";
-import { type Heading, panel, target } from "./panels.ts";
+import { type Heading, override, panel, refId, target } from "./panels.ts";
 
 export interface Column extends ValueOptions {
   readonly heading: string;
@@ -164,18 +164,4 @@ function columnOverride(column: Column): Json {
       ...(link && { links: [link] }),
     },
   );
-}
-
-function override(matcher: Json, properties: Json): Json {
-  return {
-    matcher,
-    properties: Object.entries(properties).map(([id, value]) => ({
-      id,
-      value,
-    })),
-  };
-}
-
-function refId(index: number): string {
-  return String.fromCharCode("A".charCodeAt(0) + index);
 }

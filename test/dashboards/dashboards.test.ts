@@ -8,6 +8,7 @@ import {
   THIS_CLUSTER,
 } from "../../dashboards/queries.ts";
 import { sections } from "../../src/metrics/metrics.ts";
+import { needs } from "../needs.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
 import { cluster, fleet, queriesOf } from "./shipped.ts";
 
@@ -54,9 +55,15 @@ test("the documented federation has every series of the fleet dashboard", () => 
 });
 
 test("panels have unique IDs and places", () => {
-  for (const { panels } of dashboards) {
-    const ids = panels.map(({ id }) => id);
+  for (const { panels, rows } of [cluster, fleet]) {
+    const ids = [...panels, ...rows].map(({ id }) => id);
     assert.equal(new Set(ids).size, ids.length);
+  }
+  const layouts = [cluster, fleet].flatMap(({ firstScreen, rows }) => [
+    [...firstScreen, ...rows],
+    ...rows.map((row) => [row, ...row.panels]),
+  ]);
+  for (const panels of layouts) {
     const cells = panels.flatMap(({ gridPos: { x, y, w, h } }) =>
       Array.from({ length: w * h }, (_, i) => [
         x + (i % w),
@@ -68,41 +75,62 @@ test("panels have unique IDs and places", () => {
   }
 });
 
-test("during an incident every panel has data, and the first ones show what happened", async (t) => {
-  const prometheus = await startPrometheusOfAnIncident(t);
-  const answers = new Map<string, readonly string[]>();
-  for (const { name, panels } of dashboards) {
-    for (const { title, targets } of panels) {
-      for (const { expr } of targets) {
-        const series = await prometheus.ask(expr);
-        assert.notEqual(series.length, 0, `${name}, ${title}: ${expr}`);
-        const key = `${name}: ${title}`;
-        answers.set(key, [...(answers.get(key) ?? []), ...series]);
+test("quorum, missing nodes and votes fit the screen of a laptop", () => {
+  const titles = cluster.firstScreen.map(({ title }) => title);
+  for (const title of ["Quorum", "Missing nodes", "Votes"])
+    assert.ok(titles.includes(title), title);
+  // GRID_CELL_HEIGHT and GRID_CELL_VMARGIN.
+  const linePixels = 30 + 8;
+  for (const { title, gridPos } of cluster.firstScreen)
+    assert.ok((gridPos.y + gridPos.h) * linePixels < 750, title);
+});
+
+test(
+  "during an incident every panel has data, and the first ones show what happened",
+  needs("lab", "prometheus"),
+  async (t) => {
+    const prometheus = await startPrometheusOfAnIncident(t);
+    const answers = new Map<string, readonly string[]>();
+    for (const { name, panels } of dashboards) {
+      for (const { title, targets } of panels) {
+        for (const { expr } of targets) {
+          const series = await prometheus.ask(expr);
+          assert.notEqual(series.length, 0, `${name}, ${title}: ${expr}`);
+          const key = `${name}: ${title}`;
+          answers.set(key, [...(answers.get(key) ?? []), ...series]);
+        }
       }
     }
-  }
-  const partly = clusterStates.find(({ text }) => text === "Not on all nodes");
-  assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.value}`]);
-  assert.deepEqual(answers.get("cluster: Missing nodes"), ["node1 0"]);
-  // Quorum, no quorum, and a member without an exporter.
-  const nodes = ["node1 0", "node2 1", "node3 4"];
-  assert.deepEqual(answers.get("cluster: Quorum on each node"), nodes);
-  // Sent by node1 itself, not by a rule.
-  const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
-  assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
-  assert.deepEqual(others, []);
+    const partly = clusterStates.find(
+      ({ text }) => text === "Some nodes lack quorum",
+    );
+    assert.deepEqual(answers.get("cluster: Quorum"), [`shop ${partly?.value}`]);
+    assert.deepEqual(
+      answers.get("cluster: Missing nodes")?.map((row) => row.split(" ")[0]),
+      ["node1"],
+    );
+    // Present, needed and expected.
+    assert.deepEqual(answers.get("cluster: Votes"), ["2", "2", "3"]);
+    // Quorum, no quorum, and a member without an exporter.
+    const nodes = ["node1 0", "node2 1", "node3 4"];
+    assert.deepEqual(answers.get("cluster: Quorum on each node"), nodes);
+    // Sent by node1 itself, not by a rule.
+    const [alert = "", ...others] = answers.get("cluster: Firing alerts") ?? [];
+    assert.match(alert, /^CorosyncQuorumLost shop node1 critical /);
+    assert.deepEqual(others, []);
 
-  const lastLoss = answers.get("cluster: Last quorum loss");
-  await prometheus.powerOff(1);
-  assert.deepEqual(
-    await prometheus.ask(lastLosses(THIS_CLUSTER)),
-    lastLoss,
-    "a loss is known after the watchdog has reset the node",
-  );
-  await prometheus.powerOff(2);
-  const noAnswer = clusterStates.find(({ text }) => text === "No response");
-  const state = () => prometheus.ask(clusterState(THIS_CLUSTER));
-  assert.deepEqual(await state(), [`shop ${noAnswer?.value}`]);
-  await prometheus.removeTargets();
-  assert.deepEqual(await state(), [], "a removed cluster needs no attention");
-});
+    const lastLoss = answers.get("cluster: Last quorum loss");
+    await prometheus.powerOff(1);
+    assert.deepEqual(
+      await prometheus.ask(lastLosses(THIS_CLUSTER)),
+      lastLoss,
+      "a loss is known after the watchdog has reset the node",
+    );
+    await prometheus.powerOff(2);
+    const noAnswer = clusterStates.find(({ text }) => text === "No response");
+    const state = () => prometheus.ask(clusterState(THIS_CLUSTER));
+    assert.deepEqual(await state(), [`shop ${noAnswer?.value}`]);
+    await prometheus.removeTargets();
+    assert.deepEqual(await state(), [], "a removed cluster needs no attention");
+  },
+);

@@ -84,7 +84,7 @@ test("the fleet shows the lowest token headroom of the time range, and none for 
 // Grafana's numericComparer returns NaN for an empty cell, which leaves the whole table unsorted.
 test("a cluster whose link is only slow has a packet loss to be sorted by", () => {
   assertQuery(
-    queryOf(fleet, "Degraded links, worst first"),
+    queryOf(fleet, "Lossy and slow links, worst first"),
     {
       'corosync_knet_link_pings_sent_total{cluster_name="lossy"}': "0+60x20",
       'corosync_knet_link_pings_answered_total{cluster_name="lossy"}':
@@ -94,5 +94,105 @@ test("a cluster whose link is only slow has a packet loss to be sorted by", () =
         "0.02x20",
     },
     { '{cluster_name="lossy"}': 0.25, '{cluster_name="slow"}': 0 },
+  );
+});
+
+function of(node: string, metric: string): string {
+  return `${metric}{cluster_name="shop",node_name="${node}",instance="${node}"}`;
+}
+
+function sees(node: string, peer: string): string {
+  return `votequorum_node_state{cluster_name="shop",node_name="${node}",peer_name="${peer}",state="member"}`;
+}
+
+test("a missing node is listed with the last time that the nodes with quorum saw it", () => {
+  assertQuery(
+    queryOf(cluster, "Missing nodes"),
+    {
+      [of("n1", "votequorum_quorate")]: "1x20",
+      [sees("n1", "n1")]: "1x20",
+      [sees("n1", "n2")]: "1x10 0x9",
+      [sees("n1", "n3")]: "0x20",
+      [of("n2", "votequorum_quorate")]: "1x10 0x9",
+      [sees("n2", "n1")]: "1x10 0x9",
+      [sees("n2", "n2")]: "1x20",
+    },
+    { '{peer_name="n2"}': 10 * 60_000, '{peer_name="n3"}': 0 },
+  );
+});
+
+test("nodes are missing when each is alone, with or without quorum, and unknown when none responds", () => {
+  const expr = queryOf(cluster, "Missing nodes");
+  for (const quorate of ["0x20", "1x20"]) {
+    assertQuery(
+      expr,
+      {
+        [of("n1", "votequorum_quorate")]: quorate,
+        [of("n2", "votequorum_quorate")]: quorate,
+        [sees("n1", "n1")]: "1x20",
+        [sees("n1", "n2")]: "0x20",
+        [sees("n2", "n1")]: "0x20",
+        [sees("n2", "n2")]: "1x20",
+      },
+      { '{peer_name="n1"}': 0, '{peer_name="n2"}': 0 },
+    );
+  }
+  assertQuery(
+    expr,
+    { [sees("n1", "n1")]: "1x5 stale" },
+    { '{peer_name="Unknown"}': -1 },
+  );
+});
+
+test("there is no token headroom when the token is lost and a node leaves, or while membership is stuck", () => {
+  const calm = {
+    [of("n1", "corosync_totem_token_timeout_seconds")]: "4x20",
+    [of("n1", "corosync_totem_token_longest_gap_seconds")]: "0x20",
+  };
+  const faults = [
+    { [of("n1", "corosync_totem_token_losses_total")]: "3x18 4 4" },
+    { [of("n1", "votequorum_sync_blocked_seconds")]: "0x18 30 90" },
+  ];
+  for (const expr of [
+    queryOf(cluster, "Token headroom"),
+    queryOf(fleet, "Token headroom, lowest first"),
+  ]) {
+    for (const fault of faults)
+      assertQuery(expr, { ...calm, ...fault }, { '{cluster_name="shop"}': 0 });
+  }
+});
+
+test("a blocked cluster tolerates no failure", () => {
+  assertQuery(
+    queryOf(cluster, "Failures tolerated"),
+    {
+      [of("n1", "votequorum_node_failures_tolerated")]: "1x20",
+      [of("n1", "votequorum_sync_blocked_seconds")]: "0x18 30 90",
+    },
+    { '{cluster_name="shop"}': 0 },
+  );
+});
+
+test("a dead link loses all packets", () => {
+  assertQuery(
+    queryOf(cluster, "Packet loss to each node"),
+    {
+      'corosync_knet_link_connected{cluster_name="shop",peer_name="n2",link="1"}':
+        "1x10 0x9",
+    },
+    { '{peer_name="n2",link="1"}': 1 },
+  );
+});
+
+test("the nodes of a cluster whose exporters are all down count as not monitored", () => {
+  assertQuery(
+    queryOf(fleet, "Nodes not monitored"),
+    {
+      [of("n1", "votequorum_up")]: "1x5 stale",
+      [of("n2", "votequorum_up")]: "1x5 stale",
+      'up{instance="n1"}': "1x5 0x14",
+      'up{instance="n2"}': "1x5 0x14",
+    },
+    { "{}": 2 },
   );
 });

@@ -82,9 +82,17 @@ const panelSchema = v.object({
   options: v.record(v.string(), v.unknown()),
 });
 
+const rowSchema = v.object({
+  ...v.pick(panelSchema, ["id", "title", "gridPos"]).entries,
+  type: v.literal("row"),
+  // An open row must have its panels after it, not in it.
+  collapsed: v.literal(true),
+  panels: v.array(panelSchema),
+});
+
 const dashboardSchema = v.object({
   uid: v.string(),
-  panels: v.array(panelSchema),
+  panels: v.array(v.variant("type", [panelSchema, rowSchema])),
   annotations: v.object({
     list: v.array(
       v.object({
@@ -97,7 +105,15 @@ const dashboardSchema = v.object({
 });
 
 export type Panel = v.InferOutput<typeof panelSchema>;
-export type ShippedDashboard = v.InferOutput<typeof dashboardSchema>;
+
+export interface ShippedDashboard extends v.InferOutput<
+  typeof dashboardSchema
+> {
+  /** Including those in collapsed rows. */
+  readonly panels: Panel[];
+  readonly firstScreen: readonly Panel[];
+  readonly rows: readonly v.InferOutput<typeof rowSchema>[];
+}
 
 export const cluster = read("dashboards/votequorum-cluster.json");
 export const fleet = read("dashboards/votequorum-fleet.json");
@@ -122,10 +138,17 @@ export function interpolate(expr: string, step = "1s"): string {
   return expr
     .replaceAll("$cluster_name", "shop")
     .replaceAll("$__range", "1h")
-    .replaceAll("$__rate_interval", "1m")
+    .replaceAll("$__rate_interval", "4m")
     .replaceAll("$__interval", step);
 }
 
 function read(path: string): ShippedDashboard {
-  return v.parse(dashboardSchema, JSON.parse(readFileSync(path, "utf8")));
+  const parsed = v.parse(
+    dashboardSchema,
+    JSON.parse(readFileSync(path, "utf8")),
+  );
+  const firstScreen = parsed.panels.filter((panel) => panel.type !== "row");
+  const rows = parsed.panels.filter((panel) => panel.type === "row");
+  const panels = [...firstScreen, ...rows.flatMap((row) => row.panels)];
+  return { ...parsed, panels, firstScreen, rows };
 }

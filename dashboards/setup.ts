@@ -1,5 +1,5 @@
-// The lower half of the dashboard of one cluster: configuration, exporters and receivers.
-import { row, type Dashboard } from "./dashboard.ts";
+// The collapsed rows on configuration, exporters and receivers, in the dashboard of one cluster.
+import { row, type Section } from "./dashboard.ts";
 import { colours, zeroIsGood } from "./fields.ts";
 import { counted, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
 import { table } from "./tables.ts";
@@ -54,8 +54,12 @@ const exporters = table({
   columns: [
     { heading: "Node", label: "node_name" },
     {
-      ...ofEachNode("Corosync", "votequorum_up"),
+      heading: "Corosync",
+      expr: `
+max by (node_name) (votequorum_up{${THIS_CLUSTER}})
+or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range])) * 2`,
       states: [
+        { value: 2, text: "exporter unreachable", colour: colours.unknown },
         { value: 1, text: "responding", colour: colours.transparent },
         { value: 0, text: "not responding", colour: colours.unknown },
       ],
@@ -95,8 +99,8 @@ const alertmanagers = table({
   noValue: "None reported",
 });
 
-const webhooks = table({
-  title: "Webhooks and heartbeats",
+const otherReceivers = table({
+  title: "Other receivers",
   description: "Each is listed once a node has sent a request to it.",
   columns: [
     { heading: "Receiver", label: "receiver" },
@@ -111,8 +115,20 @@ const webhooks = table({
   noValue: "None reported",
 });
 
-export const details: Dashboard["rows"] = [
-  row(8, { panel: configuration, width: 24 }),
-  row(8, { panel: alertmanagers, width: 12 }, { panel: webhooks, width: 12 }),
-  row(8, { panel: exporters, width: 24 }),
+export const setupSections: readonly Section[] = [
+  {
+    title: "Configuration",
+    rows: [row(7, { panel: configuration, width: 24 })],
+  },
+  {
+    title: "Exporters and receivers",
+    rows: [
+      row(7, { panel: exporters, width: 24 }),
+      row(
+        5,
+        { panel: alertmanagers, width: 12 },
+        { panel: otherReceivers, width: 12 },
+      ),
+    ],
+  },
 ];

@@ -1,0 +1,114 @@
+// The collapsed rows on partitions, links and the quorum device, in the dashboard of one cluster.
+import { row, type Section } from "./dashboard.ts";
+import { latency, packetLoss, tokenHeadroom } from "./early-signs.ts";
+import { colours } from "./fields.ts";
+import { timeline } from "./panels.ts";
+import { count, counted, lowest, ofPeers, THIS_CLUSTER } from "./queries.ts";
+import { matrix, table } from "./tables.ts";
+
+const members = matrix({
+  title: "Who sees whom",
+  description:
+    "The members that each node sees now, which shows partitions. Unreachable nodes have no row.",
+  expr: `max by (node_name, peer_name) (votequorum_node_state{${THIS_CLUSTER}, state="member"})`,
+  rowLabel: "node_name",
+  columnLabel: "peer_name",
+  heading: "Seen by",
+  states: [
+    { value: 1, text: "member", colour: colours.transparent },
+    { value: 0, text: "missing", colour: colours.bad },
+  ],
+  noValue: "No node responds",
+});
+
+const links = timeline({
+  title: "Links to each node",
+  description:
+    "Whether the other nodes can reach a node over each link. Needs the knet transport.",
+  expr: `
+min by (peer_name, link) (${lowest("corosync_knet_link_connected")})
++ max by (peer_name, link) (${lowest("corosync_knet_link_connected")})`,
+  legend: "{{peer_name}} link {{link}}",
+  states: [
+    { value: 2, text: "up", colour: colours.good },
+    { value: 1, text: "up for some", colour: colours.warning },
+    { value: 0, text: "DOWN", colour: colours.bad },
+  ],
+});
+
+const quorumDevice = timeline({
+  title: "Vote of the quorum device",
+  description:
+    "Whether each node has the quorum device's vote. No vote: the device votes for another partition, or cannot reach its server.",
+  expr: `
+max by (node_name) (
+  votequorum_qdevice_registered{${THIS_CLUSTER}} + votequorum_qdevice_alive{${THIS_CLUSTER}} + votequorum_qdevice_cast_vote{${THIS_CLUSTER}}
+) and on (node_name) corosync_qdevice_configured{${THIS_CLUSTER}} == 1
+or label_replace(max(corosync_qdevice_configured{${THIS_CLUSTER}}) == 0, "node_name", "All nodes", "", "") + 4`,
+  legend: "{{node_name}}",
+  states: [
+    { value: 3, text: "voting", colour: colours.good },
+    { value: 2, text: "no vote", colour: colours.warning },
+    { value: 1, text: "not responding", colour: colours.bad },
+    { value: 0, text: "not running", colour: colours.bad },
+    { value: 4, text: "none configured", colour: colours.neutral },
+  ],
+});
+
+const failures = table({
+  title: "What happened to each node",
+  description:
+    "Counted in the selected time range. Left: how often the node left, as seen by nodes with quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
+  by: "node_name",
+  columns: [
+    { heading: "Node", label: "node_name" },
+    {
+      ...count,
+      heading: "Left",
+      expr: ofPeers(`
+  increase(votequorum_node_leaves_total{${THIS_CLUSTER}}[$__range])
+  and on (node_name) min_over_time(votequorum_quorate{${THIS_CLUSTER}}[$__range]) == 1`),
+    },
+    counted(
+      "Quorum lost",
+      "votequorum_quorum_changes_total",
+      ', to="inquorate"',
+    ),
+    {
+      ...counted("Without quorum", "votequorum_inquorate_seconds_total"),
+      unit: "s",
+    },
+    counted("Token lost", "corosync_totem_token_losses_total"),
+    counted("No consensus", "corosync_totem_consensus_timeouts_total"),
+    counted("Retransmits", "corosync_totem_retransmits_total"),
+    counted("Link lost", "corosync_knet_link_down_total"),
+    counted("Not scheduled", "corosync_scheduling_pauses_total"),
+  ],
+  sortBy: "Node",
+});
+
+export const networkSections: readonly Section[] = [
+  {
+    title: "Partitions and failures",
+    rows: [
+      row(7, { panel: members, width: 24 }),
+      row(7, { panel: failures, width: 24 }),
+    ],
+  },
+  {
+    title: "Links and early warnings",
+    rows: [
+      row(9, { panel: links, width: 24 }),
+      row(
+        9,
+        { panel: tokenHeadroom, width: 8 },
+        { panel: packetLoss, width: 8 },
+        { panel: latency, width: 8 },
+      ),
+    ],
+  },
+  {
+    title: "Quorum device",
+    rows: [row(5, { panel: quorumDevice, width: 24 })],
+  },
+];
