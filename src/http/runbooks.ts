@@ -11,7 +11,7 @@ const load = createRequire(import.meta.url);
 
 export function addRunbooks(app: Express): void {
   // In memory, because a request must not wait for a stuck disk.
-  for (const name of ["page.css", "page.js", "docs.css"]) {
+  for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
     const text = readFileSync(
       new URL(`../web/${name}`, import.meta.url),
       "utf8",

@@ -1,8 +1,8 @@
 // One bar of the timeline, as SVG. It has a fixed number of columns, so its size does not depend on the journal, and the
 // shortest outage is still visible in a week.
-import { dateText } from "../text.ts";
 import { type Html, html } from "./html.ts";
 import type { Period } from "./replay.ts";
+import { timeText } from "./time.ts";
 import type { Tone } from "./tone.ts";
 
 /** A later layer covers an earlier one. */
@@ -90,8 +90,8 @@ function renderTooltips(
   return periods.slice(-MAX_TOOLTIPS).map((period) => {
     const { start, end } = columnsOf(period, window);
     const until =
-      period.endMs === window.endMs ? "now" : dateText(period.endMs);
-    const text = `${title}: ${dateText(period.startMs)} to ${until}`;
+      period.endMs === window.endMs ? "now" : timeText(period.endMs);
+    const text = `${title}: ${timeText(period.startMs)} to ${until}`;
     return html`<rect x="${start}" width="${end - start}" height="1"
       ><title>${text}</title></rect
     >`;

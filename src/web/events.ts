@@ -6,11 +6,10 @@ import {
   type RecordedChange,
   type RecordedEvent,
 } from "../quorum/change.ts";
-import { dateText } from "../text.ts";
 import { type Html, html } from "./html.ts";
 import { renderLayout } from "./layout.ts";
 import type { ShownNode } from "./nodes.ts";
-import { clockText, dayText, renderTime } from "./time.ts";
+import { clockText, dayText, renderTime, timeText } from "./time.ts";
 import { marked } from "./tone.ts";
 
 type Nodes = readonly ShownNode[];
@@ -38,6 +37,7 @@ export function renderEventsPage(
   return renderLayout({
     title,
     root: "./",
+    head: html`<script type="module" src="zone.js"></script>`,
     main: html`<section id="events">
       <h1>${title}</h1>
       ${renderNewest(EVENTS_PER_PAGE, events, nodes)}
@@ -56,10 +56,10 @@ function renderNewest(
   const days = shown.map(({ time }) => dayText(Date.parse(time)));
   const rows = shown.map((event, index) => {
     const ms = Date.parse(event.time);
-    const dayRow = html`<tr>
-      <th colspan="2">${days[index]}, UTC</th>
-    </tr>`;
-    return html`${days[index] !== days[index - 1] && dayRow}
+    // Every event has a heading, because days begin elsewhere in the browser's time zone.
+    return html`<tr class="day" ${days[index] === days[index - 1] && "hidden"}>
+        <th colspan="2">${days[index]}, UTC</th>
+      </tr>
       <tr>
         <td>${renderTime(ms, clockText(ms))}</td>
         <td>${renderEvent(event, nodes)}</td>
@@ -94,7 +94,7 @@ function genericText(event: RecordedEvent): string {
 }
 
 function detailsOf(change: RecordedChange, nodes: Nodes): string {
-  const since = change.since && dateText(Date.parse(change.since));
+  const since = change.since && timeText(Date.parse(change.since));
   switch (change.kind) {
     case "quorum-lost":
     case "quorum-gained":

@@ -1,4 +1,6 @@
 // Fetches the page every 2 seconds and updates only what changed, so that focus, selected text and open incidents stay.
+import { convertTimes } from "./zone.js";
+
 const REFRESH_MS = 2000;
 const TIMEOUT_MS = 3000;
 let timer = setTimeout(refresh, REFRESH_MS);
@@ -31,6 +33,7 @@ function show(page) {
     !document.querySelector("footer").isEqualNode(page.querySelector("footer"))
   )
     location.reload();
+  convertTimes(page);
   document.title = page.title;
   update(document.querySelector("main"), page.querySelector("main"));
 }

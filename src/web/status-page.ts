@@ -45,7 +45,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
   return renderLayout({
     title: `${symbols[verdict.tone]} ${verdict.headline} – ${ownName}`,
     root: "./",
-    head: html`<script src="page.js" defer></script>
+    head: html`<script type="module" src="page.js"></script>
       <noscript><meta http-equiv="refresh" content="5" /></noscript>`,
     main: html`<p id="stale" role="alert" hidden></p>
       <p id="who">

@@ -1,4 +1,4 @@
-// Times on the pages are in UTC, like those in alerts and in the explanations of `why`.
+// The exporter writes times in UTC. zone.js converts them to the browser's time zone.
 import { dateText, durationText } from "../text.ts";
 import { type Html, html } from "./html.ts";
 
@@ -16,8 +16,17 @@ export function clockText(ms: number): string {
   return dateText(ms).slice(11);
 }
 
-export function renderTime(ms: number, text = `${dateText(ms)} UTC`): Html {
-  return html`<time datetime="${new Date(ms).toISOString()}">${text}</time>`;
+/** "2026-01-31 12:00:05 UTC", which zone.js recognizes in any text. */
+export function timeText(ms: number): string {
+  return `${dateText(ms)} UTC`;
+}
+
+export function renderTime(ms: number, text = timeText(ms)): Html {
+  return html`<time
+    datetime="${new Date(ms).toISOString()}"
+    title="${timeText(ms)}"
+    >${text}</time
+  >`;
 }
 
 /** With its age, unless the clock has been set back since. */

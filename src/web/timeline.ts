@@ -182,7 +182,7 @@ function renderAxis(
 ): Html {
   const ticks: Html[] = [];
   for (
-    let ms = Math.ceil(startMs / tickMs) * tickMs;
+    let ms = (Math.floor(startMs / tickMs) + 1) * tickMs;
     ms <= endMs;
     ms += tickMs
   ) {
@@ -195,5 +195,13 @@ function renderAxis(
         >`,
     );
   }
-  return html`<svg class="axis" aria-hidden="true">${ticks}</svg>`;
+  return html`<svg
+    class="axis"
+    aria-hidden="true"
+    data-end-ms="${endMs}"
+    data-length-ms="${lengthMs}"
+    data-tick-ms="${tickMs}"
+  >
+    ${ticks}
+  </svg>`;
 }

@@ -153,6 +153,41 @@ test("a quorum loss of one second is drawn at its place in the week", async (t) 
   assert.equal(daysIn.toFixed(1), "6.0");
 });
 
+test("times are in the browser's zone, also after an update, and UTC is one click away", async (t) => {
+  // It is 02:12:05 UTC on 3 February, and Newfoundland is three and a half hours behind.
+  const shown = scene({
+    events: [observing(4 * 3600), event(60, { kind: "quorum-lost" })],
+  });
+  let status = shown.status();
+  const { port } = await serve(t, {}, { ...shown, status: () => status });
+  const page = await open(port, { timezoneId: "America/St_Johns" });
+  await page
+    .locator("#who")
+    .getByText("2026-02-02 22:42:05 UTC-3:30")
+    .waitFor();
+  // 12 min 5 s before the end of an hour.
+  const tick = page.locator(".axis").getByText("22:30");
+  assert.equal(await tick.getAttribute("x"), "79.9%");
+  status = { ...status, time: observing(-1).time };
+  await page
+    .locator("#who")
+    .getByText("2026-02-02 22:42:06 UTC-3:30")
+    .waitFor();
+  const days = () => page.locator("#events th:visible").allInnerTexts();
+  assert.deepEqual(await days(), ["2026-02-02, UTC-3:30"]);
+  const loss = page.locator("#events").getByText("22:41:05");
+  assert.equal(await loss.getAttribute("title"), "2026-02-03 02:11:05 UTC");
+
+  await page.getByRole("link", { name: "UTC" }).click();
+  await page.getByRole("link", { name: "Local time" }).waitFor();
+  await page.getByRole("link", { name: "Day" }).click();
+  await page.waitForURL(/range=1d/);
+  assert.deepEqual(await days(), ["2026-02-03, UTC", "2026-02-02, UTC"]);
+
+  await page.goto(`http://127.0.0.1:${port}/events`);
+  assert.deepEqual(await days(), ["2026-02-02, UTC-3:30"]);
+});
+
 test("the page fits a phone, and names stay text, in the picture too", async (t) => {
   const name = `"></title></svg><img src=x onerror="document.title='broken'">`;
   const nameOf = (nodeId: number) => `${name}${nodeId}`;
