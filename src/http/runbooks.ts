@@ -28,7 +28,10 @@ export function addRunbooks(app: Express): void {
   // The paths in the repository, so that `runbook_url` only needs another host.
   app.get(/^\/docs\/(runbooks\/)?([\w-]+)\.md$/, (request, response) => {
     const { 0: folder, 1: name = "" } = request.params;
-    response.redirect(folder === undefined ? name : `../../${folder}${name}`);
+    const page = name === "README" ? "" : name;
+    response.redirect(
+      folder === undefined ? `./${page}` : `../../${folder}${page}`,
+    );
   });
   for (const [path, page] of Object.entries(pages)) {
     app.get(path, (_request, response) => {

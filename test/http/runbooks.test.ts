@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { hashSync } from "bcryptjs";
+import { releasedLinks } from "./released-links.ts";
 import { folderOf, serve } from "./serve.ts";
 
-test("each alert has a runbook, and all links from there work", async (t) => {
+test("each alert has a runbook, released links still open, and all links from there work", async (t) => {
   const { get, port } = await serve(t);
   const rules = readdirSync("alerts")
     .filter((name) => name.endsWith(".rules.yml"))
@@ -18,6 +19,7 @@ test("each alert has a runbook, and all links from there work", async (t) => {
     .matchAll(/runbook_url: (\S+)/g);
   const links = new Set([...urls].map(([, url = ""]) => url));
   assert.ok(links.size > 10);
+  for (const path of releasedLinks) links.add(`${root}${path}`);
   // A set also iterates over what is added meanwhile.
   for (const link of links) {
     const { pathname, hash } = new URL(link);
