@@ -1,0 +1,385 @@
+// Compares `why --json` with what was done to the cluster. It reads no journal, and shares no rule with `why`.
+import type {
+  FaultDocument,
+  IncidentDocument,
+} from "../../src/api/incidents.ts";
+import { EXITS, FREEZES, meanings, NETWORK, OUTAGES } from "./causes.ts";
+import {
+  type Injection,
+  injectionText,
+  secondsText,
+  spanText,
+  type Truth,
+} from "./recording.ts";
+import {
+  absences,
+  lengthMs,
+  overlap,
+  type Span,
+  spansOf,
+  spansWhere,
+} from "./views.ts";
+
+export interface Judgement {
+  /** Right: nothing is wrong, and each fault that had an effect is told with its cause. */
+  readonly verdict: "right" | "open" | "wrong";
+  /** Causes, nodes, counts and times that did not happen, and silence about what keeps a node out. */
+  readonly wrong: readonly string[];
+  readonly open: readonly string[];
+}
+
+/** A fault as `why` tells it, and the injections that make it true. */
+interface Claim extends Span {
+  readonly fault: FaultDocument;
+  readonly nodeIds: readonly number[];
+  /** Those with which it can have begun. */
+  readonly first: readonly Injection[];
+  /** Those and their repetitions. */
+  readonly all: readonly Injection[];
+}
+
+/** The 10 s of docs/why.md, and the delays of a busy host. */
+const TOLERANCE_MS = 12_000;
+/** corosync's callbacks pass through states that last less. */
+const TRANSIENT_MS = 2000;
+
+export function judge(
+  truth: Truth,
+  incidents: readonly IncidentDocument[],
+): Judgement {
+  const claims = incidents
+    .flatMap(({ faults }) => faults)
+    .map((fault) => claimOf(fault, truth));
+  const wrong = [
+    ...claims.flatMap((claim) =>
+      [...faultErrors(claim, truth)].map(
+        (text) => `${claimText(claim)}: ${text}`,
+      ),
+    ),
+    ...incidents.flatMap((incident) =>
+      [...impactErrors(incident, truth)].map(
+        (text) => `"${incident.headline}": ${text}`,
+      ),
+    ),
+    ...toldTooOften(claims),
+  ];
+  const open: string[] = [];
+  const told: { claim: Claim; injection: Injection }[] = [];
+  // "Once" does not tell of two boots.
+  const isUsedUp = (claim: Claim, { action, nodeId }: Injection) =>
+    EXITS.includes(action) &&
+    told.filter(
+      (each) =>
+        each.claim === claim &&
+        each.injection.action === action &&
+        each.injection.nodeId === nodeId,
+    ).length >= claim.fault.times;
+  for (const injection of truth.injections) {
+    if (!hadEffect(injection, truth)) continue;
+    const text = injectionText(injection);
+    const telling = claims
+      .filter(
+        (claim) =>
+          claim.all.includes(injection) || tellsAsSequel(claim, injection),
+      )
+      .filter((claim) => !isUsedUp(claim, injection));
+    const deciding = telling.find((claim) => decides(claim, injection));
+    const keepsOut =
+      injection.untilMs === undefined && OUTAGES.includes(injection.action);
+    if (keepsOut && !claims.some((claim) => tellsAsLasting(claim, injection)))
+      wrong.push(`${text}: keeps the node out, and is not mentioned`);
+    else if (deciding) told.push({ claim: deciding, injection });
+    else
+      open.push(
+        `${text}: ${telling.length > 0 ? "cause left open" : "not told"}`,
+      );
+  }
+  if (wrong.length > 0) return { verdict: "wrong", wrong, open };
+  return { verdict: open.length > 0 ? "open" : "right", wrong, open };
+}
+
+function claimOf(fault: FaultDocument, truth: Truth): Claim {
+  const { actions, doneTo } = meanings[fault.cause];
+  const nodeIds = fault.nodes.map(idOf);
+  const span = {
+    fromMs: fault.startMs - truth.startMs,
+    untilMs: (fault.endMs ?? Infinity) - truth.startMs,
+  };
+  const fitting = truth.injections.filter(
+    ({ action, nodeId }) =>
+      actions.includes(action) &&
+      (doneTo === "any node" || nodeIds.includes(nodeId)),
+  );
+  const first = fitting.filter((each) =>
+    overlap(onsetOf(each, truth), instant(span.fromMs), TOLERANCE_MS),
+  );
+  // A node that has not come back in between has been cut off once.
+  const later = fitting.filter(
+    (each) =>
+      (fault.times > 1 || NETWORK.includes(each.action)) &&
+      overlap(spanOf(each), span),
+  );
+  return {
+    ...span,
+    fault,
+    nodeIds,
+    first,
+    all: [...new Set([...first, ...later])],
+  };
+}
+
+/** When it can be said to have begun. A fault that another one hides shows only when that one ends. */
+function onsetOf(injection: Injection, truth: Truth): Span {
+  const { action, fromMs, doneMs } = injection;
+  const isHidden = truth.injections.some(
+    (other) =>
+      other.action !== "step clock" &&
+      (other.action !== action ||
+        Math.abs(other.fromMs - fromMs) > TRANSIENT_MS) &&
+      overlap(spanOf(other), spanOf(injection)),
+  );
+  const isRecordedByNode =
+    EXITS.includes(action) && injection.untilMs !== undefined;
+  return isHidden && !isRecordedByNode
+    ? spanOf(injection)
+    : { fromMs, untilMs: doneMs };
+}
+
+function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
+  const { fault, nodeIds, first, all } = claim;
+  const { doneTo } = meanings[fault.cause];
+  if (first.length === 0) {
+    yield "nothing of that kind began then";
+    return;
+  }
+  const spared = nodeIds.filter(
+    (id) => !all.some(({ nodeId }) => nodeId === id),
+  );
+  const allowed = { each: 0, "all but one": 1, "any node": Infinity }[doneTo];
+  if (spared.length > allowed) yield `not done to node ${spared.join(", ")}`;
+
+  const onsets = all.filter(
+    ({ fromMs }, index) =>
+      !all
+        .slice(0, index)
+        .some((other) => Math.abs(other.fromMs - fromMs) < 1000),
+  );
+  if (fault.times > onsets.length)
+    yield `${onsets.length} times, not ${fault.times}`;
+
+  for (const [action, names] of [
+    ["power off", fault.reset],
+    ["shut down", fault.shutDown],
+  ] as const) {
+    for (const name of names) {
+      const isTrue = truth.injections.some(
+        (each) =>
+          each.action === action &&
+          each.nodeId === idOf(name) &&
+          tellsAsSequel(claim, each),
+      );
+      if (!isTrue) yield `no "${action}" of ${name} followed`;
+    }
+  }
+
+  const wasAbsent = (nodeId: number) =>
+    absences(truth, nodeId).some((span) => overlap(span, claim, TOLERANCE_MS));
+  if (fault.cause === "vanished" && !nodeIds.every(wasAbsent))
+    yield "names a node that stayed";
+  if (fault.cause === "interrupted" || fault.cause === "stalled") {
+    if (first.every((each) => wasDropped(each, truth)))
+      yield "a node did leave";
+  } else if (fault.cause !== "expected") yield* endErrors(claim, truth);
+}
+
+function* endErrors(
+  { first, all, untilMs }: Claim,
+  truth: Truth,
+): Generator<string> {
+  const repairedMs = Math.min(...first.map((each) => spanOf(each).untilMs));
+  if (untilMs < repairedMs - TOLERANCE_MS) yield "it was not over then";
+
+  // A node stays out while any fault keeps it out.
+  let calmMs = Math.max(...all.map((each) => spanOf(each).untilMs));
+  const troubles = [
+    ...truth.injections
+      .filter(({ action }) => action !== "step clock")
+      .map(spanOf),
+    ...spansWhere(truth, (views) =>
+      views.some(
+        ({ quorate, members }) =>
+          quorate !== true || members?.length !== truth.nodes,
+      ),
+    ),
+  ].sort((a, b) => a.fromMs - b.fromMs);
+  for (const trouble of troubles) {
+    if (trouble.fromMs <= calmMs + TRANSIENT_MS)
+      calmMs = Math.max(calmMs, trouble.untilMs);
+  }
+  if (untilMs > calmMs + TOLERANCE_MS)
+    yield `all was well from ${secondsText(calmMs)}`;
+}
+
+/** Each boot and each end of corosync is told once. */
+function toldTooOften(claims: readonly Claim[]): readonly string[] {
+  return claims.flatMap((claim) =>
+    claim.nodeIds.flatMap((id) => {
+      const exits = (each: Claim) =>
+        each.all.filter(
+          ({ action, nodeId }) => nodeId === id && EXITS.includes(action),
+        );
+      const same = claims.filter(
+        (other) =>
+          other.fault.cause === claim.fault.cause &&
+          other.nodeIds.includes(id) &&
+          exits(other).some((exit) => exits(claim).includes(exit)),
+      );
+      const isTooOften =
+        meanings[claim.fault.cause].doneTo === "each" &&
+        same.length > new Set(same.flatMap(exits)).size;
+      return isTooOften ? `${claimText(claim)}: told more than once` : [];
+    }),
+  );
+}
+
+function* impactErrors(
+  incident: IncidentDocument,
+  truth: Truth,
+): Generator<string> {
+  const claims = incident.faults.map((fault) => claimOf(fault, truth));
+  const whole = {
+    fromMs: Math.min(...claims.map(({ fromMs }) => fromMs)),
+    untilMs: Math.max(...claims.map(({ untilMs }) => untilMs)),
+  };
+  const during = (spans: readonly Span[]) =>
+    spans.filter(
+      (span) => span.untilMs > 0 && overlap(span, whole, TOLERANCE_MS),
+    );
+
+  const losers = incident.quorumLost.map(idOf);
+  const inquorate = (id: number) =>
+    during(spansOf(truth, id, ({ quorate }) => quorate === false));
+  for (const id of losers) {
+    if (inquorate(id).length === 0) yield `node ${id} did not lose quorum`;
+  }
+  if (losers.length > 0) {
+    const lostMs = incident.lostMs ?? Infinity;
+    const inquorateOrDown = losers.flatMap((id) =>
+      during(spansOf(truth, id, ({ quorate }) => quorate !== true)),
+    );
+    const unobservedMs = during(
+      truth.injections
+        .filter(
+          ({ action, nodeId }) =>
+            action === "stop exporter" && losers.includes(nodeId),
+        )
+        .map(spanOf),
+    ).reduce((sum, span) => sum + lengthMs(span), 0);
+    const longestMs = Math.max(0, ...inquorateOrDown.map(lengthMs));
+    const shortestMs = Math.min(...losers.flatMap(inquorate).map(lengthMs));
+    const marginMs = TOLERANCE_MS + unobservedMs;
+    if (lostMs > longestMs + marginMs || lostMs < shortestMs - marginMs)
+      yield `no loss of quorum lasted ${secondsText(lostMs)}`;
+  }
+
+  const happened = (holds: Parameters<typeof spansWhere>[1]) =>
+    during(spansWhere(truth, holds)).length > 0;
+  if (
+    incident.impact === "all-down" &&
+    !happened((views) => views.every(({ members }) => !members))
+  )
+    yield "corosync ran somewhere all the time";
+  const isSplit = happened((views) => {
+    const quorate = views.filter((view) => view.quorate);
+    return quorate.some((a) =>
+      quorate.some(
+        (b) => !a.members?.includes(b.nodeId) && !b.members?.includes(a.nodeId),
+      ),
+    );
+  });
+  if (incident.impact === "split-brain" && !isSplit)
+    yield "no two sides had quorum";
+
+  const withoutAny = spansWhere(truth, (views) =>
+    views.every(({ quorate }) => quorate !== true),
+  ).find(
+    (span) =>
+      span.fromMs > 0 &&
+      lengthMs(span) > TOLERANCE_MS &&
+      overlap(span, whole, -TRANSIENT_MS),
+  );
+  if (incident.isKept && withoutAny)
+    yield `no node had quorum ${spanText(withoutAny.fromMs, withoutAny.untilMs)}`;
+}
+
+/** A cut or a pause that ends before corosync drops the node need not be told. */
+function hadEffect(injection: Injection, truth: Truth): boolean {
+  const { action } = injection;
+  if (NETWORK.includes(action) || FREEZES.includes(action))
+    return wasDropped(injection, truth);
+  if (action === "cut link 1" || action === "stop qnetd")
+    return lengthMs(spanOf(injection)) > truth.detectionMs;
+  return EXITS.includes(action);
+}
+
+/** Whether others ran without the node while it lasted. It does not count while corosync was down on the node anyway. */
+function wasDropped(injection: Injection, truth: Truth): boolean {
+  const { action, nodeId } = injection;
+  return spansWhere(
+    truth,
+    (views) =>
+      views.some(({ members }) => members?.includes(nodeId) === false) &&
+      (EXITS.includes(action) ||
+        views.some((view) => view.nodeId === nodeId && view.members)),
+  ).some(
+    (span) =>
+      lengthMs(span) > TRANSIENT_MS &&
+      overlap(span, spanOf(injection), -TRANSIENT_MS),
+  );
+}
+
+/** "Then the node was reset", or shut down. */
+function tellsAsSequel(claim: Claim, injection: Injection): boolean {
+  const { action, nodeId } = injection;
+  if (action !== "power off" && action !== "shut down") return false;
+  const names =
+    action === "power off" ? claim.fault.reset : claim.fault.shutDown;
+  return (
+    names.map(idOf).includes(nodeId) &&
+    overlap(claim, instant(injection.doneMs), TOLERANCE_MS)
+  );
+}
+
+function tellsAsLasting(
+  { fault, nodeIds, untilMs }: Claim,
+  { action, nodeId }: Injection,
+): boolean {
+  const isNamed = nodeIds.includes(nodeId) || fault.cause === "alone";
+  return (
+    untilMs === Infinity &&
+    isNamed &&
+    meanings[fault.cause].actions.includes(action)
+  );
+}
+
+function decides(claim: Claim, injection: Injection): boolean {
+  return (
+    meanings[claim.fault.cause].isDecided || tellsAsSequel(claim, injection)
+  );
+}
+
+function claimText({ fault, fromMs, untilMs }: Claim): string {
+  return `${fault.cause} ${fault.nodes.join(" ")}, ${spanText(fromMs, untilMs)}`;
+}
+
+function spanOf({ fromMs, untilMs = Infinity }: Injection): Span {
+  return { fromMs, untilMs };
+}
+
+function instant(ms: number): Span {
+  return { fromMs: ms, untilMs: ms };
+}
+
+function idOf(name: string): number {
+  return Number(/\d+$/.exec(name)?.[0]);
+}

@@ -1,0 +1,71 @@
+// Runs `why` as if from another machine, at the time of a recording, against servers that repeat the recorded answers.
+import { once } from "node:events";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { mock } from "node:test";
+import * as v from "valibot";
+import {
+  type IncidentDocument,
+  incidentsSchema,
+} from "../../src/api/incidents.ts";
+import { command } from "../../src/commands/why.ts";
+import { readCommandLine } from "../../src/config/command-line.ts";
+import type { Recording } from "./recording.ts";
+
+export async function replayIncidents(
+  recording: Recording,
+): Promise<readonly IncidentDocument[]> {
+  return v.parse(
+    incidentsSchema,
+    JSON.parse(await replay(recording, ["--json"])),
+  );
+}
+
+/** One at a time, because it stops the clock of this process. */
+export async function replay(
+  { truth, answers }: Recording,
+  args: readonly string[] = [],
+): Promise<string> {
+  const nowMs = truth.startMs + truth.askedMs;
+  const server = createServer(({ url = "" }, response) => {
+    const answer = answers.find(({ nodeId }) => url.startsWith(`/${nodeId}/`));
+    if (answer === undefined) {
+      response.destroy();
+      return;
+    }
+    const body = url.includes("/events")
+      ? { events: answer.events.toReversed() }
+      : { ...answer.status, time: new Date(nowMs + answer.clockAheadMs) };
+    response.end(JSON.stringify(body));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const peers = Array.from(
+    { length: truth.nodes },
+    (_, index) => `  "${index + 1}": ${url}/${index + 1}\n`,
+  );
+  const folder = await mkdtemp(`${tmpdir()}/replay-`);
+  const clock = mock.method(Date, "now", () => nowMs);
+  try {
+    await writeFile(`${folder}/client.yml`, `peers:\n${peers.join("")}`);
+    const argv = [
+      `--url=${url}/${answers[0]?.nodeId}`,
+      `--http.config.file=${folder}/client.yml`,
+      ...args,
+    ];
+    const lines: string[] = [];
+    await command.run(readCommandLine(argv, command.flags), {
+      env: {},
+      addonDirectory: "",
+      build: { version: "", revision: "" },
+      print: (line) => lines.push(line),
+    });
+    return lines.join("\n");
+  } finally {
+    clock.mock.restore();
+    server.close();
+    await rm(folder, { recursive: true });
+  }
+}
