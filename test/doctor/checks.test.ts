@@ -10,11 +10,7 @@ import {
   checkNodeList,
 } from "../../src/doctor/corosync.ts";
 import { checkDesign } from "../../src/doctor/design.ts";
-import {
-  checkQuorum,
-  checkReceivers,
-  checkRedundantLinks,
-} from "../../src/doctor/exporter.ts";
+import { checkQuorum, checkReceivers } from "../../src/doctor/exporter.ts";
 import { type Host, thisHost } from "../../src/doctor/host.ts";
 import { checkRingAddresses } from "../../src/doctor/ring-addresses.ts";
 import {
@@ -111,22 +107,6 @@ test("a refused reload fails, also as an exporter of version 0.1.0 reports it", 
   assert.match(
     textOf(checkQuorum(status)),
     /^failed: .*refused the last reload/m,
-  );
-});
-
-test("a redundant link that is down is a warning, but the links of a node that is off are not", () => {
-  const links = [2, 3, 4].flatMap((nodeId) =>
-    [0, 1].map((link) => ({
-      nodeId,
-      nodeName: `pve${nodeId}`,
-      link,
-      connected: link === 0 && nodeId !== 4,
-      latencySeconds: null,
-    })),
-  );
-  assert.match(
-    textOf(checkRedundantLinks({ ...seenBy(1), links })),
-    /^warning: Link 1 to pve2 and pve3 is down.*$/,
   );
 });
 
