@@ -112,7 +112,7 @@ function statusOf(
   ownId: number,
   names: readonly string[],
   seconds: number,
-): StatusDocument {
+): Partial<StatusDocument> {
   const nodes = names.map((name, index) => ({
     nodeId: index + 1,
     name,
