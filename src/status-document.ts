@@ -12,16 +12,10 @@ import {
 import { type ClusterConfig, totemSettings } from "./cmap/cluster-config.ts";
 import type { Instant } from "./instant.ts";
 import { DEAD, LEAVING } from "./quorum/corosync-event.ts";
-import {
-  type FindingCode,
-  findings,
-  missing,
-  missingIds,
-  summary,
-} from "./health/explain.ts";
-import { judgeLinks } from "./ring/degradation.ts";
+import { findings, missing, missingIds, summary } from "./health/explain.ts";
+import { judgeLinks, LOSS_WINDOW_MS } from "./ring/degradation.ts";
 import { type Finding, findingText } from "./health/finding.ts";
-import { HISTORY_MS, lossRatio } from "./ring/link-quality.ts";
+import { lossRatio } from "./ring/link-quality.ts";
 import { type Flag, flagBits, hasFlag } from "./quorum/flags.ts";
 import { identity, nodeName } from "./quorum/names.ts";
 import type { State } from "./quorum/state.ts";
@@ -107,21 +101,14 @@ function allFindings(
   { state, history }: StatusSources,
   quorum: Current,
   now: Instant,
-): readonly Finding<FindingCode>[] {
-  const aboutMissing = explainMissing(missingIds(quorum), state, history).map(
-    (message): Finding<FindingCode> => ({
-      code: "node-missing",
-      severity: "info",
-      message,
-      nextSteps: [],
-    }),
-  );
-  return [...aboutMissing, ...findings(state, quorum, now)];
+): readonly Finding[] {
+  const whyMissing = explainMissing(missingIds(quorum), state, history);
+  return findings(state, quorum, now, whyMissing);
 }
 
 function statusLinks(state: State, now: Instant): readonly StatusLink[] {
   if (currentStats(state, now) === undefined) return [];
-  return judgeLinks(state, HISTORY_MS, now).map(
+  return judgeLinks(state, LOSS_WINDOW_MS, now).map(
     ({ link, loss, recentLatencySeconds = null }) => ({
       nodeId: link.nodeId,
       nodeName: nodeName(state.config, link.nodeId),

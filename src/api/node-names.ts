@@ -1,10 +1,10 @@
 // How people see and name nodes. Metrics, alerts and JSON keep the label: `name` in corosync.conf, or else the node ID.
-import { distinctName } from "../quorum/names.ts";
+import { distinctName, isHostName, readableName } from "../quorum/names.ts";
 import type { StatusConfig, StatusDocument } from "./status.ts";
 
 export interface NamedNode {
   readonly nodeId: number;
-  /** To show: its name, else its host name, else its ID. Includes the ID if another node has the same name. */
+  /** To show. Includes the ID if another node has the same name. */
   readonly name: string;
   readonly label: string;
   /** Its host names, with and without the domain, and its ring addresses. */
@@ -22,14 +22,14 @@ export function namedNodes(
   hostnames: ReadonlyMap<number, string | undefined> = new Map(),
 ): readonly NamedNode[] {
   const ownId = ownNodeId(status);
-  const nodes = listNodes(status).map(({ nodeId, name: label, addresses }) => {
+  const nodes = listNodes(status).map((node) => {
+    const { nodeId, name: label, addresses } = node;
     const reported = nodeId === ownId ? status.hostname : hostnames.get(nodeId);
     const hosts = [...addresses, reported ?? ""].filter(isHostName);
-    const hasName = label !== String(nodeId);
     const shortNames = [label, ...hosts].filter(isHostName).map(withoutDomain);
     return {
       nodeId,
-      name: hasName ? label : (hosts[0] ?? label),
+      name: readableName(node, reported),
       label,
       aliases: [...new Set([...hosts, ...shortNames, ...addresses])],
       addresses,
@@ -54,11 +54,7 @@ export function findNodes<Node extends Omit<NamedNode, "addresses">>(
 
 /** undefined if the exporter has never reached corosync. */
 export function ownNodeId(status: StatusDocument): number | undefined {
-  const { nodeId, nodeName, config } = status;
-  // Version 0.1.0 reports only this key, or only the name.
-  const id = nodeId ?? config?.quorum["runtime.votequorum.this_node_id"];
-  if (id !== undefined) return Number(id);
-  return config?.nodes.find(({ name }) => name === nodeName)?.nodeId;
+  return status.nodeId ?? undefined;
 }
 
 export function withoutDomain(hostname: string): string {
@@ -72,9 +68,4 @@ function listNodes(status: StatusDocument): StatusConfig["nodes"] {
   // A node keeps running after it was removed from corosync.conf, or got another ID there.
   const name = status.nodeName ?? String(nodeId);
   return [...listed, { nodeId, name, addresses: [] }];
-}
-
-/** As opposed to an IP address or a node ID. */
-function isHostName(text: string): boolean {
-  return /^[\w.-]{1,253}$/.test(text) && /[a-z]/i.test(text);
 }

@@ -1,18 +1,14 @@
-// The response of GET /api/v1/status. `null` means not known now. Optional fields are those that version 0.1.0 lacks.
+// The response of GET /api/v1/status. `null` means not known now. Optional fields are those that older versions lack.
 import * as v from "valibot";
 import { severities } from "../health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
-import {
-  amount,
-  count,
-  described,
-  type Parsed,
-  type ParseResult,
-  parseWith,
-  timestamp,
-} from "./schema.ts";
+import { amount, count, described, type Parsed, timestamp } from "./schema.ts";
 
-export type StatusDocument = Parsed<typeof statusSchema>;
+/** As an exporter of any version sends it. */
+export type ReceivedStatus = Parsed<typeof statusSchema>;
+/** Of this version, or after `upgradeStatus()`. */
+export type StatusDocument = ReceivedStatus &
+  Required<Pick<ReceivedStatus, "nodeId" | "findings" | "receivers">>;
 export type StatusQuorum = Parsed<typeof quorumSchema>;
 export type StatusNode = Parsed<typeof nodeSchema>;
 export type StatusConfig = Parsed<typeof configSchema>;
@@ -234,7 +230,3 @@ export const statusSchema = v.looseObject({
     described("Everything that this node notifies", v.array(receiverSchema)),
   ),
 });
-
-export function parseStatus(input: unknown): ParseResult<StatusDocument> {
-  return parseWith<StatusDocument>(statusSchema, input);
-}

@@ -1,7 +1,8 @@
 // Settings that should be the same on all nodes, and are not.
-import { hasFinding } from "../api/findings.ts";
+import { hasFinding } from "../api/health.ts";
 import type { Severity } from "../health/finding.ts";
 import {
+  areApart,
   type Conclusion,
   groupByValue,
   namesOf,
@@ -9,6 +10,7 @@ import {
   type View,
   viewsOf,
 } from "./compare.ts";
+import { transportSteps } from "../health/transport.ts";
 import { listNames } from "../text.ts";
 
 export type SettingsCode =
@@ -20,6 +22,8 @@ export type SettingsCode =
   | "authentication-differs"
   | "ring-addresses-differ"
   | "mtus-differ"
+  | "qdevices-differ"
+  | "network-suspected"
   | "authkey-suspected";
 
 interface Setting {
@@ -61,6 +65,12 @@ const settings: readonly Setting[] = [
       status.config?.nodes
         .map(({ nodeId, name }) => `${nodeId} ${name}`)
         .join(", "),
+  },
+  {
+    code: "qdevices-differ",
+    severity: "warning",
+    name: "quorum devices",
+    read: ({ quorum }) => (quorum.qdevice === null ? "none" : "one"),
   },
   {
     code: "timeouts-differ",
@@ -107,7 +117,7 @@ export function compareSettings(
     ) || views.some(({ status }) => hasFinding(status, "bound-to-loopback"));
   return hasLikelierCause
     ? differences
-    : [...differences, ...suspectAuthkey(views)];
+    : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
 }
 
 function compare(
@@ -175,9 +185,27 @@ function suspectAuthkey(
     {
       code: "authkey-suspected",
       severity: "info",
-      text: `corosync is running on ${listNames(strangers)}, but they have not formed one cluster`,
+      text: `the nodes ${listNames(strangers)} have not formed one cluster since corosync started`,
       advice:
-        'Their keys may differ: compare "sha256sum /etc/corosync/authkey". If they match, check the ring network, and the firewall for corosync\'s UDP ports (5405 and up).',
+        'Their keys may differ: compare "sha256sum /etc/corosync/authkey".',
+    },
+  ];
+}
+
+function suspectNetwork(
+  views: readonly View[],
+): readonly Conclusion<SettingsCode>[] {
+  const apart = views.find((a) => views.some((b) => areApart(a, b)));
+  if (apart === undefined) return [];
+  return [
+    {
+      code: "network-suspected",
+      severity: "info",
+      text: "corosync is running on each side",
+      advice: [
+        "Check the ring network between them, and the firewall for corosync's UDP ports (5405 and up).",
+        ...transportSteps(apart.status.config?.totem?.transport),
+      ].join(" "),
     },
   ];
 }

@@ -1,11 +1,12 @@
 // The state of the whole cluster, from what each of its nodes sees.
-import { hasFinding } from "../api/findings.ts";
-import { hasRisk, type Health, ringRisks } from "../api/health.ts";
+import { hasFinding, type Health, healthOfSeverity } from "../api/health.ts";
 import type { StatusDocument } from "../api/status.ts";
-import type { FindingCode } from "../health/explain.ts";
-import { type Severity, severities } from "../health/finding.ts";
+import { severities } from "../health/finding.ts";
+import { hasEffect, meaningOf, severityOf } from "../health/table.ts";
+import { findingsOfViews, type NodeFinding } from "./findings.ts";
 import { compareSettings, type SettingsCode } from "./compare-settings.ts";
 import {
+  areApart,
   type Conclusion,
   groupByValue,
   namesOf,
@@ -16,20 +17,19 @@ import {
 import { memberIds } from "./members.ts";
 
 export type ClusterCode =
-  | FindingCode
   | SettingsCode
   | "split-brain"
-  | "no-quorum"
   | "partitioned"
   | "membership-changing"
-  | "no-answer"
-  | "no-margin";
+  | "no-answer";
 
 export interface ClusterState {
   readonly health: Health;
   readonly headline: string;
-  /** The most severe first. Unless the health is OK, the first one is the headline. */
+  /** What only the comparison shows. One of them may be the headline. */
   readonly conclusions: readonly Conclusion<ClusterCode>[];
+  /** What single nodes have noticed. */
+  readonly findings: readonly NodeFinding[];
 }
 
 type Concluded = Conclusion<ClusterCode> | undefined;
@@ -45,88 +45,65 @@ export function compareViews(
       nodes.length === 0
         ? "the exporter does not know the nodes of the cluster yet"
         : "no exporter sees corosync";
-    return { health: "UNKNOWN", headline, conclusions: [] };
+    return { health: "UNKNOWN", headline, conclusions: [], findings: [] };
   }
-  const conclusions = conclude(nodes, views);
-  const [worst] = conclusions;
-  if (worst === undefined || worst.severity === "info") {
-    return {
-      health: "OK",
-      headline:
-        nodes.length === 1
-          ? first.summary
-          : `${nodes.length} nodes agree: ${first.summary}`,
-      conclusions,
-    };
-  }
-  const health = worst.severity === "critical" ? "CRITICAL" : "WARNING";
-  return { health, headline: worst.text, conclusions };
+  const findings = findingsOfViews(views, nodes);
+  const split = splitBrain(views);
+  const aboutMembers = [differentMembers(views), noAnswer(nodes, views)];
+  const aboutSettings = compareSettings(nodes);
+  const conclusions = bySeverity([split, ...aboutMembers, ...aboutSettings]);
+  const found = worstFound(findings);
+  // Where services are down matters more than why. While they work, the comparison says more than a single node.
+  const [worst] = bySeverity<Conclusion>(
+    found?.severity === "critical"
+      ? [split, found]
+      : [split, ...aboutMembers, found, ...aboutSettings],
+  );
+  const agreement =
+    nodes.length === 1
+      ? first.summary
+      : `${nodes.length} nodes agree: ${first.summary}`;
+  const { severity, text } =
+    worst === undefined || worst.severity === "info"
+      ? ({ severity: "info", text: agreement } as const)
+      : worst;
+  return {
+    health: healthOfSeverity[severity],
+    headline: text,
+    conclusions,
+    findings,
+  };
 }
 
-function conclude(
-  nodes: readonly NodeStatus[],
-  views: readonly View[],
-): readonly Conclusion<ClusterCode>[] {
-  const quorate = views.filter(({ quorum }) => quorum.quorate);
-  const inquorate = views.filter(({ quorum }) => !quorum.quorate);
-  const stuck = quorate.filter(({ quorum }) => quorum.blockedSince !== null);
-  const withoutToken = quorate.filter(({ status }) =>
-    hasFinding(status, "token-lost"),
-  );
-  const notReloaded = views.filter(({ status }) =>
-    hasFinding(status, "reload-refused"),
-  );
-  return [
-    splitBrain(views),
-    onNodes(inquorate, "no-quorum", "critical", "no quorum"),
-    onNodes(
-      stuck,
-      "membership-stuck",
-      "critical",
-      "cluster membership is stuck",
-    ),
-    onNodes(
-      withoutToken,
-      "token-lost",
-      "critical",
-      "the token is lost, and services are blocked",
-    ),
-    onNodes(
-      views.filter(isPending),
-      "quorum-pending",
-      "critical",
-      "quorum is undecided",
-    ),
-    differentMembers(views),
-    noAnswer(nodes, quorate),
-    deviceNotVoting(quorate),
-    noMargin(quorate),
-    onNodes(
-      notReloaded,
-      "reload-refused",
-      "warning",
-      "corosync refused the last reload",
-    ),
-    ...compareSettings(nodes),
-    ...ringRisks.map((risk) => {
-      const affected = quorate.filter(({ status }) => hasRisk(status, risk));
-      return onNodes(affected, risk.code, "warning", `${risk.text}, as seen`);
-    }),
-  ]
+function bySeverity<Item extends Conclusion>(
+  conclusions: readonly (Item | undefined)[],
+): readonly Item[] {
+  return conclusions
     .filter((conclusion) => conclusion !== undefined)
     .sort(
       (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
     );
 }
 
-function onNodes(
-  affected: readonly View[],
-  code: ClusterCode,
-  severity: Severity,
-  what: string,
-): Concluded {
-  if (affected.length === 0) return undefined;
-  return { code, severity, text: `${what} on ${namesOf(affected)}` };
+/** @param findings the worst first */
+function worstFound(findings: readonly NodeFinding[]): Conclusion | undefined {
+  const effective = findings.filter(hasEffect);
+  const [worst] = effective;
+  if (worst === undefined) return undefined;
+  const { effect, headline } = meaningOf(worst);
+  const names = new Set(
+    effective
+      .filter((each) => meaningOf(each).headline === headline)
+      .map(({ name }) => name),
+  );
+  // The node that notices a risk is often not the one that causes it.
+  const where =
+    effect === "outage" || effect === "fault" ? " on" : ", as seen on";
+  return {
+    code: worst.code,
+    severity: severityOf(worst),
+    text: `${headline}${where} ${[...names].join(", ")}`,
+  };
 }
 
 export function splitBrain(views: readonly View[]): Concluded {
@@ -143,7 +120,7 @@ export function splitBrain(views: readonly View[]): Concluded {
 }
 
 /** Partitions have no member in common. Views that overlap are from before and after a membership change. */
-function differentMembers(views: readonly View[]): Concluded {
+export function differentMembers(views: readonly View[]): Concluded {
   const membersOf = ({ quorum }: View) => memberIds(quorum).join();
   const sides = groupByValue(views, membersOf).map(({ items }) =>
     namesOf(items),
@@ -168,19 +145,15 @@ function differentMembers(views: readonly View[]): Concluded {
   };
 }
 
-function areApart(a: View, b: View): boolean {
-  const members = new Set(memberIds(a.quorum));
-  return a !== b && !memberIds(b.quorum).some((id) => members.has(id));
-}
-
 function noAnswer(
   nodes: readonly NodeStatus[],
-  quorate: readonly View[],
+  views: readonly View[],
 ): Concluded {
   const silent = nodes.filter(({ status }) => !status?.quorum);
   if (silent.length === 0) return undefined;
   const mayBeQuorate =
-    quorate.length === 0 && silent.some(({ status }) => status === null);
+    views.every(({ quorum }) => !quorum.quorate) &&
+    silent.some(({ status }) => status === null);
   const caveat = mayBeQuorate
     ? "there may be quorum, so run this there as well"
     : '"?" means unknown, not down';
@@ -188,28 +161,6 @@ function noAnswer(
     code: "no-answer",
     severity: "warning",
     text: `no answer from ${namesOf(silent)}: ${caveat}`,
-  };
-}
-
-/** The device withholds its vote from nodes without quorum on purpose. */
-function deviceNotVoting(quorate: readonly View[]): Concluded {
-  if (quorate.every(({ quorum }) => quorum.qdevice === null)) return undefined;
-  const affected = quorate.filter(({ quorum }) => !quorum.qdevice?.voting);
-  return onNodes(
-    affected,
-    "qdevice-not-voting",
-    "warning",
-    "the quorum device does not vote",
-  );
-}
-
-function noMargin(quorate: readonly View[]): Concluded {
-  if (quorate.every(({ quorum }) => quorum.nodeFailuresTolerated > 0))
-    return undefined;
-  return {
-    code: "no-margin",
-    severity: "warning",
-    text: "the next failure stops the cluster",
   };
 }
 

@@ -1,7 +1,8 @@
 // What the comparisons between nodes share.
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
 import { groupBy } from "../groups.ts";
-import type { Severity } from "../health/finding.ts";
+import { capitalized, type Severity } from "../health/finding.ts";
+import { memberIds } from "./members.ts";
 
 export interface NodeStatus {
   readonly nodeId: number;
@@ -37,6 +38,12 @@ export function viewsOf(nodes: readonly NodeStatus[]): readonly View[] {
   );
 }
 
+/** Whether they have no member in common. */
+export function areApart(a: View, b: View): boolean {
+  const members = new Set(memberIds(a.quorum));
+  return a !== b && !memberIds(b.quorum).some((id) => members.has(id));
+}
+
 /** Why exporters that answer cannot read corosync, in one paragraph for each reason. */
 export function explainMissingViews(
   nodes: readonly NodeStatus[],
@@ -61,8 +68,5 @@ export function namesOf(nodes: readonly { readonly name: string }[]): string {
 }
 
 export function conclusionText({ text, advice = "" }: Conclusion): string {
-  const sentence = text.replace(/^(?!corosync)./, (letter) =>
-    letter.toUpperCase(),
-  );
-  return `${sentence}. ${advice}`.trimEnd();
+  return `${capitalized(text)}. ${advice}`.trimEnd();
 }

@@ -2,6 +2,9 @@
 import { findNodes, type NamedNode } from "../api/node-names.ts";
 import type { StatusDocument } from "../api/status.ts";
 import { listNames } from "../text.ts";
+import { hasCode, hasEffect, meaningOf } from "../health/table.ts";
+import { viewsOf } from "./compare.ts";
+import { findingNotes, findingsOfViews } from "./findings.ts";
 import { memberIds } from "./members.ts";
 import {
   couldBeQuorate,
@@ -52,9 +55,7 @@ export function okToStop(
   reports: readonly NodeReport[],
   asked: readonly string[],
 ): Verdict {
-  const views = reports.flatMap(({ nodeId, name, status }) =>
-    status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
-  );
+  const views = viewsOf(reports);
   const partition = findPartition(reports, views);
   if (partition === undefined) {
     const reason = "no exporter reports quorum and its settings.";
@@ -95,7 +96,20 @@ export function okToStop(
       : judgeNonMembers(views, partition, stopping);
   // A further failure cannot turn a NO into a YES.
   if (stopAnswers[verdict.code] === "no") return verdict;
-  return requireLinks(partition) ?? requireToken(partition) ?? verdict;
+  return (
+    requireLinks(partition) ??
+    requireToken(partition) ??
+    requireDelivery(partition) ??
+    verdict
+  );
+}
+
+/** What `status` warns about on the nodes with quorum. Enough votes do not make a stop wise. */
+export function stopWarnings(
+  reports: readonly NodeReport[],
+): readonly string[] {
+  const quorate = viewsOf(reports).filter(({ quorum }) => quorum.quorate);
+  return findingNotes(findingsOfViews(quorate, reports).filter(hasEffect));
 }
 
 function findPartition(
@@ -106,7 +120,7 @@ function findPartition(
     .filter(({ quorum }) => quorum.quorate)
     .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
   const quorum = (views[0] ?? all[0])?.quorum;
-  // Those of a member if possible. Early builds of version 0.1.0 report none.
+  // Those of a member if possible.
   const settings = [...views, ...reports]
     .map(({ status }) => status?.config?.quorum ?? {})
     .find((each) => Object.keys(each).length > 0);
@@ -234,6 +248,24 @@ function requireToken({ views }: Partition): Verdict | undefined {
   };
 }
 
+/** A stop needs a new membership, which cannot form unless messages arrive. The token may circulate all the same. */
+function requireDelivery({ views }: Partition): Verdict | undefined {
+  for (const { name, status } of views) {
+    const obstacle = status.findings.find(
+      (each) =>
+        hasCode(each, "retransmit-storm") ||
+        meaningOf(each).effect === "outage",
+    );
+    if (obstacle === undefined) continue;
+    return {
+      code: "ring-failing",
+      reason: `${meaningOf(obstacle).headline}, as seen on ${name}.`,
+      advice: `${obstacle.message} Run "votequorum-exporter status --cluster".`,
+    };
+  }
+  return undefined;
+}
+
 /** "up" if any link to any of these nodes is. Only knet reports links. */
 function linkState(
   from: View,
@@ -269,7 +301,6 @@ function mayBeJoining(view: View, members: readonly Voter[]): boolean {
   const links = linkState(view, members);
   const { observedSeconds } = view.quorum;
   const totem = view.status.config?.totem;
-  // Version 0.1.0 reports neither.
   if (observedSeconds === undefined || !totem) return links !== "down";
   const joinSeconds = totem.tokenTimeoutSeconds + totem.consensusTimeoutSeconds;
   return links === "up" || observedSeconds < joinSeconds;

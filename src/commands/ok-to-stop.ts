@@ -2,7 +2,12 @@
 import { ownNodeId } from "../api/node-names.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter, type Found } from "../peers/find-exporter.ts";
-import { okToStop, stopAnswers, type Verdict } from "../cluster/ok-to-stop.ts";
+import {
+  okToStop,
+  stopAnswers,
+  stopWarnings,
+  type Verdict,
+} from "../cluster/ok-to-stop.ts";
 import { askNodes } from "../peers/peers.ts";
 import { flagTable } from "../config/flag-table.ts";
 import { paragraph } from "../help/layout.ts";
@@ -12,7 +17,7 @@ import type { Command } from "./command.ts";
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
 interface Result extends Verdict {
-  /** About the exporters that could not be queried. */
+  /** Warnings, and the exporters that could not be queried. */
   readonly notes: readonly string[];
 }
 
@@ -50,5 +55,8 @@ async function decide(
   // By ID, because two nodes can have the same name.
   const asked =
     words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
-  return { ...okToStop(nodes, asked), notes: explainFailures(nodes) };
+  const verdict = okToStop(nodes, asked);
+  const warnings =
+    stopAnswers[verdict.code] === "yes" ? stopWarnings(nodes) : [];
+  return { ...verdict, notes: [...warnings, ...explainFailures(nodes)] };
 }

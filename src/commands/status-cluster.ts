@@ -1,15 +1,13 @@
 // What `status --cluster` prints below its first line.
-import { findingsOf } from "../api/findings.ts";
 import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "../cluster/compare-views.ts";
 import {
   conclusionText,
   explainMissingViews,
-  groupByValue,
-  namesOf,
   viewsOf,
 } from "../cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
+import { findingNotes } from "../cluster/findings.ts";
 import { memberIds } from "../cluster/members.ts";
 import type { NodeAnswer } from "../peers/peers.ts";
 import type { Check } from "../doctor/check.ts";
@@ -35,13 +33,9 @@ export function clusterDetails({
     ...hostChecks.map(({ text }) => `On ${ownName(first)}: ${text}`),
     ...explainFailures(nodes),
     ...explainMissingViews(nodes),
-    ...findingNotes(nodes),
+    ...findingNotes(state.findings),
   ];
-  const isExplainedAbove =
-    first.quorum === null && nodes.some(({ status }) => status === first);
-  if (state.health !== "OK" && !isExplainedAbove) {
-    notes.push(`Seen from ${ownName(first)}: ${first.summary}.`);
-  }
+  if (nodes.length === 0) notes.push(`On ${ownName(first)}: ${first.summary}.`);
   return [
     ...bullets(notes),
     ...(nodes.length === 0 ? [] : ["", ...table(nodeRows(nodes))]),
@@ -49,30 +43,13 @@ export function clusterDetails({
 }
 
 function conclusionNotes({
-  health,
+  headline,
   conclusions,
 }: ClusterState): readonly string[] {
-  return conclusions.flatMap((conclusion, index) => {
-    const isHeadline = index === 0 && health !== "OK";
-    return isHeadline ? (conclusion.advice ?? []) : conclusionText(conclusion);
-  });
-}
-
-/** What single nodes have noticed. Many see the same fault, so each message and each step is printed once. */
-function findingNotes(nodes: readonly NodeAnswer[]): readonly string[] {
-  const findings = viewsOf(nodes).flatMap(({ name, status }) =>
-    findingsOf(status).map((finding) => ({ ...finding, name })),
-  );
-  const printedSteps = new Set<string>();
-  return groupByValue(findings, ({ message }) => message).map(
-    ({ value: message, items }) => {
-      const sentences = [message];
-      for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {
-        if (!printedSteps.has(step)) sentences.push(step);
-        printedSteps.add(step);
-      }
-      return `On ${namesOf(items)}: ${sentences.join(" ")}`;
-    },
+  return conclusions.flatMap((conclusion) =>
+    conclusion.text === headline
+      ? (conclusion.advice ?? [])
+      : conclusionText(conclusion),
   );
 }
 

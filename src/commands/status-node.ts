@@ -1,5 +1,4 @@
 // What `status` prints below its first line: the cluster as one node sees it.
-import { findingsOf } from "../api/findings.ts";
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
 import { bullets, type Row, table } from "../help/layout.ts";
@@ -7,9 +6,9 @@ import { findingText } from "../health/finding.ts";
 import { dateText } from "../text.ts";
 
 export function nodeDetails(status: StatusDocument): readonly string[] {
-  const { quorum, problems } = status;
+  const { quorum, findings, problems } = status;
   return [
-    ...bullets([...findingsOf(status).map(findingText), ...problems]),
+    ...bullets([...findings.map(findingText), ...problems]),
     "",
     ...table(factRows(status)),
     ...(quorum === null ? [] : ["", ...table(nodeRows(status, quorum))]),

@@ -11,12 +11,7 @@ import {
   checkSharedMemory,
 } from "./corosync.ts";
 import { checkDesign } from "./design.ts";
-import {
-  checkExporter,
-  checkQuorum,
-  checkReceivers,
-  checkRedundantLinks,
-} from "./exporter.ts";
+import { checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
 import type { Host } from "./host.ts";
 import { checkPeers } from "./peers.ts";
 import { checkRingAddresses } from "./ring-addresses.ts";
@@ -44,8 +39,7 @@ export async function examine(
   const nodes = await askNodes(exporter);
   return [
     passed("exporter", `The exporter answers at ${target.name}`),
-    ...checkQuorum(status),
-    ...checkRedundantLinks(status),
+    ...checkQuorum(status, nodes),
     ...checkExporter(status),
     ...(host === undefined ? [] : await checkHost(host, status, nodes)),
     ...checkPeers(status, nodes),

@@ -1,28 +1,28 @@
 // What the running exporter reports. It sees corosync and the receivers with its own user and sandbox, unlike root.
-import { findingsOf, hasCode } from "../api/findings.ts";
 import { isWorking } from "../api/health.ts";
-import { namedNodes } from "../api/node-names.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
   StatusDocument,
 } from "../api/status.ts";
-import { groupByValue } from "../cluster/compare.ts";
-import { listNames } from "../text.ts";
-import type { FindingCode } from "../health/explain.ts";
+import type { NodeStatus } from "../cluster/compare.ts";
+import { findingsNotRuledOut } from "../cluster/findings.ts";
 import { findingText } from "../health/finding.ts";
-import { type Check, failed, passed, warning } from "./check.ts";
+import { type Effect, meaningOf } from "../health/table.ts";
+import { type Check, failed, type Outcome, passed, warning } from "./check.ts";
 
-/** With these findings, something is broken now, even if there is quorum. */
-const FAULTS: readonly FindingCode[] = [
-  "reload-refused",
-  "bound-to-loopback",
-  "member-unreachable",
-  "qdevice-not-running",
-  "qdevice-not-voting",
-];
+const outcomes: Readonly<Record<Effect, Outcome>> = {
+  outage: "failed",
+  fault: "failed",
+  risk: "warning",
+  degraded: "warning",
+  none: "warning",
+};
 
-export function checkQuorum(status: StatusDocument): readonly Check[] {
+export function checkQuorum(
+  status: StatusDocument,
+  nodes: readonly NodeStatus[] = [],
+): readonly Check[] {
   const { quorum, summary } = status;
   if (quorum === null)
     return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
@@ -34,29 +34,13 @@ export function checkQuorum(status: StatusDocument): readonly Check[] {
           "quorum",
           `The cluster is not working on this node: ${summary}. To see what happened, run "votequorum-exporter why".`,
         ),
-    ...findingsOf(status).map((finding) => {
-      const report = works && !hasCode(finding, ...FAULTS) ? warning : failed;
-      return report(finding.code, findingText(finding));
-    }),
+    ...findingsNotRuledOut(status, nodes).map((finding) => ({
+      code: finding.code,
+      // During an outage, any finding may be its cause.
+      outcome: works ? outcomes[meaningOf(finding).effect] : "failed",
+      text: findingText(finding),
+    })),
   ];
-}
-
-/** A member that has lost all its links is among the findings. */
-export function checkRedundantLinks(status: StatusDocument): readonly Check[] {
-  const down = namedNodes(status).flatMap(({ nodeId, name }) => {
-    const links = status.links.filter((link) => link.nodeId === nodeId);
-    if (!links.some(({ connected }) => connected)) return [];
-    return links
-      .filter(({ connected }) => !connected)
-      .map(({ link }) => ({ link, name }));
-  });
-  return groupByValue(down, ({ link }) => String(link)).map(
-    ({ value, items }) =>
-      warning(
-        "link-down",
-        `Link ${value} to ${listNames(items)} is down, while another link still works. Check its cables, switch ports and firewall.`,
-      ),
-  );
 }
 
 export function checkExporter({
@@ -96,9 +80,9 @@ export function checkExporter({
 
 export function checkReceivers({
   alertmanagers,
-  receivers = [],
+  receivers,
 }: StatusDocument): readonly Check[] {
-  // `alertmanagers` also has their clocks, and is all that version 0.1.0 reports.
+  // `alertmanagers` also has their clocks.
   const others = receivers.filter(({ kind }) => kind !== "alertmanager");
   const checks = [
     ...alertmanagers.map(checkAlertmanager),

@@ -2,7 +2,7 @@
 import { isWorking } from "../api/health.ts";
 import type { StatusDocument } from "../api/status.ts";
 import { compareSettings } from "../cluster/compare-settings.ts";
-import { splitBrain } from "../cluster/compare-views.ts";
+import { differentMembers, splitBrain } from "../cluster/compare-views.ts";
 import {
   conclusionText,
   explainMissingViews,
@@ -32,12 +32,17 @@ export function checkPeers(
 ): readonly Check[] {
   const peers = nodes.filter((node) => node.status !== status);
   const report = isWorking(status) ? warning : failed;
-  const split = splitBrain(viewsOf(nodes));
+  const views = viewsOf(nodes);
+  const split = splitBrain(views);
+  const differences = [
+    differentMembers(views) ?? [],
+    compareSettings(nodes),
+  ].flat();
   return [
     ...checkConnections(peers),
     ...explainMissingViews(peers).map((text) => warning("peer-corosync", text)),
     ...(split ? [failed(split.code, conclusionText(split))] : []),
-    ...compareSettings(nodes).map((difference) =>
+    ...differences.map((difference) =>
       report(difference.code, conclusionText(difference)),
     ),
   ];

@@ -1,6 +1,6 @@
 // Whether the ring addresses lead to the right hosts, as seen from this one.
 import { isIP, isIPv6, SocketAddress } from "node:net";
-import { hasFinding } from "../api/findings.ts";
+import { hasFinding } from "../api/health.ts";
 import { ownNodeId, withoutDomain } from "../api/node-names.ts";
 import type { StatusDocument } from "../api/status.ts";
 import { type NodeStatus, type View, viewsOf } from "../cluster/compare.ts";

@@ -8,13 +8,13 @@ import {
   isMember,
 } from "../quorum/current.ts";
 import { type Finding, findingText } from "./finding.ts";
-import { distinctName } from "../quorum/names.ts";
-import { type QuorumFindingCode, quorumFindings } from "./quorum-findings.ts";
-import { type RingFindingCode, ringFindings } from "./ring-findings.ts";
+import { displayName, distinctName } from "../quorum/names.ts";
+import { quorumFindings } from "./quorum-findings.ts";
+import { ringFindings } from "./ring-findings.ts";
+import { outages } from "./outages.ts";
+import { type Redundancy, redundancyFindings } from "./redundancy-findings.ts";
+import { type FindingCode, worstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
-
-/** The codes in `findings` of the status document. They are part of the API. */
-export type FindingCode = QuorumFindingCode | RingFindingCode | "node-missing";
 
 /** "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed" */
 export function summary(quorum: Current): string {
@@ -48,16 +48,22 @@ export function missingIds({ nodes }: Current): readonly number[] {
   return nodes.filter((node) => !isMember(node)).map(({ nodeId }) => nodeId);
 }
 
-/** Everything that this node has noticed. It cannot know why another node left. */
+/**
+ * Everything that this node has noticed, the worst first.
+ * @param whyMissing what the journal says about the missing nodes
+ */
 export function findings(
   state: State,
   quorum: Current,
   now: Instant,
+  whyMissing: readonly string[] = [],
 ): readonly Finding<FindingCode>[] {
-  return [
+  return worstFirst([
+    ...outages(quorum),
+    ...redundancyFindings({ ...redundancyOf(state, quorum, now), whyMissing }),
     ...findingsAboutQuorum(state, quorum, now),
     ...ringFindings(state, quorum, now),
-  ];
+  ]);
 }
 
 /** The findings about quorum as text. Without those about the ring, whose figures would change an alert every second. */
@@ -73,8 +79,32 @@ function findingsAboutQuorum(
   state: State,
   quorum: Current,
   now: Instant,
-): readonly Finding<QuorumFindingCode>[] {
+): readonly Finding<FindingCode>[] {
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);
   return quorumFindings({ state, quorum, config, stats });
+}
+
+function redundancyOf(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): Omit<Redundancy, "whyMissing"> {
+  const { config } = state;
+  // corosync does not know the votes of a node that never joined.
+  const configuredVotes = new Map(
+    config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]),
+  );
+  return {
+    quorate: quorum.quorate,
+    nodeFailuresTolerated: quorum.nodeFailuresTolerated,
+    isQdeviceMissing: config?.hasQdevice === true && !quorum.qdevice.castsVote,
+    nodes: quorum.nodes.map((node) => ({
+      nodeId: node.nodeId,
+      name: displayName(config, node.nodeId),
+      isMember: isMember(node),
+      isVoter: (node.votes ?? configuredVotes.get(node.nodeId)) !== 0,
+    })),
+    links: currentStats(state, now)?.links ?? [],
+  };
 }

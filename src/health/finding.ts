@@ -15,3 +15,10 @@ export type Severity = (typeof severities)[number];
 export function findingText({ message, nextSteps }: Finding): string {
   return [message, ...nextSteps].join(" ");
 }
+
+/** Makes a clause the start of a sentence. Names of programs and options keep their spelling. */
+export function capitalized(clause: string): string {
+  return clause.replace(/^(?!corosync|\w+_)./, (letter) =>
+    letter.toUpperCase(),
+  );
+}

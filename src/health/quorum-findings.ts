@@ -3,27 +3,12 @@ import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { type Current, isMember } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
+import { transportSteps } from "./transport.ts";
+import { type Detected, type FindingCode, toFindings } from "./table.ts";
 import { hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
 import { listedVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
-
-export type QuorumFindingCode =
-  | "no-consensus"
-  | "membership-stuck"
-  | "quorum-pending"
-  | "node-unlisted"
-  | "reload-refused"
-  | "bound-to-loopback"
-  | "never-joined"
-  | "expected-votes-overridden"
-  | "two-node-misused"
-  | "quorum-raised"
-  | "corosync-paused"
-  | "waiting-for-all"
-  | "qdevice-not-running"
-  | "qdevice-not-voting"
-  | "qdevice-needed";
 
 interface Facts {
   readonly state: State;
@@ -33,7 +18,7 @@ interface Facts {
   readonly stats: CmapStats | undefined;
 }
 
-type Found = Finding<QuorumFindingCode> | undefined;
+type Found = Detected | undefined;
 
 /** Commands of version 0.1.0 recognize the finding by this exact text. */
 export const RELOAD_REFUSED =
@@ -43,12 +28,9 @@ export const RELOAD_REFUSED =
 const PAUSE_WINDOW_MS = 60_000;
 const QNETD_PORT = 5403;
 
-export function quorumFindings(
-  facts: Facts,
-): readonly Finding<QuorumFindingCode>[] {
-  return [
-    noConsensus(facts) ?? membershipStuck(facts),
-    quorumPending(facts),
+export function quorumFindings(facts: Facts): readonly Finding<FindingCode>[] {
+  return toFindings([
+    noConsensus(facts),
     nodeUnlisted(facts),
     reloadRefused(facts),
     boundToLoopback(facts),
@@ -60,39 +42,19 @@ export function quorumFindings(
     waitingForAll(facts),
     qdeviceNotRunning(facts) ?? qdeviceNotVoting(facts),
     qdeviceNeeded(facts),
-  ].filter((finding) => finding !== undefined);
+  ]);
 }
 
-function noConsensus({ stats }: Facts): Found {
+function noConsensus({ stats, config }: Facts): Found {
   if (stats?.totem.firewallEnabledOrNicFailure !== true) return undefined;
   return {
     code: "no-consensus",
-    severity: "warning",
     message:
       "corosync could not agree with the other nodes on a membership for a long time.",
-    nextSteps: ["Check the firewall and the network interfaces."],
-  };
-}
-
-function membershipStuck({ quorum }: Facts): Found {
-  if (!quorum.quorate || quorum.blockedSince === undefined) return undefined;
-  return {
-    code: "membership-stuck",
-    severity: "critical",
-    message:
-      "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
-    nextSteps: ['Run "votequorum-exporter status --cluster" to find them.'],
-  };
-}
-
-function quorumPending({ quorum }: Facts): Found {
-  if (!quorum.isQuorumPending) return undefined;
-  return {
-    code: "quorum-pending",
-    severity: "critical",
-    message:
-      "Membership is changing, and this node has too few votes so far. corosync reports the old quorum until the change is complete.",
-    nextSteps: [],
+    nextSteps: [
+      "Check the firewall and the network interfaces.",
+      ...transportSteps(config?.transport),
+    ],
   };
 }
 
@@ -100,7 +62,6 @@ function nodeUnlisted({ state }: Facts): Found {
   if (!state.isUnlisted) return undefined;
   return {
     code: "node-unlisted",
-    severity: "warning",
     message: `corosync.conf does not list the node ID ${state.infos[0]?.nodeId} of this node: it was removed, or its ID was changed.`,
     nextSteps: ["If the ID was changed, restart corosync on this node."],
   };
@@ -110,7 +71,6 @@ function reloadRefused({ config }: Facts): Found {
   if (config?.isReloadFailed !== true) return undefined;
   return {
     code: "reload-refused",
-    severity: "warning",
     message: RELOAD_REFUSED,
     nextSteps: [],
   };
@@ -126,7 +86,6 @@ function boundToLoopback({ config, quorum }: Facts): Found {
   if (loopback === undefined) return undefined;
   return {
     code: "bound-to-loopback",
-    severity: "warning",
     message: `corosync is bound to the loopback address ${loopback}, which other nodes cannot reach.`,
     nextSteps: [
       "Check that this node's ring address is up on this host and that /etc/hosts does not map it to loopback, then restart corosync.",
@@ -145,7 +104,6 @@ function neverJoined({ state: { config }, quorum }: Facts): Found {
       : "corosync.conf";
   return {
     code: "never-joined",
-    severity: "info",
     message: `${names.join(", ")} never joined since corosync started on this node.`,
     nextSteps: [
       `Check the network, and that corosync is running there with the same ${files}.`,
@@ -167,7 +125,7 @@ function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
   const fact = `corosync.conf lists ${listed} votes, but sets expected_votes: ${expected}.`;
   return {
     code: "expected-votes-overridden",
-    severity: canSplit ? "warning" : "info",
+    isHarmless: !canSplit,
     message: canSplit
       ? `${fact} If two halves of the cluster start without a connection, both can run the services.`
       : fact,
@@ -180,7 +138,6 @@ function twoNodeMisused({ config, quorum }: Facts): Found {
   if (!hasFlag(quorum.flags, "two_node") || nodeCount <= 2) return undefined;
   return {
     code: "two-node-misused",
-    severity: "warning",
     message:
       "two_node is only for two nodes. In this cluster, any one or two nodes keep quorum without the others, so two partitions can both run the services.",
     nextSteps: [
@@ -198,7 +155,6 @@ function quorumRaised({ quorum }: Facts): Found {
     highestExpectedVotes > expectedVotes ? highestExpectedVotes : "more";
   return {
     code: "quorum-raised",
-    severity: "warning",
     message: `${quorumVotes} votes are needed instead of ${usualVotes}, because another node expected ${higher}.`,
     nextSteps: ["Compare corosync.conf on all nodes."],
   };
@@ -213,7 +169,6 @@ function corosyncPaused({ state, quorum, stats }: Facts): Found {
   if (quorum.quorate || pause === undefined) return undefined;
   return {
     code: "corosync-paused",
-    severity: "info",
     message: `corosync got no CPU time for ${pause.delaySeconds.toFixed(1)} s: the host was overloaded, or it is a virtual machine that was paused.`,
     nextSteps: [],
   };
@@ -224,7 +179,6 @@ function waitingForAll({ quorum }: Facts): Found {
     return undefined;
   return {
     code: "waiting-for-all",
-    severity: "info",
     message:
       "wait_for_all: quorum returns when all nodes are members at the same time, or when this node joins a quorate partition.",
     nextSteps: [],
@@ -236,7 +190,6 @@ function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Found {
   if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
   return {
     code: "qdevice-not-running",
-    severity: "warning",
     message:
       "The quorum device does not vote: corosync-qdevice is not running on this node.",
     nextSteps: ['Check "systemctl status corosync-qdevice".'],
@@ -252,7 +205,6 @@ function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Found {
     : "it has crashed or hangs";
   return {
     code: "qdevice-not-voting",
-    severity: "warning",
     message: `The quorum device does not vote: either corosync-qdevice is not connected to corosync-qnetd, or ${otherReason}.`,
     nextSteps: [
       'Run "corosync-qdevice-tool -s".',
@@ -267,7 +219,6 @@ function qdeviceNeeded({ quorum }: Facts): Found {
   if (totalVotes - qdevice.votes >= quorumVotes) return undefined;
   return {
     code: "qdevice-needed",
-    severity: "info",
     message: "Without the quorum device there would be no quorum.",
     nextSteps: [],
   };

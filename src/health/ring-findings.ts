@@ -2,30 +2,23 @@
 import {
   constantRetransmits,
   type DegradationSign,
+  isRetransmitStorm,
   type JudgedLink,
   judgeLinks,
+  LOSS_WINDOW_MS,
 } from "../ring/degradation.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 import { type Current, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import { HISTORY_MS, lossRatio } from "../ring/link-quality.ts";
+import { transportSteps } from "./transport.ts";
+import { type Detected, type FindingCode, toFindings } from "./table.ts";
+import { lossRatio } from "../ring/link-quality.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import { lateInLastHour } from "../ring/token-gaps.ts";
 
-export type RingFindingCode =
-  | "token-lost"
-  | "token-overdue"
-  | "member-unreachable"
-  | "ring-faulty"
-  | "token-late"
-  | "link-loss"
-  | "link-slow"
-  | "retransmits"
-  | "mtu-differs";
-
-type Found = Finding<RingFindingCode> | undefined;
+type Found = Detected | undefined;
 
 /** As in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
 const LATE_TOKENS_TO_WARN = 3;
@@ -36,49 +29,38 @@ export function ringFindings(
   state: State,
   quorum: Current,
   now: Instant,
-): readonly Finding<RingFindingCode>[] {
+): readonly Finding<FindingCode>[] {
   const stats = currentStats(state, now);
-  const links = stats === undefined ? [] : judgeLinks(state, HISTORY_MS, now);
+  const links =
+    stats === undefined ? [] : judgeLinks(state, LOSS_WINDOW_MS, now);
   const showing = (sign: DegradationSign) =>
     links.filter(({ signs }) => signs.includes(sign));
-  return [
-    tokenLost(quorum),
+  return toFindings([
     tokenOverdue(quorum),
-    memberUnreachable(quorum),
+    memberUnreachable(quorum.unreachable),
     ringFaulty(stats),
     tokenLate(state, now),
     linkLoss(state, showing("loss")),
     linkSlow(state, showing("latency")),
     retransmits(state, now),
+    retransmitStorm(state, now),
     mtuDiffers(state, showing("mtu")),
-  ].filter((finding) => finding !== undefined);
-}
-
-function tokenLost({ token }: Current): Found {
-  if (token?.state !== "lost") return undefined;
-  return {
-    code: "token-lost",
-    severity: "critical",
-    message: `The token was last seen ${token.ageSeconds.toFixed(0)} s ago. Until corosync has formed a new membership, it delivers no messages and reports the old votes.`,
-    nextSteps: [],
-  };
+  ]);
 }
 
 function tokenOverdue({ token }: Current): Found {
   if (token?.state !== "overdue") return undefined;
   return {
     code: "token-overdue",
-    severity: "warning",
     message: `The token has not arrived for ${token.ageSeconds.toFixed(1)} s; its timeout is ${token.timeoutSeconds.toFixed(1)} s. A node or the network may just have failed.`,
     nextSteps: [],
   };
 }
 
-function memberUnreachable({ unreachable }: Current): Found {
+export function memberUnreachable(unreachable: readonly string[]): Found {
   if (unreachable.length === 0) return undefined;
   return {
     code: "member-unreachable",
-    severity: "warning",
     message: `All links to ${unreachable.join(", ")} are down. corosync still counts the votes of an unreachable member until the token and consensus timeouts have passed.`,
     nextSteps: [],
   };
@@ -89,7 +71,6 @@ function ringFaulty(stats: CmapStats | undefined): Found {
   if (faulty.length === 0) return undefined;
   return {
     code: "ring-faulty",
-    severity: "warning",
     message: faulty.map(({ ring }) => `Ring ${ring} is faulty.`).join(" "),
     nextSteps: ["Check its network on all nodes."],
   };
@@ -110,8 +91,7 @@ function tokenLate({ tokenGaps }: State, now: Instant): Found {
     : `${(gapMs / 1e3).toFixed(1)} of ${timeout}`;
   return {
     code: "token-late",
-    severity:
-      hasTimedOut || late.count >= LATE_TOKENS_TO_WARN ? "warning" : "info",
+    isHarmless: !hasTimedOut && late.count < LATE_TOKENS_TO_WARN,
     message: `The token was late ${howOften} ${howLate}.`,
     nextSteps: [
       "Look for backups or migrations on the cluster network, and for overloaded or paused nodes.",
@@ -124,7 +104,6 @@ function linkLoss(state: State, links: readonly JudgedLink[]): Found {
   const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
   return {
     code: "link-loss",
-    severity: "warning",
     message: describeLinks(
       state,
       worstFirst,
@@ -139,7 +118,6 @@ function linkSlow(state: State, links: readonly JudgedLink[]): Found {
   if (links.length === 0) return undefined;
   return {
     code: "link-slow",
-    severity: "warning",
     message: describeLinks(
       state,
       links,
@@ -155,11 +133,21 @@ function retransmits(state: State, now: Instant): Found {
   if (count === 0) return undefined;
   return {
     code: "retransmits",
-    severity: "warning",
     message: `This node retransmitted ${count} messages in the last minute, because another node did not receive them.`,
     nextSteps: [
+      ...transportSteps(state.config?.transport),
       "Check the cluster network for packet loss, and that all nodes and switches use the same MTU.",
     ],
+  };
+}
+
+function retransmitStorm(state: State, now: Instant): Found {
+  if (!isRetransmitStorm(state, now)) return undefined;
+  return {
+    code: "retransmit-storm",
+    message:
+      "The same messages are resent again and again. Until they arrive, services hang, and a membership change can split the cluster.",
+    nextSteps: [],
   };
 }
 
@@ -167,7 +155,6 @@ function mtuDiffers(state: State, links: readonly JudgedLink[]): Found {
   if (links.length === 0) return undefined;
   return {
     code: "mtu-differs",
-    severity: "warning",
     message: describeLinks(
       state,
       links,

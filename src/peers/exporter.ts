@@ -1,6 +1,11 @@
 // The status of one exporter, and how its clock compares with this host's.
 import * as v from "valibot";
-import { type StatusDocument, statusSchema } from "../api/status.ts";
+import {
+  type ReceivedStatus,
+  type StatusDocument,
+  statusSchema,
+} from "../api/status.ts";
+import { upgradeStatus } from "../api/upgrade-status.ts";
 import { type Answer, ask, parseAnswer } from "./ask.ts";
 import { failureAt, portTarget, type Target } from "./target.ts";
 
@@ -39,9 +44,9 @@ export async function askStatus(target: Target): Promise<Answer<Exporter>> {
   if (!v.is(anyStatus, json) || isDeeperThan(MAX_DEPTH, json)) {
     return { failure: failureAt(target, "foreign") };
   }
-  const parsed = parseAnswer<StatusDocument>(target, statusSchema, json);
+  const parsed = parseAnswer<ReceivedStatus>(target, statusSchema, json);
   if (parsed.failure) return parsed;
-  const status = parsed.value;
+  const status = upgradeStatus(parsed.value);
   const offsetMs = Date.parse(status.time) - middleMs;
   return {
     value: { target, status, json, clock: { offsetMs, uncertaintyMs } },
@@ -60,7 +65,7 @@ export async function reachExporter(target: Target): Promise<Answer<Exporter>> {
   return secure.failure?.code === "not-tls" ? plain : secure;
 }
 
-/** undefined if it is not known: version 0.1.0 does not report its listeners. */
+/** undefined if it does not report its listeners. */
 export function servesTls({ target, status }: Exporter): boolean | undefined {
   if (target.kind === "port" && target.address.scheme === "https") return true;
   return status.listeners?.some(({ scheme }) => scheme === "https");

@@ -1,5 +1,5 @@
 // Names of nodes and the cluster, the same in metrics, alerts, log and journal.
-import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
 import type { State } from "./state.ts";
 
 /** `nodelist.node.N.name`, or the node ID if not set. */
@@ -20,18 +20,37 @@ export function distinctName(
   return isShared ? `${name} (ID ${nodeId})` : name;
 }
 
-/** For sentences: a node without a name is called by its first address if that is a host name. */
+type ListedNode = Pick<ConfiguredNode, "nodeId" | "name" | "addresses">;
+
+/** What people read for a node of the node list. */
 export function displayName(
-  config: ClusterConfig | undefined,
+  config: { readonly nodes: readonly ListedNode[] } | undefined,
   nodeId: number,
 ): string {
   const nodes = config?.nodes ?? [];
-  const node = nodes.find((each) => each.nodeId === nodeId);
-  if (node !== undefined && node.name !== String(nodeId))
-    return distinctName(node, nodes);
-  const [address = ""] = node?.addresses ?? [];
-  const isHostName = /[a-z]/i.test(address) && !address.includes(":");
-  return isHostName ? address : `node ${nodeId}`;
+  const node = nodes.find((each) => each.nodeId === nodeId) ?? {
+    nodeId,
+    name: String(nodeId),
+    addresses: [],
+  };
+  return distinctName({ nodeId, name: readableName(node) }, nodes);
+}
+
+/**
+ * Its name, else a ring address that is a host name, else `hostname`, else "node 3".
+ * @param hostname as its exporter reports it
+ */
+export function readableName(
+  { nodeId, name, addresses }: ListedNode,
+  hostname = "",
+): string {
+  if (name !== String(nodeId)) return name;
+  return [...addresses, hostname].find(isHostName) ?? `node ${nodeId}`;
+}
+
+/** As opposed to an IP address or a node ID. */
+export function isHostName(text: string): boolean {
+  return /^[\w.-]{1,253}$/.test(text) && /[a-z]/i.test(text);
 }
 
 export interface Identity {

@@ -45,6 +45,9 @@ export interface JudgedLink {
   readonly signs: readonly DegradationSign[];
 }
 
+// alerts/votequorum.rules.yml has the same thresholds. test/alerts/thresholds.slow.test.ts compares them.
+
+export const LOSS_WINDOW_MS = 300_000;
 /** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
 const LOSS_RATIO = 0.01;
 /** One short outage shows in up to two reads. */
@@ -54,17 +57,21 @@ const SLOW_SECONDS = 0.005;
 /** A busy ring resends a message now and then. */
 const FEW_RETRANSMITS = 10;
 /** A message that never gets through is resent with every token. */
-const RETRANSMIT_STORM = 100;
+const MANY_RETRANSMITS = 100;
+/** Of the messages that a node receives, which include those that it has resent. Random loss stays far below. */
+const STORM_RATIO = 0.5;
+/** Two reads. */
+const STORM_WINDOW_MS = 10_000;
 /** Besides the regular reads, there is one for each membership change. */
-const MAX_TRAFFIC_READS = 100;
+const MAX_TRAFFIC_READS = 150;
 
-/** Keeps the last minute. */
+/** Keeps the last five minutes. */
 export function followTraffic(
   { traffic, stats: previous, statsAt }: Measurements,
   { totem }: CmapStats,
   at: Instant,
 ): readonly Traffic[] {
-  const kept = recentTraffic(traffic, at);
+  const kept = trafficWithin(traffic, LOSS_WINDOW_MS, at);
   // Resending is a normal part of a membership change.
   if (previous?.totem.gathers !== totem.gathers) return kept;
   const received = increase(
@@ -84,15 +91,31 @@ export function constantRetransmits(
   { traffic }: Measurements,
   now: Instant,
 ): number {
-  const reads = recentTraffic(traffic, now);
-  const retransmits = reads.reduce((sum, read) => sum + read.retransmits, 0);
-  const received = reads.reduce((sum, read) => sum + read.received, 0);
-  const affectedReads = reads.filter((read) => read.retransmits > 0).length;
+  const { retransmits, received } = sumTraffic(
+    trafficWithin(traffic, RECENT_MS, now),
+  );
+  const affectedReads = trafficWithin(traffic, LOSS_WINDOW_MS, now).filter(
+    (read) => read.retransmits > 0,
+  ).length;
   const limit =
-    affectedReads >= SEPARATE_READS ? FEW_RETRANSMITS : RETRANSMIT_STORM;
+    affectedReads >= SEPARATE_READS ? FEW_RETRANSMITS : MANY_RETRANSMITS;
   return retransmits >= Math.max(limit, LOSS_RATIO * received)
     ? retransmits
     : 0;
+}
+
+/** Whether most of the latest traffic was retransmits. */
+export function isRetransmitStorm(
+  measurements: Measurements,
+  now: Instant,
+): boolean {
+  const { retransmits, received } = sumTraffic(
+    trafficWithin(measurements.traffic, STORM_WINDOW_MS, now),
+  );
+  return (
+    constantRetransmits(measurements, now) > 0 &&
+    retransmits >= Math.max(FEW_RETRANSMITS, STORM_RATIO * received)
+  );
 }
 
 /** @param lossWindowMs how far back lost pings count */
@@ -147,13 +170,21 @@ function highestMtus(
   return highest;
 }
 
-function recentTraffic(
+function trafficWithin(
   traffic: readonly Traffic[],
+  windowMs: number,
   now: Instant,
 ): readonly Traffic[] {
   return traffic.filter(
-    ({ at }) => now.monotonicMs - at.monotonicMs < RECENT_MS,
+    ({ at }) => now.monotonicMs - at.monotonicMs < windowMs,
   );
+}
+
+function sumTraffic(reads: readonly Traffic[]): Omit<Traffic, "at"> {
+  return {
+    received: reads.reduce((sum, read) => sum + read.received, 0),
+    retransmits: reads.reduce((sum, read) => sum + read.retransmits, 0),
+  };
 }
 
 /** undefined if the counter is unknown or was cleared. */

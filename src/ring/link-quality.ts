@@ -56,7 +56,7 @@ export interface LinkReads {
 
 const PERIOD_MS = 30_000;
 export const RECENT_MS = 60_000;
-export const HISTORY_MS = 600_000;
+const HISTORY_MS = 600_000;
 /** A latency that outlasts any backup is the new normal. */
 const USUAL_AFTER_MS = 6 * 3_600_000;
 /** More unanswered pings in a row are an outage, not loss. */

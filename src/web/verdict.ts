@@ -1,6 +1,8 @@
 // The headline of the status page: the worst thing that is true now, and where to read on.
-import { hasFinding } from "../api/findings.ts";
+import { worstFinding } from "../api/health.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
+import { type Effect, meaningOf } from "../health/table.ts";
+import { capitalized } from "../health/finding.ts";
 import type { Tone } from "./tone.ts";
 
 export interface Verdict {
@@ -10,6 +12,14 @@ export interface Verdict {
   /** Path of a runbook or a page of the manual. */
   readonly help?: string;
 }
+
+const tones: Readonly<Record<Effect, Tone>> = {
+  outage: "bad",
+  fault: "warning",
+  risk: "warning",
+  degraded: "warning",
+  none: "good",
+};
 
 export function verdictOf(status: StatusDocument): Verdict {
   const { quorum, summary } = status;
@@ -21,156 +31,56 @@ export function verdictOf(status: StatusDocument): Verdict {
       help: "docs/troubleshooting",
     };
   }
-  return (
-    noQuorum(quorum) ??
-    blocked(quorum) ??
-    undecided(status, quorum) ??
-    inDoubt(status, quorum) ??
-    atRisk(quorum) ??
-    nodesMissing(quorum) ??
-    linksDown(status, quorum) ??
-    notDelivering(status, quorum) ??
-    warnings(status, quorum) ?? {
-      tone: "good",
-      headline: "Quorate and healthy",
-      detail: marginText(quorum),
-    }
-  );
+  const worst = worstFinding(status);
+  if (worst === undefined)
+    return { ...judgeExporter(status), detail: marginText(quorum) };
+  const { effect, headline, runbook, isInSummary } = meaningOf(worst);
+  // The summary leaves out the margin while a member may be failing.
+  const state = isInSummary ? `${capitalized(summary)}.` : marginText(quorum);
+  return {
+    tone: tones[effect],
+    headline: capitalized(headline),
+    detail: effect === "outage" ? outageText(quorum) : state,
+    help:
+      runbook === null ? "docs/status-page#headlines" : `runbooks/${runbook}`,
+  };
 }
 
-function noQuorum(quorum: StatusQuorum): Verdict | undefined {
-  if (quorum.quorate) return undefined;
+/** With a healthy cluster, what is left to go wrong is its monitoring. */
+function judgeExporter({
+  receivers,
+  problems,
+}: StatusDocument): Omit<Verdict, "detail"> {
+  if (receivers.some(({ error }) => error !== null))
+    return {
+      tone: "warning",
+      headline: "Notifications are failing",
+      help: "#receivers",
+    };
+  if (problems.length > 0)
+    return {
+      tone: "warning",
+      headline: "The exporter has a problem",
+      help: "#findings",
+    };
+  return { tone: "good", headline: "Quorate and healthy" };
+}
+
+function outageText(quorum: StatusQuorum): string {
+  if (quorum.quorate)
+    return "corosync still reports quorum, but delivers no messages, so cluster services hang.";
   const others =
     quorum.missing.length > 0
       ? " Check whether the missing nodes have quorum."
       : "";
-  return {
-    tone: "bad",
-    headline: "No quorum",
-    detail: `This node sees ${votesText(quorum)}.${others}`,
-    help: "runbooks/CorosyncQuorumLost",
-  };
-}
-
-function blocked({ blockedSince, token }: StatusQuorum): Verdict | undefined {
-  if (blockedSince === null && token?.state !== "lost") return undefined;
-  const reason =
-    blockedSince === null ? "The token is lost" : "Cluster membership is stuck";
-  return {
-    tone: "bad",
-    headline: "Cluster blocked",
-    detail: `${reason}. corosync still reports quorum, but delivers no messages, so cluster services hang.`,
-    help: "runbooks/CorosyncMembershipStuck",
-  };
-}
-
-function undecided(
-  status: StatusDocument,
-  quorum: StatusQuorum,
-): Verdict | undefined {
-  if (!hasFinding(status, "quorum-pending")) return undefined;
-  return {
-    tone: "bad",
-    headline: "Cluster blocked",
-    detail: `Membership is changing. So far this node sees ${votesText(quorum)}.`,
-    help: "runbooks/CorosyncQuorumLost",
-  };
-}
-
-function inDoubt(
-  status: StatusDocument,
-  { token }: StatusQuorum,
-): Verdict | undefined {
-  const isCutOff = hasFinding(status, "member-unreachable");
-  if (!isCutOff && token?.state !== "overdue") return undefined;
-  const reason = isCutOff
-    ? "all links to a member are down"
-    : "the token is overdue";
-  return {
-    tone: "warning",
-    headline: "A node may be failing",
-    detail: `corosync still reports quorum, but ${reason}.`,
-  };
-}
-
-function atRisk(quorum: StatusQuorum): Verdict | undefined {
-  if (quorum.nodeFailuresTolerated > 0) return undefined;
-  return {
-    tone: "warning",
-    headline: "Quorum at risk",
-    detail: `The next node failure can stop the cluster. It has ${votesText(quorum)}.`,
-    help: riskHelp(quorum),
-  };
-}
-
-function riskHelp({ missing, qdevice, flags }: StatusQuorum): string {
-  const isDeviceMissing = qdevice?.voting === false;
-  if (missing.length + Number(isDeviceMissing) > 1)
-    return "runbooks/CorosyncQuorumAtRisk";
-  if (isDeviceMissing) return "runbooks/CorosyncQdeviceNotVoting";
-  // Nothing has failed: the cluster is too small to tolerate a failure.
-  if (missing.length === 0) return "docs/status-page#headlines";
-  return flags.includes("two_node")
-    ? "runbooks/CorosyncPeerVanished"
-    : "runbooks/CorosyncNodeLost";
-}
-
-function nodesMissing(quorum: StatusQuorum): Verdict | undefined {
-  const { length } = quorum.missing;
-  if (length === 0) return undefined;
-  return {
-    tone: "warning",
-    headline: `${counted(length, "node")} missing`,
-    detail: marginText(quorum),
-    help: "runbooks/CorosyncNodeLost",
-  };
-}
-
-function linksDown(
-  { links }: StatusDocument,
-  quorum: StatusQuorum,
-): Verdict | undefined {
-  const { length } = links.filter((link) => !link.connected);
-  if (length === 0) return undefined;
-  return {
-    tone: "warning",
-    headline: `${counted(length, "link")} down`,
-    detail: marginText(quorum),
-    help: "runbooks/CorosyncLinkDown",
-  };
-}
-
-function notDelivering(
-  { receivers = [] }: StatusDocument,
-  quorum: StatusQuorum,
-): Verdict | undefined {
-  if (receivers.every(({ error }) => error === null)) return undefined;
-  return {
-    tone: "warning",
-    headline: "Notifications are failing",
-    detail: marginText(quorum),
-    help: "#receivers",
-  };
-}
-
-function warnings(
-  { findings = [], problems }: StatusDocument,
-  quorum: StatusQuorum,
-): Verdict | undefined {
-  const count =
-    findings.filter(({ severity }) => severity !== "info").length +
-    problems.length;
-  if (count === 0) return undefined;
-  return {
-    tone: "warning",
-    headline: `Quorate, with ${counted(count, "warning")}`,
-    detail: marginText(quorum),
-  };
+  return `This node sees ${votesText(quorum)}.${others}`;
 }
 
 function marginText(quorum: StatusQuorum): string {
-  const failures = counted(quorum.nodeFailuresTolerated, "node failure");
-  return `The cluster has ${votesText(quorum)}. It tolerates ${failures}.`;
+  const { nodeFailuresTolerated: failures } = quorum;
+  const margin =
+    failures === 0 ? "no node failure" : counted(failures, "node failure");
+  return `The cluster has ${votesText(quorum)}. It tolerates ${margin}.`;
 }
 
 function votesText({

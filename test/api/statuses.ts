@@ -27,6 +27,9 @@ export const quorate: StatusDocument = {
     },
   ],
   problems: [],
+  nodeId: 1,
+  findings: [],
+  receivers: [],
 };
 
 /** A partition of two nodes out of five. */

@@ -121,7 +121,7 @@ test("status --cluster prints what nodes have noticed with their names, and each
     })),
   );
   const { exitCode, lines } = await run(status, {}, "--cluster", url);
-  assert.equal(exitCode, 0);
+  assert.equal(exitCode, 1);
   assert.deepEqual(lines.slice(1, 3), [
     "- On pve1, pve2: two_node is wrong. Remove it.",
     "- On pve3, pve4, pve5: It is odd.",

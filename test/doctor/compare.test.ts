@@ -12,6 +12,7 @@ import {
   seenBy,
   TOTEM,
   withConfig,
+  withFacts,
   withQuorum,
 } from "./views.ts";
 
@@ -60,16 +61,11 @@ test("a quorate cluster is not OK while its token is lost or its ring is failing
 
 test("with an exporter of version 0.1.0, a member is unreachable if all its links are down", () => {
   const links = [linkTo(5, 0, false), linkTo(5, 1, false)];
-  assert.equal(healthOf({ ...seenBy(1), links }), "WARNING");
-  assert.match(
-    healthSummary({ ...seenBy(1), links }),
-    /, but all links to a member are down$/,
-  );
-  assert.equal(
-    healthOf({ ...seenBy(1), links: [...links, linkTo(5, 2)] }),
-    "OK",
-  );
-  assert.equal(healthOf({ ...seenBy(1, [1, 2, 3, 4]), links }), "OK");
+  const said = (status: StatusDocument, more: typeof links = []) =>
+    healthSummary(withFacts(status, { links: [...links, ...more] }));
+  assert.match(said(seenBy(1)), /, but all links to a member are down$/);
+  assert.match(said(seenBy(1), [linkTo(5, 2)]), /, but a link is down$/);
+  assert.match(said(seenBy(1, [1, 2, 3, 4])), /, but a node is missing$/);
 });
 
 test("it is a split brain only if quorate nodes have no member in common, not if one is a moment behind", () => {

@@ -5,8 +5,9 @@ import type {
   StatusDocument,
   StatusQuorum,
 } from "../../src/api/status.ts";
+import { upgradeStatus } from "../../src/api/upgrade-status.ts";
 import type { NodeStatus } from "../../src/cluster/compare.ts";
-import type { FindingCode } from "../../src/health/explain.ts";
+import type { FindingCode } from "../../src/health/table.ts";
 import type { Finding, Severity } from "../../src/health/finding.ts";
 import { partition, quorate } from "../api/statuses.ts";
 
@@ -18,7 +19,7 @@ export const TOTEM = {
   links: [0],
 };
 
-/** With only the fields of version 0.1.0. */
+/** From only the fields of version 0.1.0. */
 export function seenBy(
   ownId: number,
   members: readonly number[] = NODE_IDS,
@@ -26,7 +27,7 @@ export function seenBy(
   const { time, summary, quorum, counters } =
     members.length > 2 ? quorate : partition;
   assert.ok(quorum);
-  return {
+  return upgradeStatus({
     version: "0.1.0",
     time,
     clusterName: "shop",
@@ -50,7 +51,7 @@ export function seenBy(
     counters,
     alertmanagers: [],
     problems: [],
-  };
+  });
 }
 
 export function nodeList(
@@ -76,7 +77,16 @@ export function withQuorum(
   changes: Partial<StatusQuorum>,
 ): StatusDocument {
   assert.ok(status.quorum);
-  return { ...status, quorum: { ...status.quorum, ...changes } };
+  return withFacts(status, { quorum: { ...status.quorum, ...changes } });
+}
+
+/** Derives the findings again. */
+export function withFacts(
+  { findings, ...status }: StatusDocument,
+  changes: Partial<StatusDocument>,
+): StatusDocument {
+  assert.ok(findings);
+  return upgradeStatus({ ...status, ...changes });
 }
 
 export function clusterOf(

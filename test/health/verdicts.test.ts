@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { healthOf } from "../../src/api/health.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { compareViews } from "../../src/cluster/compare-views.ts";
-import { checkQuorum, checkRedundantLinks } from "../../src/doctor/exporter.ts";
+import { checkQuorum } from "../../src/doctor/exporter.ts";
 import { flagBits } from "../../src/quorum/flags.ts";
 import { verdictOf } from "../../src/web/verdict.ts";
 import { disconnected, nodelist, poll, tokenAway } from "../quorum/events.ts";
@@ -40,15 +40,15 @@ const cases: Readonly<Record<string, Case>> = {
     link: () => ({ connected: false }),
   },
   "one of five nodes missing": {
-    results: "OK WARNING passed warning",
+    results: "WARNING WARNING warning warning",
     missing: [5],
   },
   "two of five nodes missing": {
-    results: "WARNING WARNING passed warning",
+    results: "WARNING WARNING warning warning",
     missing: [4, 5],
   },
   "two nodes that need each other": {
-    results: "WARNING WARNING passed warning",
+    results: "WARNING WARNING warning warning",
     size: 2,
   },
   "two nodes with two_node": {
@@ -57,11 +57,11 @@ const cases: Readonly<Record<string, Case>> = {
     own: { quorum: 1, flags: flagBits.quorate | flagBits.two_node },
   },
   "five nodes with two_node": {
-    results: "OK OK warning warning",
+    results: "WARNING WARNING warning warning",
     own: { quorum: 1, flags: flagBits.quorate | flagBits.two_node },
   },
   "expected votes that allow a split brain": {
-    results: "OK OK warning warning",
+    results: "WARNING WARNING warning warning",
     config: { quorum: { "quorum.expected_votes": 2 } },
   },
   "expected votes that do no harm": {
@@ -69,32 +69,32 @@ const cases: Readonly<Record<string, Case>> = {
     config: { quorum: { "quorum.expected_votes": 4 } },
   },
   "a quorum that another node has raised": {
-    results: "OK OK warning warning",
+    results: "WARNING WARNING warning warning",
     own: { quorum: 4 },
   },
   "no consensus": {
-    results: "OK OK warning warning",
+    results: "WARNING WARNING warning warning",
     totem: () => ({ firewallEnabledOrNicFailure: true }),
   },
   "a refused reload": {
-    results: "OK WARNING failed warning",
+    results: "WARNING WARNING failed warning",
     config: { isReloadFailed: true },
   },
   "a quorum device that is not running": {
-    results: "OK WARNING failed warning",
+    results: "WARNING WARNING failed warning",
     config: { hasQdevice: true },
   },
   "a quorum device that does not vote": {
-    results: "OK WARNING failed warning",
+    results: "WARNING WARNING failed warning",
     config: { hasQdevice: true },
     own: { flags: flagBits.quorate | flagBits.qdevice_registered },
   },
   "a dead redundant link": {
-    results: "OK OK warning warning",
+    results: "WARNING WARNING warning warning",
     link: (link) => ({ connected: link === 0 }),
   },
   "a faulty ring": {
-    results: "OK OK warning warning",
+    results: "WARNING WARNING warning warning",
     rings: [{ ring: 1, isFaulty: true }],
   },
   "a lossy link": {
@@ -111,7 +111,7 @@ const cases: Readonly<Record<string, Case>> = {
     }),
   },
   "a smaller MTU on one path": {
-    results: "OK OK warning warning",
+    results: "OK OK warning good",
     link: () => ({ mtuBytes: 1146 }),
   },
 };
@@ -128,7 +128,7 @@ function resultsOf(status: StatusDocument): string {
     ...node,
     status: node.state === "member" ? status : null,
   }));
-  const checks = [...checkQuorum(status), ...checkRedundantLinks(status)];
+  const checks = checkQuorum(status, nodes);
   return [
     healthOf(status),
     compareViews(nodes, status).health,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../src/health/finding.ts";
-import { runbookOfFinding } from "../../src/web/findings.ts";
+import { healthTable } from "../../src/health/table.ts";
 import { shownNodes } from "../../src/web/nodes.ts";
 import { verdictOf } from "../../src/web/verdict.ts";
 import { serve, until } from "../http/serve.ts";
@@ -29,19 +29,21 @@ const webhook = {
   sent: 0,
   failed: 0,
 };
-const token = { ageSeconds: 4, timeoutSeconds: 3 };
 
 const verdicts: Readonly<Record<string, SceneOptions>> = {
   "good: Quorate and healthy": {
     status: { findings: [{ ...late, severity: "info" }] },
   },
-  "warning: Quorate, with 2 warnings": {
+  "warning: The exporter has a problem: #findings": {
+    status: { problems: ["The disk is full"] },
+  },
+  "warning: The token was late: runbooks/CorosyncTokenLate": {
     status: { findings: [late], problems: ["The disk is full"] },
   },
   "warning: Notifications are failing: #receivers": {
     status: { receivers: [{ ...webhook, error: "HTTP 404" }] },
   },
-  "warning: 2 links down: runbooks/CorosyncLinkDown": {
+  "warning: A link is down: runbooks/CorosyncLinkDown": {
     status: {
       links: scene({ missing: [2, 3] })
         .status()
@@ -51,28 +53,30 @@ const verdicts: Readonly<Record<string, SceneOptions>> = {
         })),
     },
   },
-  "warning: 1 node missing: runbooks/CorosyncNodeLost": { missing: [2] },
-  "warning: Quorum at risk: runbooks/CorosyncQuorumAtRisk": { missing: [2, 3] },
-  "warning: Quorum at risk: runbooks/CorosyncNodeLost": {
+  "warning: A node is missing: runbooks/CorosyncNodeLost": {
     size: 3,
     missing: [2],
   },
-  "warning: Quorum at risk: runbooks/CorosyncQdeviceNotVoting": {
+  "warning: Quorum is at risk: runbooks/CorosyncQuorumAtRisk": {
+    missing: [2, 3],
+  },
+  "warning: The quorum device does not vote: runbooks/CorosyncQdeviceNotVoting":
+    {
+      size: 2,
+      quorum: { qdevice: { votes: 1, voting: false } },
+    },
+  "warning: The next failure stops the cluster: docs/status-page#headlines": {
     size: 2,
-    quorum: { qdevice: { votes: 1, voting: false } },
   },
-  "warning: Quorum at risk: runbooks/CorosyncPeerVanished": {
-    size: 2,
-    missing: [2],
-    quorum: { quorate: true, flags: ["two_node"] },
+  "warning: The token is overdue: runbooks/CorosyncTokenLate": {
+    status: { findings: [{ ...late, code: "token-overdue" }] },
   },
-  "warning: Quorum at risk: docs/status-page#headlines": { size: 2 },
-  "warning: A node may be failing": {
-    quorum: { token: { ...token, state: "overdue" } },
-  },
-  "bad: Cluster blocked: runbooks/CorosyncMembershipStuck": {
-    quorum: { token: { ...token, state: "lost" } },
-  },
+  "bad: The token is lost, and services are blocked: runbooks/CorosyncMembershipStuck":
+    {
+      status: {
+        findings: [{ ...late, code: "token-lost", severity: "critical" }],
+      },
+    },
   "bad: No quorum: runbooks/CorosyncQuorumLost": { missing: [2, 3, 4] },
   "unknown: Quorum unknown: docs/troubleshooting": { status: { quorum: null } },
 };
@@ -89,7 +93,7 @@ test("the headline is the worst thing that is true, with the matching runbook", 
 });
 
 test("every link to a runbook or to the manual is served", async (t) => {
-  const findings = Object.keys(runbookOfFinding).map((code) => ({
+  const findings = Object.keys(healthTable).map((code) => ({
     ...late,
     code,
   }));

@@ -1,5 +1,6 @@
 // Clusters with a past, as the first node sees them.
 import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
+import { upgradeStatus } from "../../src/api/upgrade-status.ts";
 import type { PageDeps } from "../../src/http/pages.ts";
 import type {
   ChangeFacts,
@@ -34,7 +35,7 @@ export function scene(options: SceneOptions = {}): Scene {
   }));
   const totalVotes = size - missing.length;
   const quorumVotes = Math.floor(size / 2) + 1;
-  const status: StatusDocument = {
+  const status = upgradeStatus({
     ...quorate,
     nodeId: 1,
     nodeName: nameOf(1),
@@ -69,7 +70,7 @@ export function scene(options: SceneOptions = {}): Scene {
     findings: [],
     receivers: [],
     ...options.status,
-  };
+  });
   const state = { ...healthy, config: { ...config([]), nodes } };
   const history = events.map((each, index) => ({ ...each, id: index + 1 }));
   return { status: () => status, state: () => state, history: () => history };

@@ -4,14 +4,15 @@ import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
-import { parseStatus, type StatusDocument } from "../../../src/api/status.ts";
-import type { FindingCode } from "../../../src/health/explain.ts";
+import { parseWith } from "../../../src/api/schema.ts";
+import { type ReceivedStatus, statusSchema } from "../../../src/api/status.ts";
+import type { FindingCode } from "../../../src/health/table.ts";
 
 const GAPS = "corosync_totem_token_gaps_total";
 
-async function statusOf(exporter: Exporter): Promise<StatusDocument> {
+async function statusOf(exporter: Exporter): Promise<ReceivedStatus> {
   const response = await exporter.get("/api/v1/status");
-  const parsed = parseStatus(await response.json());
+  const parsed = parseWith<ReceivedStatus>(statusSchema, await response.json());
   assert.ok(parsed.isValid);
   return parsed.value;
 }

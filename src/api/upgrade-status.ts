@@ -1,0 +1,129 @@
+// The one place that knows the statuses of older versions. What cannot be derived from them stays absent.
+import type { Finding } from "../health/finding.ts";
+import { membershipStuck, noQuorum } from "../health/outages.ts";
+import { RELOAD_REFUSED } from "../health/quorum-findings.ts";
+import { redundancyFindings } from "../health/redundancy-findings.ts";
+import { memberUnreachable } from "../health/ring-findings.ts";
+import {
+  type Detected,
+  type FindingCode,
+  hasCode,
+  toFindings,
+  worstFirst,
+} from "../health/table.ts";
+import { displayName } from "../quorum/names.ts";
+import type { ReceivedStatus, StatusDocument, StatusQuorum } from "./status.ts";
+
+const qdeviceNotVoting: Detected = {
+  code: "qdevice-not-voting",
+  message: "The vote of the quorum device is missing.",
+  nextSteps: [],
+};
+
+/** An exporter knows more than its status shows, and may report the same fact under this code instead. */
+const alternatives: Partial<Record<FindingCode, FindingCode>> = {
+  "qdevice-not-voting": "qdevice-not-running",
+  "quorum-at-risk": "no-margin",
+};
+
+/** Leaves a status of this version as it is. */
+export function upgradeStatus(received: ReceivedStatus): StatusDocument {
+  const { quorum } = received;
+  const status = completeFields(received);
+  return quorum === null
+    ? status
+    : { ...status, findings: completeFindings(status, quorum) };
+}
+
+/** Version 0.1.0 has sentences instead of findings, and its summary is about votes only. */
+function completeFields(status: ReceivedStatus): StatusDocument {
+  const { findings, summary, quorum, alertmanagers } = status;
+  const unreachable = findings === undefined ? unreachableMembers(status) : [];
+  return {
+    ...status,
+    nodeId: status.nodeId ?? nodeIdFromConfig(status),
+    summary:
+      quorum?.quorate === true && unreachable.length > 0
+        ? `${summary}, but all links to a member are down`
+        : summary,
+    findings: findings ?? [
+      ...toFindings([memberUnreachable(unreachable)]),
+      ...(quorum?.causes ?? []).map(fromSentence),
+    ],
+    receivers:
+      status.receivers ??
+      alertmanagers.map(({ url, pending, error, sent, failed }) => ({
+        kind: "alertmanager",
+        name: url,
+        pending,
+        error,
+        sent,
+        failed,
+      })),
+  };
+}
+
+/** Up to version 0.2.0, what the other fields show is not always a finding, and a missing node is only a note. */
+function completeFindings(
+  { findings, config, links }: StatusDocument,
+  quorum: StatusQuorum,
+): readonly Finding[] {
+  const { quorate, blockedSince, nodeFailuresTolerated } = quorum;
+  const isQdeviceMissing = quorum.qdevice?.voting === false;
+  const reported = findings.map((finding): Finding =>
+    hasCode(finding, "node-missing")
+      ? { ...finding, severity: "warning" }
+      : finding,
+  );
+  const derived = [
+    ...toFindings([
+      quorate ? undefined : noQuorum,
+      quorate && blockedSince !== null ? membershipStuck : undefined,
+      isQdeviceMissing ? qdeviceNotVoting : undefined,
+    ]),
+    ...redundancyFindings({
+      quorate,
+      nodeFailuresTolerated,
+      isQdeviceMissing,
+      nodes: quorum.nodes.map(({ nodeId, state, votes }) => ({
+        nodeId,
+        name: displayName(config ?? undefined, nodeId),
+        isMember: state === "member",
+        isVoter: votes !== 0,
+      })),
+      links,
+      whyMissing: [],
+    }),
+  ];
+  const isNew = ({ code }: Finding<FindingCode>) =>
+    !reported.some((each) => hasCode(each, code, alternatives[code] ?? code));
+  return worstFirst([...reported, ...derived.filter(isNew)]);
+}
+
+function nodeIdFromConfig({ config, nodeName }: ReceivedStatus): number | null {
+  const id = config?.quorum["runtime.votequorum.this_node_id"];
+  if (id !== undefined) return Number(id);
+  return config?.nodes.find(({ name }) => name === nodeName)?.nodeId ?? null;
+}
+
+function fromSentence(message: string): Finding<FindingCode | "other"> {
+  return message === RELOAD_REFUSED
+    ? { code: "reload-refused", severity: "warning", message, nextSteps: [] }
+    : { code: "other", severity: "info", message, nextSteps: [] };
+}
+
+function unreachableMembers({
+  quorum,
+  links,
+}: ReceivedStatus): readonly string[] {
+  return (quorum?.nodes ?? [])
+    .filter(({ nodeId, state }) => {
+      const toNode = links.filter((link) => link.nodeId === nodeId);
+      return (
+        state === "member" &&
+        toNode.length > 0 &&
+        !toNode.some(({ connected }) => connected)
+      );
+    })
+    .map(({ name }) => name);
+}

@@ -1,0 +1,44 @@
+// Why the services that need corosync do not work on this node. Cheap enough to ask with every event.
+import type { Current } from "../quorum/current.ts";
+import type { Finding } from "./finding.ts";
+import { type Detected, type FindingCode, toFindings } from "./table.ts";
+
+export const noQuorum: Detected = {
+  code: "no-quorum",
+  message: "Without quorum, services are blocked and the node may be fenced.",
+  nextSteps: [],
+};
+
+export const membershipStuck: Detected = {
+  code: "membership-stuck",
+  message:
+    "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
+  nextSteps: ['Run "votequorum-exporter status --cluster" to find them.'],
+};
+
+const quorumPending: Detected = {
+  code: "quorum-pending",
+  message:
+    "Membership is changing, and this node has too few votes so far. corosync reports the old quorum until the change is complete.",
+  nextSteps: [],
+};
+
+/** The worst first. Empty if the cluster works. */
+export function outages(quorum: Current): readonly Finding<FindingCode>[] {
+  const { quorate, blockedSince, isQuorumPending } = quorum;
+  return toFindings([
+    quorate ? undefined : noQuorum,
+    quorate && blockedSince !== undefined ? membershipStuck : undefined,
+    tokenLost(quorum),
+    isQuorumPending ? quorumPending : undefined,
+  ]);
+}
+
+function tokenLost({ token }: Current): Detected | undefined {
+  if (token?.state !== "lost") return undefined;
+  return {
+    code: "token-lost",
+    message: `The token was last seen ${token.ageSeconds.toFixed(0)} s ago. Until corosync has formed a new membership, it delivers no messages and reports the old votes.`,
+    nextSteps: [],
+  };
+}

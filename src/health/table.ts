@@ -1,0 +1,261 @@
+// What each finding means. Commands, the page and notifications only map these effects to their own output.
+import { type Finding, severities, type Severity } from "./finding.ts";
+
+export type Effect =
+  /** The services that need corosync do not work on this node. */
+  | "outage"
+  /** They work, but a part of the cluster is broken. */
+  | "fault"
+  /** They work, but are less safe than they should be. That can be planned work. */
+  | "risk"
+  /** The network has lost redundancy, or shows an early sign of failure. */
+  | "degraded"
+  /** It explains the state, or may be intended. */
+  | "none";
+
+export interface Meaning {
+  readonly effect: Effect;
+  /** A clause without names or figures. */
+  readonly headline: string;
+  /** A page in docs/runbooks. null if the finding says all that there is to say. */
+  readonly runbook: string | null;
+  /** Whether `summary()` says it already. */
+  readonly isInSummary?: true;
+}
+
+/** The most urgent first. The codes are part of the API. */
+export const healthTable = {
+  "no-quorum": {
+    effect: "outage",
+    headline: "no quorum",
+    runbook: "CorosyncQuorumLost",
+    isInSummary: true,
+  },
+  "membership-stuck": {
+    effect: "outage",
+    headline: "cluster membership is stuck",
+    runbook: "CorosyncMembershipStuck",
+    isInSummary: true,
+  },
+  "token-lost": {
+    effect: "outage",
+    headline: "the token is lost, and services are blocked",
+    runbook: "CorosyncMembershipStuck",
+    isInSummary: true,
+  },
+  "quorum-pending": {
+    effect: "outage",
+    headline: "quorum is undecided",
+    runbook: "CorosyncQuorumLost",
+    isInSummary: true,
+  },
+  "member-unreachable": {
+    effect: "fault",
+    headline: "all links to a member are down",
+    runbook: "CorosyncLinkDown",
+    isInSummary: true,
+  },
+  "token-overdue": {
+    effect: "risk",
+    headline: "the token is overdue",
+    runbook: "CorosyncTokenLate",
+    isInSummary: true,
+  },
+  "retransmit-storm": {
+    effect: "risk",
+    headline: "messages are not getting through",
+    runbook: "CorosyncRetransmitting",
+  },
+  "quorum-at-risk": {
+    effect: "risk",
+    headline: "quorum is at risk",
+    runbook: "CorosyncQuorumAtRisk",
+    isInSummary: true,
+  },
+  "bound-to-loopback": {
+    effect: "fault",
+    headline: "corosync is bound to loopback",
+    runbook: null,
+  },
+  "qdevice-not-running": {
+    effect: "fault",
+    headline: "the quorum device does not vote",
+    runbook: "CorosyncQdeviceNotVoting",
+  },
+  "qdevice-not-voting": {
+    effect: "fault",
+    headline: "the quorum device does not vote",
+    runbook: "CorosyncQdeviceNotVoting",
+  },
+  "node-missing": {
+    effect: "risk",
+    headline: "a node is missing",
+    runbook: "CorosyncNodeLost",
+  },
+  "reload-refused": {
+    effect: "fault",
+    headline: "corosync refused the last reload",
+    runbook: "CorosyncReloadFailed",
+  },
+  "no-consensus": {
+    effect: "risk",
+    headline: "the nodes cannot agree on a membership",
+    runbook: "CorosyncMembershipStuck",
+  },
+  "node-unlisted": {
+    effect: "risk",
+    headline: "corosync.conf does not list a running node",
+    runbook: "CorosyncConfigMismatch",
+  },
+  "two-node-misused": {
+    effect: "risk",
+    headline: "two_node allows a split brain",
+    runbook: "CorosyncSplitBrain",
+  },
+  "expected-votes-overridden": {
+    effect: "risk",
+    headline: "expected_votes allows a split brain",
+    runbook: "CorosyncSplitBrain",
+  },
+  "quorum-raised": {
+    effect: "risk",
+    headline: "quorum needs more votes than usual",
+    runbook: "CorosyncConfigMismatch",
+  },
+  "no-margin": {
+    effect: "risk",
+    headline: "the next failure stops the cluster",
+    runbook: null,
+    isInSummary: true,
+  },
+  "link-down": {
+    effect: "degraded",
+    headline: "a link is down",
+    runbook: "CorosyncLinkDown",
+  },
+  "ring-faulty": {
+    effect: "degraded",
+    headline: "a ring is faulty",
+    runbook: "CorosyncRingFaulty",
+  },
+  "token-late": {
+    effect: "degraded",
+    headline: "the token was late",
+    runbook: "CorosyncTokenLate",
+  },
+  "link-loss": {
+    effect: "degraded",
+    headline: "a link has been losing packets",
+    runbook: "CorosyncLinkDegraded",
+  },
+  "link-slow": {
+    effect: "degraded",
+    headline: "a link is slow",
+    runbook: "CorosyncLinkDegraded",
+  },
+  retransmits: {
+    effect: "degraded",
+    headline: "messages are being retransmitted",
+    runbook: "CorosyncRetransmitting",
+  },
+  "mtu-differs": {
+    effect: "none",
+    headline: "a link has a smaller MTU",
+    runbook: "CorosyncLinkDegraded",
+  },
+  "never-joined": {
+    effect: "none",
+    headline: "a node has never joined",
+    runbook: "CorosyncNodeLost",
+  },
+  "corosync-paused": {
+    effect: "none",
+    headline: "corosync was paused",
+    runbook: "CorosyncNotScheduled",
+  },
+  "waiting-for-all": {
+    effect: "none",
+    headline: "quorum waits for all nodes",
+    runbook: "CorosyncClusterDown",
+  },
+  "qdevice-needed": {
+    effect: "none",
+    headline: "quorum depends on the quorum device",
+    runbook: null,
+  },
+} as const satisfies Record<string, Meaning>;
+
+export type FindingCode = keyof typeof healthTable;
+
+/** What a detector returns. The severity is for the table to decide. */
+export interface Detected extends Omit<Finding<FindingCode>, "severity"> {
+  /** Worth a note, but too slight to have its effect. */
+  readonly isHarmless?: boolean;
+}
+
+const severityOfEffect: Readonly<Record<Effect, Severity>> = {
+  outage: "critical",
+  fault: "warning",
+  risk: "warning",
+  degraded: "warning",
+  none: "info",
+};
+
+/** For the codes of a newer version. */
+const effectOfSeverity: Readonly<Record<Severity, Effect>> = {
+  critical: "outage",
+  warning: "risk",
+  info: "none",
+};
+
+const meanings = new Map<string, Meaning>(Object.entries(healthTable));
+const ranks = new Map([...meanings.keys()].map((code, rank) => [code, rank]));
+
+export function toFindings(
+  detected: readonly (Detected | undefined)[],
+): readonly Finding<FindingCode>[] {
+  return detected
+    .filter((each) => each !== undefined)
+    .map(({ code, message, nextSteps, isHarmless = false }) => ({
+      code,
+      severity: isHarmless
+        ? "info"
+        : severityOfEffect[healthTable[code].effect],
+      message,
+      nextSteps,
+    }));
+}
+
+export function meaningOf({ code, severity }: Finding): Meaning {
+  const meaning = meanings.get(code) ?? {
+    effect: effectOfSeverity[severity],
+    headline: `a newer exporter reports "${code}"`,
+    runbook: null,
+  };
+  return severity === "info" ? { ...meaning, effect: "none" } : meaning;
+}
+
+export function hasEffect(finding: Finding): boolean {
+  return meaningOf(finding).effect !== "none";
+}
+
+/** By this version's table, whichever version reported the finding. */
+export function severityOf(finding: Finding): Severity {
+  return severityOfEffect[meaningOf(finding).effect];
+}
+
+export function worstFirst<Item extends Finding>(
+  findings: readonly Item[],
+): readonly Item[] {
+  const level = (finding: Finding) => severities.indexOf(severityOf(finding));
+  const rank = ({ code }: Finding) => ranks.get(code) ?? ranks.size;
+  return [...findings].sort((a, b) => level(a) - level(b) || rank(a) - rank(b));
+}
+
+/** Unlike a comparison with a string, this does not compile with a misspelt code. */
+export function hasCode(
+  finding: Finding,
+  ...codes: readonly FindingCode[]
+): boolean {
+  return codes.some((code) => code === finding.code);
+}
