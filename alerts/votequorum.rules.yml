@@ -232,8 +232,9 @@ groups:
             {{- with query (printf "round(100 * max_over_time(cluster:corosync_totem_token_gap:max_ratio{cluster_name=%q}[1h])) > 0" $labels.cluster_name) }} The cluster's longest stall took {{ . | first | value }}% of the timeout.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
-      # ---- Early warnings, for exporters 0.2.0 and newer -------------------------------------------------------------
+      # ---- Early warnings --------------------------------------------------------------------------------------------
       # One bad cable flaps, loses pings, causes retransmits and delays the token. Only the most specific alert starts.
+      # The nodes use the same thresholds for `status` and their status pages.
 
       # The share of lost pings, only for paths that lose some. A path is one link from node_name to peer_name.
       # 1%: a healthy network loses none, and every lost token stalls the cluster for a quarter of the token timeout.
@@ -289,12 +290,14 @@ groups:
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
 
       # Retransmits per message, only for clusters that have many. A node resends for others, so no node can be named.
-      # 1%: as for pings. 3 messages: in a quiet cluster, a single one is more than 1%.
+      # 1%: as for pings. 10 a minute on one node: in a quiet cluster, a single one is more than 1%.
       # Retransmits are normal while a node joins or leaves.
       - record: cluster:corosync_totem_retransmitting:ratio
         expr: |
-          (sum by (cluster_name) (increase(corosync_totem_retransmits_total[2m])) >= 3)
-          / (max by (cluster_name) (increase(corosync_totem_messages_received_total[2m])) > 0) >= 0.01
+          max by (cluster_name) (
+            (increase(corosync_totem_retransmits_total[2m]) >= 20)
+            / (increase(corosync_totem_messages_received_total[2m]) > 0) >= 0.01
+          )
           unless on (cluster_name) increase(votequorum_total_votes_changes_total[3m]) > 0
 
       # Catches what pings miss: the loss of large packets only, and transports other than knet. It waits as long as
@@ -357,8 +360,10 @@ groups:
             {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
-      # ---- The exporter itself ---------------------------------------------------------------------------------------
-
+  # Tickets about the exporter itself. By default, Mimir accepts at most 20 rules in a group.
+  - name: votequorum-exporter
+    interval: 1m
+    rules:
       # Other nodes see it as a member, so corosync runs there, but there is no data from its exporter.
       - alert: VotequorumExporterDown
         expr: |

@@ -63,7 +63,7 @@ export function checkExporter({
     checks.push(
       failed(
         "cluster-name",
-        "Prometheus raises no alerts about this node, because corosync runs without a cluster name. Set totem.cluster_name in corosync.conf, then restart corosync.",
+        "Prometheus raises no alerts about this node, because corosync runs without a cluster name. Set totem.cluster_name in corosync.conf on all nodes. It takes effect with a restart of the whole cluster.",
       ),
     );
   }

@@ -63,7 +63,9 @@ function nodeUnlisted({ state }: Facts): Found {
   return {
     code: "node-unlisted",
     message: `corosync.conf does not list the node ID ${state.infos[0]?.nodeId} of this node: it was removed, or its ID was changed.`,
-    nextSteps: ["If the ID was changed, restart corosync on this node."],
+    nextSteps: [
+      "If the ID was changed, move this node's services away and restart corosync.",
+    ],
   };
 }
 
@@ -107,7 +109,7 @@ function neverJoined({ state: { config }, quorum }: Facts): Found {
     message: `${names.join(", ")} never joined since corosync started on this node.`,
     nextSteps: [
       `Check the network, and that corosync is running there with the same ${files}.`,
-      "If a node ID was changed, restart corosync there.",
+      "If a node ID was changed, move that node's services away and restart corosync there.",
     ],
   };
 }
@@ -129,7 +131,9 @@ function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
     message: canSplit
       ? `${fact} If two halves of the cluster start without a connection, both can run the services.`
       : fact,
-    nextSteps: canSplit ? ["Remove expected_votes on all nodes."] : [],
+    nextSteps: canSplit
+      ? ["While all nodes are members, remove expected_votes on all nodes."]
+      : [],
   };
 }
 
@@ -141,7 +145,7 @@ function twoNodeMisused({ config, quorum }: Facts): Found {
     message:
       "two_node is only for two nodes. In this cluster, any one or two nodes keep quorum without the others, so two partitions can both run the services.",
     nextSteps: [
-      'Remove it from corosync.conf on all nodes, then run "corosync-cfgtool -R".',
+      'While all nodes are members, remove it from corosync.conf on all nodes, then run "corosync-cfgtool -R".',
     ],
   };
 }

@@ -17,9 +17,7 @@ import type { State } from "./state.ts";
 export function applyStats(state: State, stats: CmapStats, at: Instant): State {
   const pauses = newPauses(state, stats);
   return {
-    ...(stats.links === state.stats?.links
-      ? state
-      : applyLinks(state, stats.links, at)),
+    ...(stats.areLinksReused ? state : applyLinks(state, stats.links, at)),
     stats,
     statsAt: at,
     traffic: followTraffic(state, stats, at),
@@ -53,7 +51,7 @@ export function statsChanges(
   at: Instant,
 ): readonly Change[] {
   if (stats === undefined || stats === before.stats) return [];
-  const links = stats.links === before.stats?.links ? [] : stats.links;
+  const links = stats.areLinksReused ? [] : stats.links;
   return [
     ...newPauses(before, stats).map(({ realtimeMs, delaySeconds }): Change => {
       const end = instantAt(realtimeMs, at);
@@ -64,10 +62,16 @@ export function statsChanges(
 }
 
 function newPauses(
-  { newestPauseMs }: State,
+  { stats, newestPauseMs }: State,
   { pauses = [] }: CmapStats,
 ): readonly SchedulingPause[] {
-  return pauses.filter(({ realtimeMs }) => realtimeMs > newestPauseMs);
+  const known = stats?.pauses?.map(({ realtimeMs }) => realtimeMs);
+  // The clock can be set back, so the time decides only at the first read.
+  return pauses.filter(({ realtimeMs }) =>
+    known === undefined
+      ? realtimeMs > newestPauseMs
+      : !known.includes(realtimeMs),
+  );
 }
 
 function wasCleared(before: KnetLink, link: KnetLink): boolean {

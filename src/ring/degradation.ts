@@ -50,6 +50,8 @@ export interface JudgedLink {
 export const LOSS_WINDOW_MS = 300_000;
 /** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
 const LOSS_RATIO = 0.01;
+/** With a long token timeout, a single ping is more than that. */
+const FEW_PINGS = 3;
 /** One short outage shows in up to two reads. */
 const SEPARATE_READS = 3;
 /** Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster is not slow. */
@@ -148,7 +150,9 @@ export function judgeLinks(
 
 function isLossy(loss: Loss): boolean {
   return (
-    loss.lossyReads >= SEPARATE_READS && (lossRatio(loss) ?? 0) >= LOSS_RATIO
+    loss.lost >= FEW_PINGS &&
+    loss.lossyReads >= SEPARATE_READS &&
+    (lossRatio(loss) ?? 0) >= LOSS_RATIO
   );
 }
 

@@ -100,13 +100,14 @@ export function followLink(
   };
 }
 
-/** A single missing answer may still be under way, and counts as no loss. */
+/** A single missing answer may still be under way, and counts as no loss. `lossyReads` covers all ten minutes. */
 export function lossWithin(
   quality: LinkQuality,
   windowMs: number,
   now: Instant,
 ): Loss {
-  const { sent, lost, lossyReads } = sum(periodsWithin(quality, windowMs, now));
+  const { sent, lost } = sum(periodsWithin(quality, windowMs, now));
+  const { lossyReads } = sum(quality.periods);
   return { sent, lost: lost > 1 ? lost : 0, lossyReads };
 }
 

@@ -6,47 +6,52 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
 import { sections } from "../../src/metrics/metrics.ts";
+import { needs } from "../needs.ts";
 import { assertRuleTests } from "./promtool.ts";
-import { RULES, rules } from "./shipped.ts";
+import { groups, RULES, rules } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
 const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 
 const alerts = rules.filter((rule) => rule.alert !== undefined);
 
-test("promtool accepts the rules and their tests", () => {
+test("promtool accepts the rules and their tests", needs("prometheus"), () => {
   run("promtool", "check", "rules", "--lint-fatal", RULES);
   run("promtool", "test", "rules", RULE_TESTS);
 });
 
 // Not in rules.test.yml, where eight hours of evaluations every 15 s would take most of the time.
-test("a cluster that is off or cut off still pages after 8 hours, and a removed one does not", () => {
-  const cluster = (name: string, up: string, exporter: string) => [
-    { series: `up{instance="${name}"}`, values: up },
-    {
-      series: `votequorum_up{instance="${name}",cluster_name="${name}"}`,
-      values: exporter,
-    },
-  ];
-  const input_series = [
-    ...cluster("off", "1 0x120", "1 stale"),
-    ...cluster("cut", "1x120", "1x120"),
-    { series: 'votequorum_quorate{cluster_name="cut"}', values: "1 0x120" },
-    ...cluster("removed", "1 stale", "1 stale"),
-  ];
-  const firing = {
-    expr: 'count by (cluster_name) (ALERTS{alertname="CorosyncClusterDown",alertstate="firing"})',
-    eval_time: "8h",
-    exp_samples: ["off", "cut"].map((name) => ({
-      labels: `{cluster_name="${name}"}`,
-      value: 1,
-    })),
-  };
-  assertRuleTests(
-    [{ interval: "4m", input_series, promql_expr_test: [firing] }],
-    "4m",
-  );
-});
+test(
+  "a cluster that is off or cut off still pages after 8 hours, and a removed one does not",
+  needs("prometheus"),
+  () => {
+    const cluster = (name: string, up: string, exporter: string) => [
+      { series: `up{instance="${name}"}`, values: up },
+      {
+        series: `votequorum_up{instance="${name}",cluster_name="${name}"}`,
+        values: exporter,
+      },
+    ];
+    const input_series = [
+      ...cluster("off", "1 0x120", "1 stale"),
+      ...cluster("cut", "1x120", "1x120"),
+      { series: 'votequorum_quorate{cluster_name="cut"}', values: "1 0x120" },
+      ...cluster("removed", "1 stale", "1 stale"),
+    ];
+    const firing = {
+      expr: 'count by (cluster_name) (ALERTS{alertname="CorosyncClusterDown",alertstate="firing"})',
+      eval_time: "8h",
+      exp_samples: ["off", "cut"].map((name) => ({
+        labels: `{cluster_name="${name}"}`,
+        value: 1,
+      })),
+    };
+    assertRuleTests(
+      [{ interval: "4m", input_series, promql_expr_test: [firing] }],
+      "4m",
+    );
+  },
+);
 
 const EXAMPLE = "alerts/alertmanager.example.yml";
 
@@ -79,30 +84,38 @@ function merged(): string {
   });
 }
 
-test("critical alerts page and all others are tickets, also after the example was merged into another configuration", () => {
-  const folder = mkdtempSync(join(tmpdir(), "routes-"));
-  const config = join(folder, "alertmanager.yml");
-  // JSON is YAML.
-  for (const text of [readFileSync(EXAMPLE, "utf8"), merged()]) {
-    writeFileSync(config, text);
-    run("amtool", "check-config", config);
-    const receiver = (alertname: string, severity: string) =>
-      run(
-        ...(["amtool", "config", "routes", "test"] as const),
-        `--config.file=${config}`,
-        `alertname=${alertname}`,
-        `severity=${severity}`,
-      ).trim();
-    assert.equal(receiver("CorosyncQuorumLost", "critical"), "pager");
-    assert.equal(receiver("CorosyncNodeReset", "warning"), "tickets");
-    assert.equal(receiver("VotequorumExporterDown", "warning"), "tickets");
-    assert.equal(receiver("CorosyncPeerVanished", "warning"), "tickets");
-    assert.equal(receiver("VotequorumWebhookFailing", "warning"), "tickets");
-    assert.equal(receiver("CorosyncTestAlert", "critical"), "pager");
-    const notDelivered = receiver("VotequorumAlertsNotDelivered", "warning");
-    assert.equal(notDelivered, "tickets");
-  }
-  rmSync(folder, { recursive: true });
+test(
+  "critical alerts page and all others are tickets, also after the example was merged into another configuration",
+  needs("prometheus"),
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), "routes-"));
+    const config = join(folder, "alertmanager.yml");
+    // JSON is YAML.
+    for (const text of [readFileSync(EXAMPLE, "utf8"), merged()]) {
+      writeFileSync(config, text);
+      run("amtool", "check-config", config);
+      const receiver = (alertname: string, severity: string) =>
+        run(
+          ...(["amtool", "config", "routes", "test"] as const),
+          `--config.file=${config}`,
+          `alertname=${alertname}`,
+          `severity=${severity}`,
+        ).trim();
+      assert.equal(receiver("CorosyncQuorumLost", "critical"), "pager");
+      assert.equal(receiver("CorosyncNodeReset", "warning"), "tickets");
+      assert.equal(receiver("VotequorumExporterDown", "warning"), "tickets");
+      assert.equal(receiver("CorosyncPeerVanished", "warning"), "tickets");
+      assert.equal(receiver("VotequorumWebhookFailing", "warning"), "tickets");
+      assert.equal(receiver("CorosyncTestAlert", "critical"), "pager");
+      const notDelivered = receiver("VotequorumAlertsNotDelivered", "warning");
+      assert.equal(notDelivered, "tickets");
+    }
+    rmSync(folder, { recursive: true });
+  },
+);
+
+test("no group has more rules than Mimir accepts by default", () => {
+  for (const group of groups) assert.ok(group.rules.length <= 20);
 });
 
 test("rules use existing metrics", () => {

@@ -12,7 +12,7 @@ const ruleSchema = v.object({
 
 export const RULES = "alerts/votequorum.rules.yml";
 
-const { groups } = v.parse(
+export const { groups } = v.parse(
   v.object({ groups: v.array(v.object({ rules: v.array(ruleSchema) })) }),
   parse(readFileSync(RULES, "utf8")),
 );

@@ -10,7 +10,7 @@ test("a node that is cut off does not call the others down; doctor fails there, 
   await startExporters(cluster);
   const [cutOff, other] = [cluster.node(1), cluster.node(2)];
   await says(cutOff, "status --cluster", /^VOTEQUORUM OK: 3 nodes agree.* 0$/);
-  await says(other, "doctor", / later There is only one link .* 0$/);
+  await says(other, "doctor", / WARN There is only one link .* 0$/);
 
   await cutOff.cut();
   await says(

@@ -204,6 +204,6 @@ test("doctor and status --cluster say why a peer cannot be queried, and doctor f
   assert.match(admitted.text, /^ok +The commands can query pve2$/m);
   assert.match(
     admitted.text,
-    /^later Cannot query pve3, pve4 and pve5: connection refused on port/m,
+    /^WARN {2}Cannot query pve3, pve4 and pve5: connection refused on port/m,
   );
 });

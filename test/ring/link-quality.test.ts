@@ -2,94 +2,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
-import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import { current } from "../../src/quorum/current.ts";
 import { ringFindings } from "../../src/health/ring-findings.ts";
 import type { State } from "../../src/quorum/state.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
-import {
-  at,
-  cmap,
-  healthy,
-  membership,
-  poll,
-  run,
-  tokenAway,
-} from "../quorum/events.ts";
-
-/** The link to node 2 for a while, with one ping and 20 messages a second. */
-interface Phase {
-  readonly seconds: number;
-  readonly roundTripMs?: number;
-  /** Every this many pings, one is lost. With 1, the link is down. */
-  readonly losesEvery?: number;
-  readonly mtuBytes?: number;
-  readonly retransmitsPerSecond?: number;
-  readonly members?: readonly number[];
-  /** The statistics are cleared at its start. */
-  readonly isCleared?: boolean;
-}
+import { at, cmap, healthy, run, tokenAway } from "../quorum/events.ts";
+import { type Phase, traceOf } from "./trace.ts";
 
 /** Long enough for knet's average to become as slow as it gets. */
 const WARM: Phase = { seconds: 2100 };
 const CUT = { losesEvery: 1 };
-const cleared = {
-  sent: 0,
-  answered: 0,
-  latencySamples: 0,
-  microseconds: 0,
-  retransmits: 0,
-  upCount: 0,
-};
 
 function play(...phases: readonly Phase[]): State {
-  const events: CorosyncEvent[] = [];
-  let knet = { ...cleared, upCount: 1 };
-  let ms = 5000;
-  for (const phase of phases) {
-    const {
-      roundTripMs = 0.2,
-      losesEvery = Infinity,
-      members = [1, 2, 3],
-    } = phase;
-    if (phase.isCleared === true) knet = { ...cleared };
-    events.push(...membership(ms, members));
-    for (let second = 0; second < phase.seconds; second += 1) {
-      ms += 1000;
-      knet.sent += 1;
-      knet.retransmits += phase.retransmitsPerSecond ?? 0;
-      if (knet.sent % losesEvery !== 0) {
-        knet.answered += 1;
-        knet.latencySamples = Math.min(knet.latencySamples + 1, 2048);
-        knet.microseconds += Math.floor(
-          (roundTripMs * 1e3 - knet.microseconds) / knet.latencySamples,
-        );
-      }
-      if (ms % 5000 === 0)
-        events.push(poll(ms, members), read(ms, knet, phase));
-    }
-  }
-  return run(events, healthy).state;
-}
-
-function read(
-  ms: number,
-  knet: typeof cleared,
-  { losesEvery, mtuBytes = 1446 }: Phase,
-): CorosyncEvent {
-  const { sent, answered, latencySamples, upCount, retransmits } = knet;
-  const connected = losesEvery !== 1;
-  const { stats, ...event } = cmap(ms, {
-    connected,
-    upCount,
-    latencySamples,
-    latencySeconds: connected ? knet.microseconds / 1e6 : undefined,
-    mtuBytes: connected ? mtuBytes : undefined,
-    pings: { sent, answered },
-  });
-  assert.ok(stats !== undefined);
-  const totem = { ...stats.totem, retransmits, messagesReceived: 20 * sent };
-  return { ...event, stats: { ...stats, totem } };
+  return run(traceOf(phases), healthy).state;
 }
 
 function said(state: State): string {
@@ -130,7 +55,7 @@ function signsAtLoss(state: State): readonly string[] {
   );
 }
 
-test("lost pings are counted and named until ten minutes after the repair", async () => {
+test("lost pings are counted and named until five minutes after the repair", async () => {
   const lossy = { seconds: 310, losesEvery: 10 };
   assert.equal(await lostPings(play(lossy)), 30);
   assert.equal(
@@ -141,7 +66,7 @@ test("lost pings are counted and named until ten minutes after the repair", asyn
     said(play({ seconds: 610, losesEvery: 50 })),
     "Link 0 to node2 lost 2% of its recent pings.",
   );
-  assert.equal(said(play(lossy, { seconds: 600 })), "");
+  assert.equal(said(play(lossy, { seconds: 300 })), "");
 });
 
 test("a node that crashes and a link that is down for long lose no pings", async () => {
