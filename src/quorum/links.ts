@@ -17,7 +17,9 @@ import type { State } from "./state.ts";
 export function applyStats(state: State, stats: CmapStats, at: Instant): State {
   const pauses = newPauses(state, stats);
   return {
-    ...(stats.areLinksReused ? state : applyLinks(state, stats.links, at)),
+    ...(stats.areLinksReused && state.stats !== undefined
+      ? state
+      : applyLinks(state, stats.links, at)),
     stats,
     statsAt: at,
     traffic: followTraffic(state, stats, at),

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { namedNodes } from "../../src/api/node-names.ts";
 import { okToStop, stopAnswers } from "../../src/cluster/ok-to-stop.ts";
+import { statusIn } from "../health/situations.ts";
 import { type Seen, statusOf } from "./statuses.ts";
 
 const noCorosync: Seen = {
@@ -113,6 +114,30 @@ test("an overdue token on any node rules out a yes, and leaves a no", () => {
     );
     assert.match(ask("1", { size: 2 }, late), /^no:/);
   }
+});
+
+test("messages that never get through rule out a yes; some loss does not", () => {
+  const answer = (resentShare: number) => {
+    const { findings } = statusIn({
+      totem: (seconds) => ({
+        retransmits: resentShare * 100 * seconds,
+        messagesReceived: 100 * seconds,
+      }),
+    });
+    return ask("1", {}, { 2: { status: { findings } } });
+  };
+  assert.match(answer(0.9), /^unknown: messages are not getting through.* #2/);
+  assert.match(answer(0.1), /^yes:/);
+});
+
+test("a critical finding of a newer version rules out a yes", () => {
+  const findings = [
+    { code: "new", severity: "critical", message: "It is new.", nextSteps: [] },
+  ] as const;
+  assert.match(
+    ask("1", {}, { 2: { status: { findings } } }),
+    /^unknown: .*It is new/,
+  );
 });
 
 test("what this node alone knows to be a no is a no, whoever is unreachable", () => {

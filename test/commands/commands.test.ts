@@ -4,11 +4,13 @@ import { test, type TestContext } from "node:test";
 import { hashSync } from "bcryptjs";
 import type { Command } from "../../src/commands/command.ts";
 import { command as doctor } from "../../src/commands/doctor.ts";
+import { command as okToStop } from "../../src/commands/ok-to-stop.ts";
 import { command as status } from "../../src/commands/status.ts";
 import {
   type Environment,
   readCommandLine,
 } from "../../src/config/command-line.ts";
+import { healthTable } from "../../src/health/table.ts";
 import type { RouteDeps } from "../../src/http/routes.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { assertExample } from "../docs/example.ts";
@@ -126,6 +128,67 @@ test("status --cluster prints what nodes have noticed with their names, and each
     "- On pve1, pve2: two_node is wrong. Remove it.",
     "- On pve3, pve4, pve5: It is odd.",
   ]);
+});
+
+test("a row in the table of health is enough for a finding to show in each command and on the page", async (t) => {
+  const findings = Object.keys(healthTable).map((code) => ({
+    ...findingOf("link-down"),
+    code,
+    message: `[${code}]`,
+  }));
+  const url = await serveCluster(t, [{ ...seenBy(1), findings }]);
+  const outputs = [
+    (await run(status, {}, url)).text,
+    (await run(status, {}, "--cluster", url)).text,
+    (await run(doctor, {}, url)).text,
+    await (await fetch(url.replace("--url=", ""))).text(),
+  ];
+  for (const text of outputs)
+    assert.deepEqual(
+      findings.filter(({ message }) => !text.includes(message)),
+      [],
+    );
+});
+
+test("nodes that answer are not suspected to be down, and the firewall is named once", async (t) => {
+  const findings = (["node-missing", "never-joined"] as const).map((code) => ({
+    ...findingOf(code, "info"),
+    message: "Unplugged?",
+  }));
+  const url = await serveCluster(
+    t,
+    NODE_IDS.map((id) => ({
+      ...seenBy(id, id < 3 ? [1, 2] : [3, 4, 5]),
+      findings,
+    })),
+  );
+  assert.match((await run(status, {}, url)).text, /Unplugged/);
+  for (const { text } of [
+    await run(status, {}, "--cluster", url),
+    await run(doctor, {}, url),
+  ]) {
+    assert.doesNotMatch(text, /Unplugged/);
+    assert.match(text, /2 partitions/);
+    assert.equal(text.match(/firewall/g)?.length, 1);
+  }
+});
+
+test("a yes of ok-to-stop shows the warnings of status, whichever node has them", async (t) => {
+  const findings = [
+    { ...findingOf("link-loss"), message: "Link 0 loses pings." },
+    findingOf("qdevice-needed", "info"),
+  ];
+  const quorum = { "quorum.provider": "corosync_votequorum" };
+  const url = await serveCluster(
+    t,
+    NODE_IDS.map((id) => ({
+      ...withConfig(seenBy(id), { quorum }),
+      findings: id === 4 ? findings : [],
+    })),
+  );
+  const { exitCode, lines } = await run(okToStop, {}, url);
+  assert.equal(exitCode, 0);
+  assert.deepEqual(lines.slice(1), ["On pve4: Link 0 loses pings."]);
 });
 
 test("status --cluster --json has each node's status as received, or its error", async (t) => {

@@ -5,9 +5,12 @@ import { healthOf } from "../../src/api/health.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { compareViews } from "../../src/cluster/compare-views.ts";
 import { checkQuorum } from "../../src/doctor/exporter.ts";
+import { upgradeStatus } from "../../src/api/upgrade-status.ts";
+import { severities } from "../../src/health/finding.ts";
 import { flagBits } from "../../src/quorum/flags.ts";
 import { verdictOf } from "../../src/web/verdict.ts";
 import { disconnected, nodelist, poll, tokenAway } from "../quorum/events.ts";
+import { findingOf } from "../doctor/views.ts";
 import { END_MS, type Situation, statusIn } from "./situations.ts";
 
 interface Case extends Situation {
@@ -121,6 +124,84 @@ for (const [name, { results, ...situation }] of Object.entries(cases)) {
     assert.equal(resultsOf(statusIn(situation)), results);
   });
 }
+
+test("the status of each older version gives the results of this one, as far as it has the facts", () => {
+  const addedCodes = [
+    "no-quorum",
+    "quorum-at-risk",
+    "no-margin",
+    "node-missing",
+    "link-down",
+  ];
+  for (const [name, { results, ...situation }] of Object.entries(cases)) {
+    const status = statusIn(situation);
+    assert.deepEqual(upgradeStatus(status), status, name);
+    const { findings, ...first } = status;
+    const second = {
+      ...first,
+      findings: findings.filter(({ code }) => !addedCodes.includes(code)),
+    };
+    assert.equal(resultsOf(upgradeStatus(second)), results, name);
+    if (/missing|no quorum|device|reload|unreachable|dead/.test(name))
+      assert.equal(resultsOf(upgradeStatus(first)), results, name);
+  }
+  const note = findingOf("node-missing", "info");
+  assert.equal(
+    healthOf(
+      upgradeStatus({ ...statusIn({ missing: [5] }), findings: [note] }),
+    ),
+    "WARNING",
+  );
+});
+
+test("a finding of a newer version counts by its severity", () => {
+  for (const code of ["ring-on-fire", "constructor"]) {
+    const results = severities.map((severity) =>
+      resultsOf({
+        ...statusIn({}),
+        findings: [{ code, severity, message: "It is new.", nextSteps: [] }],
+      }),
+    );
+    assert.deepEqual(results, [
+      "CRITICAL CRITICAL failed bad",
+      "WARNING WARNING warning warning",
+      "OK OK warning good",
+    ]);
+  }
+});
+
+test("quorum is at risk only where the alert says so: without margin, and with two voters missing", () => {
+  const isAtRisk = (situation: Situation) =>
+    verdictOf(statusIn(situation)).headline.includes("at risk");
+  assert.ok(isAtRisk({ missing: [4, 5] }));
+  assert.ok(isAtRisk({ size: 3, missing: [3], config: { hasQdevice: true } }));
+  assert.ok(!isAtRisk({ size: 3, missing: [3] }));
+  assert.ok(!isAtRisk({ size: 7, missing: [6, 7] }));
+});
+
+test("a dead redundant link is named, but not the links of a node that is off", () => {
+  const { findings } = statusIn({
+    missing: [5],
+    link: (link) => ({ connected: link === 0 }),
+  });
+  assert.deepEqual(
+    findings.map(({ message }) => message),
+    [
+      "node5 is missing.",
+      "Link 1 to node2 is down, while another link still works.",
+    ],
+  );
+});
+
+test("multicast is among the things to check only if the transport uses it", () => {
+  const advised = ["udp", "udpu", "knet"].filter((transport) =>
+    statusIn({
+      ...cases["constant retransmits"],
+      config: { transport },
+    }).findings.some(({ nextSteps }) => nextSteps.join().includes("multicast")),
+  );
+  assert.deepEqual(advised, ["udp"]);
+});
 
 /** All members see the same, and the other nodes do not answer. */
 function resultsOf(status: StatusDocument): string {

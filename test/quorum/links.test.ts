@@ -65,4 +65,6 @@ test("a scheduling pause is counted once, and not if it was before the start", (
     reading(12_000, 11_000, 9000, 1500),
   ];
   assert.equal(run(events, healthy).state.pauseCount, 3);
+  const afterClockStep = reading(17_000, -3_600_000, 11_000, 9000, 1500);
+  assert.equal(run([...events, afterClockStep], healthy).state.pauseCount, 4);
 });
