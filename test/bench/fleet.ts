@@ -23,14 +23,14 @@ const PAST = "build/past.txt";
 const PAGES =
   'prometheus_rule_group_last_duration_seconds{rule_group=~".*;corosync"}[3m]';
 const TICKETS =
-  'prometheus_rule_group_last_duration_seconds{rule_group=~".*;corosync-tickets"}[3m]';
+  'prometheus_rule_group_last_duration_seconds{rule_group=~".*;(corosync-tickets|votequorum-exporter)"}[3m]';
 
 /** Metrics of Prometheus itself. */
 const figures = {
   "rules due every 15 s, median s": `quantile_over_time(0.5, ${PAGES})`,
   "rules due every 15 s, longest s": `max_over_time(${PAGES})`,
-  "rules due every minute, median s": `quantile_over_time(0.5, ${TICKETS})`,
-  "rules due every minute, longest s": `max_over_time(${TICKETS})`,
+  "rules due every minute, median s": `sum(quantile_over_time(0.5, ${TICKETS}))`,
+  "rules due every minute, longest s": `sum(max_over_time(${TICKETS}))`,
   "failed evaluations": "sum(prometheus_rule_evaluation_failures_total)",
   "samples per second": "rate(prometheus_tsdb_head_samples_appended_total[3m])",
   "series in memory": "prometheus_tsdb_head_series",

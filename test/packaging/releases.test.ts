@@ -18,6 +18,10 @@ const releases = [
     commit: "4376adc",
     commands: ["status", "status --cluster", "ok-to-stop", "why"],
   },
+  {
+    commit: "5f84993",
+    commands: ["status", "status --cluster", "ok-to-stop", "why"],
+  },
 ];
 
 /** They differ between two processes of the same version as well. */
