@@ -26,7 +26,9 @@ const bytesAsText = v.pipe(
 );
 const safeText = v.pipe(
   v.union([v.string(), bytesAsText]),
-  v.transform((text) => printable(text.trim().slice(0, MAX_MESSAGE_LENGTH))),
+  // Drivers append dumps of their registers.
+  v.transform((text) => text.trim().replace(/\n.*/s, "")),
+  v.transform((line) => printable(line.slice(0, MAX_MESSAGE_LENGTH))),
 );
 const lineSchema = v.pipe(
   v.string(),

@@ -2,11 +2,11 @@
 import { printable } from "../text.ts";
 import { ringInterfaces } from "./interfaces.ts";
 import { readSystemLog, type SystemLog } from "./journalctl.ts";
-import { carrierLosses, oomKills } from "./kernel.ts";
+import { interfaceFailures, oomKills } from "./kernel.ts";
 import { pacemakerFencing } from "./pacemaker.ts";
 import { type RunTool, toolRunner } from "../subprocess.ts";
 import type { Evidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
-import { proxmoxFencing, sbdFencing } from "./watchdog.ts";
+import { ownFencing, proxmoxAcknowledgements } from "./watchdog.ts";
 
 const TIMEOUT_MS = 5000;
 const MAX_NODES_TO_ASK = 3;
@@ -35,10 +35,10 @@ export async function readEvidence(
   const { entries } = log;
   const evidence = [
     ...affected.flatMap((node) => pacemakerFencing(entries, node, local)),
-    ...sbdFencing(entries, local),
-    ...proxmoxFencing(entries, local),
+    ...affected.flatMap((node) => proxmoxAcknowledgements(entries, node)),
+    ...ownFencing(entries, local, query),
     ...oomKills(entries, local),
-    ...carrierLosses(entries, local, interfaces),
+    ...interfaceFailures(entries, local, interfaces),
   ]
     .filter(({ nodeId }) => query.affectedNodeIds.includes(nodeId))
     .sort((a, b) => a.timeMs - b.timeMs);

@@ -10,6 +10,7 @@ const DAEMONS = [
   "pacemaker-schedulerd",
   "sbd",
   "watchdog-mux",
+  "pve-ha-crm",
 ];
 /** Some of Pacemaker's daemons run as this user. */
 const PACEMAKER_USER = "hacluster";

@@ -1,5 +1,11 @@
 // What the kernel of this node logged about corosync and its network.
-import { type Entry, type EntryKind, findAll, quote } from "./entry.ts";
+import {
+  type Entry,
+  type EntryKind,
+  findAll,
+  type Match,
+  quote,
+} from "./entry.ts";
 import type { Evidence, LogNode } from "./types.ts";
 
 // Any user can name a process corosync, hence the UID.
@@ -8,16 +14,23 @@ const COROSYNC_OOM_KILLED: EntryKind = {
   pattern:
     /^(?:Memory cgroup out|Out) of memory[^:]*: Killed process \d+ \(corosync\) total-vm:.* UID:0\b/,
 };
-// Driver, bus address and interface come first. igb repeats driver and interface.
-const LINK_DOWN: EntryKind = {
-  identifier: "kernel",
-  pattern:
-    /^[\w-]+:? (?:\S+ )??(?<device>[^\s:]+):? (?:igb: \S+ )?(?:NIC )?Link (?:is )?[Dd]own$/,
-};
-const BOND_DOWN: EntryKind = {
-  identifier: "kernel",
-  pattern: /^(?<device>[^\s:]+): now running without any active interface!/,
-};
+const CARRIER_LOST: readonly EntryKind[] = [
+  // igb repeats driver and interface, and bnx2 names the medium.
+  fromDriver(
+    /(?:igb: \S+ )?(?:NIC (?:(?:Remote )?Copper |SerDes )?)?Link (?:is )?Down/,
+  ),
+  fromDriver(/carrier off/),
+  fromDriver(/atlantic: link change old [1-9]\d* new 0/),
+  {
+    identifier: "kernel",
+    pattern: /^\[qede_\w+:\d+\((?<device>[^\s)]+)\)\]Link is down$/,
+  },
+  {
+    identifier: "kernel",
+    pattern: /^(?<device>[^\s:]+): now running without any active interface!/,
+  },
+];
+const CARD_HUNG = fromDriver(/Detected (?:Hardware|Tx) Unit Hang:? ?/);
 
 /** Some drivers report a link as down while they bring it up. */
 const BOOTING_MS = 120_000;
@@ -38,26 +51,47 @@ export function oomKills(
   }));
 }
 
-export function carrierLosses(
+export function interfaceFailures(
   entries: readonly Entry[],
   local: LogNode,
   ringInterfaces: readonly string[],
 ): readonly Evidence[] {
-  const losses = [LINK_DOWN, BOND_DOWN]
-    .flatMap((kind) => findAll(entries, kind))
-    .filter(({ uptimeMs }) => uptimeMs > BOOTING_MS);
-  return ringInterfaces.flatMap((device) =>
-    firstOfEachBurst(
-      losses.filter(({ fields }) => fields["device"] === device),
-    ).map((entry) => ({
-      kind: "carrier-lost",
-      nodeId: local.nodeId,
-      timeMs: entry.timeMs,
-      isCause: true,
-      message: `${local.name} lost carrier on ${device}, which corosync uses.`,
-      quotes: [quote(entry)],
-    })),
+  const losses = CARRIER_LOST.flatMap((kind) => findAll(entries, kind)).filter(
+    ({ uptimeMs }) => uptimeMs > BOOTING_MS,
   );
+  const hangs = findAll(entries, CARD_HUNG);
+  return ringInterfaces.flatMap((device) => {
+    const report = (matches: readonly Match[], message: string) =>
+      firstOfEachBurst(
+        matches.filter(({ fields }) => fields["device"] === device),
+      ).map((entry): Evidence => ({
+        kind: "carrier-lost",
+        nodeId: local.nodeId,
+        timeMs: entry.timeMs,
+        isCause: true,
+        message,
+        quotes: [quote(entry)],
+      }));
+    return [
+      ...report(
+        losses,
+        `${local.name} lost carrier on ${device}, which corosync uses.`,
+      ),
+      ...report(
+        hangs,
+        `The network card ${device} of ${local.name}, which corosync uses, hung.`,
+      ),
+    ];
+  });
+}
+
+/** Driver, bus address and interface come before the text. Each driver has its own capitals. */
+function fromDriver(text: RegExp): EntryKind {
+  const prefix = /^[\w-]+:? (?:\S+ )??(?<device>[^\s:]+):? /;
+  return {
+    identifier: "kernel",
+    pattern: new RegExp(`${prefix.source}${text.source}$`, "i"),
+  };
 }
 
 /** A bad cable can cause thousands of entries. */

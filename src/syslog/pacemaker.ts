@@ -1,5 +1,4 @@
 // Who fenced a node, and why. Every survivor logs the result, but only the DC logs the reason.
-import { isIP } from "node:net";
 import {
   type Entry,
   type EntryKind,
@@ -7,6 +6,7 @@ import {
   type Match,
   quote,
 } from "./entry.ts";
+import { isNameOf } from "./node-name.ts";
 import type { Evidence, LogNode } from "./types.ts";
 
 // Not matched: failures, unfencing ('on'), duplicates ("(merged)") and manual confirmations ("by a human").
@@ -161,22 +161,4 @@ function fencedButRunning(
       reasonOn: executor,
     };
   });
-}
-
-/** Pacemaker calls a node without a name by its ring address or its host name, with or without the domain. */
-function isNameOf(node: LogNode, logged = ""): boolean {
-  const wanted = logged.toLowerCase();
-  return [node.name, node.hostname, ...node.addresses]
-    .filter((name) => name !== undefined)
-    .map((name) => name.toLowerCase())
-    .some(
-      (name) =>
-        name === wanted ||
-        withoutDomain(name) === wanted ||
-        name === withoutDomain(wanted),
-    );
-}
-
-function withoutDomain(name: string): string {
-  return isIP(name) === 0 ? name.replace(/\..*/, "") : name;
 }

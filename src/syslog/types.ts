@@ -20,9 +20,12 @@ export interface EvidenceQuery extends TimeRange {
   readonly nodes: readonly LogNode[];
   /** The nodes whose failure is to be explained. */
   readonly affectedNodeIds: readonly number[];
+  /** Whether this host went down without a clean shutdown in that time. */
+  readonly wasReset?: boolean;
 }
 
 export interface Evidence {
+  /** A network card that hangs counts as a lost carrier. */
   readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
   /** The node that it happened to. */
   readonly nodeId: number;

@@ -1,6 +1,7 @@
-// A node that reset itself, through SBD or the watchdog of Proxmox VE. Only that node logs it.
+// A node that reset itself, through SBD or the watchdog of Proxmox VE.
 import { type Entry, type EntryKind, findAll, quote } from "./entry.ts";
-import type { Evidence, LogNode } from "./types.ts";
+import { isNameOf } from "./node-name.ts";
+import type { Evidence, EvidenceQuery, LogNode } from "./types.ts";
 
 // sbd starts its entries with the servant if there is one, the level and the function.
 const SBD_COMMAND: EntryKind = {
@@ -17,11 +18,98 @@ const PROXMOX_WATCHDOG_EXPIRED: EntryKind = {
   pattern:
     /^client (?:\(PID \d+\) )?watchdog expired - disable watchdog updates/,
 };
+const PROXMOX_WATCHDOG_ABANDONED: EntryKind = {
+  identifier: "watchdog-mux",
+  pattern:
+    /^client (?:\(PID \d+\) )?did not stop watchdog - disable watchdog updates/,
+};
+const PROXMOX_FENCING_ACKNOWLEDGED: EntryKind = {
+  identifier: "pve-ha-crm",
+  pattern:
+    /^fencing: acknowledged - got agent lock for node '(?<victim>[^']+)'/,
+};
+
+/** Matches a warning about a `subject`, or with `recovered` its end. */
+interface Warning extends EntryKind {
+  readonly text: string;
+}
+
+const WARNINGS: readonly Warning[] = [
+  {
+    identifier: "sbd",
+    pattern:
+      /^(?:\S+: +)*Servant (?<subject>\S+) is (?:outdated|(?<recovered>healthy)) /,
+    text: "by SBD: one of its health checks was failing",
+  },
+  {
+    identifier: "watchdog-mux",
+    pattern:
+      /^client (?<subject>\(PID \d+\) )?watchdog (?:is about to expire|(?<recovered>was updated before expiring))/,
+    text: "by the HA watchdog of Proxmox VE: it was about to expire",
+  },
+];
 
 /** sbd obeys a command at once. A reset that comes later than this has another reason. */
 const SBD_OBEYS_WITHIN_MS = 10_000;
 
-export function sbdFencing(
+/** Only the node itself logs this. */
+export function ownFencing(
+  entries: readonly Entry[],
+  local: LogNode,
+  { wasReset, fromMs }: EvidenceQuery,
+): readonly Evidence[] {
+  const certain = [
+    ...sbdFencing(entries, local),
+    ...proxmoxFencing(entries, local),
+  ];
+  if (certain.length > 0 || wasReset !== true) return certain;
+  // The last entry before a reset seldom reaches the disk. A warning some seconds earlier may.
+  const beforeReset = entries.filter(
+    ({ timeMs, uptimeMs }) => timeMs - uptimeMs < fromMs,
+  );
+  return WARNINGS.flatMap((warning) =>
+    standingWarning(beforeReset, warning, local),
+  );
+}
+
+/** Only the HA master logs this, once the lock of the node has expired. It does not know what happened to the node. */
+export function proxmoxAcknowledgements(
+  entries: readonly Entry[],
+  victim: LogNode,
+): readonly Evidence[] {
+  return findAll(entries, PROXMOX_FENCING_ACKNOWLEDGED)
+    .filter(({ fields }) => isNameOf(victim, fields["victim"]))
+    .map((entry) => ({
+      kind: "fenced",
+      nodeId: victim.nodeId,
+      timeMs: entry.timeMs,
+      isCause: false,
+      message: `The HA manager of Proxmox VE declared ${victim.name} fenced.`,
+      quotes: [quote(entry)],
+    }));
+}
+
+function standingWarning(
+  entries: readonly Entry[],
+  warning: Warning,
+  local: LogNode,
+): readonly Evidence[] {
+  const latest = new Map(
+    findAll(entries, warning).map((match) => [match.fields["subject"], match]),
+  );
+  return [...latest.values()]
+    .filter(({ fields }) => fields["recovered"] === undefined)
+    .map((entry) => ({
+      kind: "watchdog",
+      nodeId: local.nodeId,
+      timeMs: entry.timeMs,
+      isCause: false,
+      message: `${local.name} was reset, probably ${warning.text}.`,
+      quotes: [quote(entry)],
+    }));
+}
+
+function sbdFencing(
   entries: readonly Entry[],
   local: LogNode,
 ): readonly Evidence[] {
@@ -46,13 +134,22 @@ export function sbdFencing(
   return [...fencings, ...ownResets];
 }
 
-export function proxmoxFencing(
+function proxmoxFencing(
   entries: readonly Entry[],
   local: LogNode,
 ): readonly Evidence[] {
-  return findAll(entries, PROXMOX_WATCHDOG_EXPIRED).map((entry) =>
-    selfFencing(entry, local, "the HA watchdog of Proxmox VE expired"),
-  );
+  return [
+    ...findAll(entries, PROXMOX_WATCHDOG_EXPIRED).map((entry) =>
+      selfFencing(entry, local, "the HA watchdog of Proxmox VE expired"),
+    ),
+    ...findAll(entries, PROXMOX_WATCHDOG_ABANDONED).map((entry) =>
+      selfFencing(
+        entry,
+        local,
+        "an HA service of Proxmox VE exited without stopping its watchdog",
+      ),
+    ),
+  ];
 }
 
 function follows(entry: Entry, command: Entry | undefined): boolean {
