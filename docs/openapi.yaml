@@ -962,6 +962,9 @@ components:
               description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: corosync-back
+            hadCrashed:
+              type: boolean
+              description: "After an exit: whether it left its PID file behind. Missing if not known"
           required:
             - id
             - time

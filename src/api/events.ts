@@ -125,7 +125,14 @@ export const eventSchemas: EventSchemas = {
     call: described("The C function that failed", v.string()),
     code: described("Such as CS_ERR_LIBRARY or TIMEOUT", v.string()),
   }),
-  "corosync-back": event("corosync-back", {}),
+  "corosync-back": event("corosync-back", {
+    hadCrashed: v.exactOptional(
+      described(
+        "After an exit: whether it left its PID file behind. Missing if not known",
+        v.boolean(),
+      ),
+    ),
+  }),
   "corosync-paused": event("corosync-paused", {
     seconds: described("How long it got no CPU time, until `time`", amount),
   }),

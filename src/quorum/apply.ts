@@ -7,6 +7,7 @@ import { type ClusterConfig, totemSettings } from "../cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
+import { followExit } from "./exit.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { followChange } from "./member-change.ts";
 import { nodeName } from "./names.ts";
@@ -67,7 +68,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         isGathering: false,
       };
     case "poll":
-      return applyPoll(state, event.nodes, at);
+      return { ...applyPoll(state, event.nodes, at), exit: undefined };
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {
@@ -79,6 +80,11 @@ function applyEvent(state: State, event: CorosyncEvent): State {
       return {
         ...state,
         isLost,
+        exit: followExit(
+          state.exit,
+          event,
+          ["answering", "timeout"].includes(state.connection.kind),
+        ),
         // All links are down when corosync starts, which is not a failure.
         stats: undefined,
         token: unseenToken,
@@ -175,7 +181,18 @@ function connectionChanges(
   { isLost, connection }: State,
   at: Instant,
 ): readonly Change[] {
-  if (!isLost) return before.isLost ? [{ kind: "corosync-back", at }] : [];
+  if (!isLost) {
+    const hadCrashed = before.exit?.hasCrashed;
+    return before.isLost
+      ? [
+          {
+            kind: "corosync-back",
+            at,
+            ...(hadCrashed !== undefined && { hadCrashed }),
+          },
+        ]
+      : [];
+  }
   const hasHangEnded =
     before.connection.kind === "timeout" && connection.kind === "disconnected";
   if (before.isLost && !hasHangEnded) return [];

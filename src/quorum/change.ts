@@ -28,7 +28,11 @@ export type ChangeFacts =
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & Failure)
-  | { readonly kind: "corosync-back" }
+  | {
+      readonly kind: "corosync-back";
+      /** After an exit: whether it left its PID file behind. Missing if not known. */
+      readonly hadCrashed?: boolean;
+    }
   /** corosync got no CPU time for this long, until `at`. */
   | { readonly kind: "corosync-paused"; readonly seconds: number }
   /** The first start of the exporter in this boot. `since` is the last sign of life in the previous boot. */

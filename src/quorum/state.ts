@@ -1,5 +1,6 @@
 // The state of corosync, and the part of it that survives a restart of the exporter.
 import type { Change } from "./change.ts";
+import type { Exit } from "./exit.ts";
 import { count, type Counters, noCounts } from "./counters.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
@@ -70,6 +71,7 @@ export interface State extends LifeState, StateOptions {
   readonly connection: Connection;
   /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
   readonly isLost: boolean;
+  readonly exit?: Exit | undefined;
   /** Identifies the corosync process. */
   readonly life: string | undefined;
   /** When the last connection to corosync was made. */

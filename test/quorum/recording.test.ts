@@ -6,6 +6,8 @@ import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {
   at,
   cmap,
+  connected,
+  disconnected,
   healthy,
   nodelist,
   poll,
@@ -63,4 +65,25 @@ test("a step of the clock does not change the length of an event", () => {
   } = record({ kind: "token-lost", at: stepped, since: at(6000) }, 1);
   assert.equal(Date.parse(time) - Date.parse(since), 3000);
   assert.equal(monotonicSeconds, 9);
+});
+
+test("the PID file tells a crash from a clean stop, unless it proves neither", () => {
+  /** @param pidFile whether it is there at the exit, and then every 4 s */
+  function hadCrashed(...pidFile: readonly boolean[]): boolean | undefined {
+    const attempts = pidFile.map((hasCrashed, index) => ({
+      ...disconnected(2000 + 4000 * index),
+      hasCrashed,
+    }));
+    const { changes } = run(
+      [...attempts, connected(60_000, "boot/2"), poll(60_000, [1])],
+      healthy,
+    );
+    return changes.find((change) => change.kind === "corosync-back")
+      ?.hadCrashed;
+  }
+  assert.equal(hadCrashed(true, true, true, true), true);
+  assert.equal(hadCrashed(true, false, false, true), false);
+  assert.equal(hadCrashed(true, true), undefined);
+  assert.equal(hadCrashed(false, false, false, true), undefined);
+  assert.equal(hadCrashed(true, true, true, true, false), undefined);
 });
