@@ -77,12 +77,12 @@ export const healthTable = {
     headline: "corosync is bound to loopback",
     runbook: null,
   },
-  "qdevice-not-running": {
+  "qdevice-not-voting": {
     effect: "fault",
     headline: "the quorum device does not vote",
     runbook: "CorosyncQdeviceNotVoting",
   },
-  "qdevice-not-voting": {
+  "qdevice-not-running": {
     effect: "fault",
     headline: "the quorum device does not vote",
     runbook: "CorosyncQdeviceNotVoting",
