@@ -1,16 +1,14 @@
 // Whatever was written against a release keeps working: each is built from its commit and runs beside this checkout.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
 import { test } from "node:test";
 import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
 import { type LaunchOptions, runCommand } from "../../lab/launcher.ts";
 import { startAlertmanager } from "../../lab/monitoring.ts";
-import { run } from "../../lab/process.ts";
 import type { Scrape } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
+import { buildRelease } from "./release.ts";
 
 const releases = [
   { commit: "003fa38", commands: ["status", "status --cluster"] },
@@ -38,7 +36,7 @@ for (const { commit, commands } of releases) {
     `release ${commit} works beside this version, and an upgrade during an incident keeps everything`,
     { skip },
     async () => {
-      const old = { launcher: await build(commit) };
+      const old = { launcher: await buildRelease(commit) };
       await using cluster = await startCluster({ nodes: 3 });
       const [asked, victim] = [cluster.node(1), cluster.node(3)];
       const silent = {
@@ -88,20 +86,6 @@ for (const { commit, commands } of releases) {
       ]);
     },
   );
-}
-
-/** Returns its launcher. */
-async function build(commit: string): Promise<string> {
-  const folder = resolve(`build/releases/${commit}`);
-  if (!existsSync(`${folder}/dist/main.js`)) {
-    await run(`mkdir -p ${folder}
-      git archive ${commit} | tar -x -C ${folder}
-      # The launcher of the first release only works where the package installs it.
-      sed -i 's|/usr/lib/votequorum-exporter|${folder}|; s|/usr/bin/node|node|' ${folder}/packaging/start.sh
-      chmod +x ${folder}/packaging/start.sh
-      sh ${folder}/scripts/bootstrap.sh run`);
-  }
-  return `${folder}/packaging/start.sh`;
 }
 
 async function answersAgree(
