@@ -10,6 +10,11 @@ import type { Instant } from "../instant.ts";
  * this time plus two `group_interval`, Alertmanager is certain to page again.
  */
 export const RESOLVE_AFTER_MS = 30_000;
+/** Incidents with less than this in between are in a row. From the third on, the condition must be gone for this long. */
+const IN_A_ROW_MS = 120_000;
+const FLAPPING_INCIDENTS = 3;
+/** Enough for corosync to start and join. */
+const CONFIRM_WITHIN_MS = 60_000;
 
 export const alertNames = [
   "CorosyncQuorumLost",
@@ -27,6 +32,8 @@ export interface Annotations {
   readonly summary: string;
   readonly description: string;
   readonly runbook_url?: string | undefined;
+  /** The same runbook, served by the node. */
+  readonly local_runbook_url?: string | undefined;
 }
 
 /** What a receiver is told about an alert. */
@@ -64,6 +71,10 @@ export type Phase =
 
 export interface Alert extends Subject {
   readonly phase: Phase;
+  /** As last observed. Unless it is `gone`, an end that has not been delivered yet has to wait. */
+  readonly condition?: Condition;
+  /** Including this one. */
+  readonly incidentsInARow?: number | undefined;
   /** undefined while there is nothing to send, or the names of cluster and node are unknown. */
   readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
   /** When the condition first began in this incident. */
@@ -137,34 +148,50 @@ export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
   }
 }
 
+/** Whether it fires, or has been neither over nor confirmed for longer than a restart explains. */
+export function isWorthTelling(phase: Phase, now: Instant): boolean {
+  return (
+    phase.kind === "firing" ||
+    (phase.kind === "unconfirmed" && hasLasted(phase, CONFIRM_WITHIN_MS, now))
+  );
+}
+
+/** Whether another incident would be in a row with this one. */
+export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
+  return (
+    phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < IN_A_ROW_MS
+  );
+}
+
 /** @param forMs how long it stays pending, like `for` in a Prometheus rule */
 export function nextPhase(
-  { phase, openedAtMs }: Alert,
+  { phase, openedAtMs, incidentsInARow = 1 }: Alert,
   condition: Condition,
   forMs: number,
   now: Instant,
 ): Phase {
   if (condition === "unknown") return phase;
+  const isFlapping = incidentsInARow >= FLAPPING_INCIDENTS;
+  const resolveAfterMs = isFlapping ? IN_A_ROW_MS : RESOLVE_AFTER_MS;
   switch (phase.kind) {
     case "idle":
-      return condition === "gone"
-        ? { kind: "resolved", endsAtMs: openedAtMs }
-        : phase;
+      return condition === "gone" ? resolvedAt(openedAtMs, now) : phase;
     case "pending":
       if (condition !== "present") return { kind: "idle" };
       return hasLasted(phase, forMs, now) ? { kind: "firing" } : phase;
     case "firing":
     case "unconfirmed":
     case "recovering":
-      return nextOpenPhase(phase, condition, now);
+      return nextOpenPhase(phase, condition, resolveAfterMs, now);
     case "resolved":
-      return phase;
+      return resolvedAt(phase.endsAtMs, now);
   }
 }
 
 function nextOpenPhase(
   phase: Phase,
   condition: Exclude<Condition, "unknown">,
+  resolveAfterMs: number,
   now: Instant,
 ): Phase {
   switch (condition) {
@@ -177,10 +204,20 @@ function nextOpenPhase(
     case "gone":
       if (phase.kind !== "recovering")
         return { kind: "recovering", since: now };
-      return hasLasted(phase, RESOLVE_AFTER_MS, now)
-        ? { kind: "resolved", endsAtMs: phase.since.realtimeMs }
+      return hasLasted(phase, resolveAfterMs, now)
+        ? resolvedAt(onPresentClock(phase.since, now), now)
         : phase;
   }
+}
+
+/** After the clock was set back, the end can be in the future, and Alertmanager would keep the alert firing until then. */
+function resolvedAt(ms: number, { realtimeMs }: Instant): Phase {
+  const endsAtMs = ms > realtimeMs ? realtimeMs - RESOLVE_AFTER_MS : ms;
+  return { kind: "resolved", endsAtMs };
+}
+
+function onPresentClock({ monotonicMs }: Instant, now: Instant): number {
+  return Math.round(now.realtimeMs - (now.monotonicMs - monotonicMs));
 }
 
 export function hasLasted(

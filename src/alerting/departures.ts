@@ -1,7 +1,5 @@
-// Tells nodes that vanished from nodes that were stopped. A stopping corosync announces that it leaves, and the token
-// keeps circulating. A node that fails or is cut off takes the token with it.
+// Collects the nodes that vanish in a membership change: those that left with the token lost.
 import type { Change } from "../quorum/change.ts";
-import type { Instant } from "../instant.ts";
 import type { State } from "../quorum/state.ts";
 import type { Peer } from "./alert.ts";
 
@@ -9,10 +7,7 @@ import type { Peer } from "./alert.ts";
 export interface Departures {
   /** `State.life` */
   readonly life: string | undefined;
-  readonly token:
-    | { readonly kind: "circulating" | "lost" }
-    | { readonly kind: "back"; readonly at: Instant };
-  /** The nodes that left after the token was lost, sorted by ID. */
+  /** Sorted by ID. */
   readonly vanished: readonly Peer[];
 }
 
@@ -22,45 +17,24 @@ export interface FollowedDepartures {
   readonly vanished: readonly Peer[];
 }
 
-export const noDepartures: Departures = {
-  life: undefined,
-  token: { kind: "circulating" },
-  vanished: [],
-};
+export const noDepartures: Departures = { life: undefined, vanished: [] };
 
 export function followDepartures(
   before: Departures,
   changes: readonly Change[],
-  { life, sync, connection, polledAt }: State,
+  { life, sync, connection }: State,
 ): FollowedDepartures {
-  const start = before.life === life ? before : { ...noDepartures, life };
-  const departures = changes.reduce(applyChange, start);
+  const earlier = before.life === life ? before.vanished : [];
+  const vanished = changes.reduce(addVanished, earlier);
   const isSettled = sync === "none" && connection.kind === "answering";
-  if (!isSettled) return { departures, vanished: [] };
-  const { token } = departures;
-  // Another thread reports the token, possibly before the callback about the members. A later poll comes after both.
-  const isOver =
-    token.kind === "back" &&
-    token.at.monotonicMs < (polledAt?.monotonicMs ?? 0);
-  return {
-    departures: {
-      life,
-      token: isOver ? noDepartures.token : token,
-      vanished: [],
-    },
-    vanished: departures.vanished,
-  };
+  return isSettled
+    ? { departures: noDepartures, vanished }
+    : { departures: { life, vanished }, vanished: [] };
 }
 
-function applyChange(before: Departures, change: Change): Departures {
-  if (change.kind === "token-lost")
-    return { ...before, token: { kind: "lost" } };
-  if (change.kind === "token-back")
-    return { ...before, token: { kind: "back", at: change.at } };
-  if (change.kind !== "node-left" || before.token.kind === "circulating")
-    return before;
+function addVanished(peers: readonly Peer[], change: Change): readonly Peer[] {
+  if (change.kind !== "node-left" || change.isTokenLost !== true) return peers;
   const { nodeId, nodeName } = change;
-  const others = before.vanished.filter((peer) => peer.nodeId !== nodeId);
-  const vanished = [...others, { nodeId, nodeName }];
-  return { ...before, vanished: vanished.sort((a, b) => a.nodeId - b.nodeId) };
+  const others = peers.filter((peer) => peer.nodeId !== nodeId);
+  return [...others, { nodeId, nodeName }].sort((a, b) => a.nodeId - b.nodeId);
 }

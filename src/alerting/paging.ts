@@ -5,8 +5,10 @@ import type { Instant } from "../instant.ts";
 import { current } from "../quorum/current.ts";
 import {
   type Alert,
+  hasJustEnded,
   idleAlert,
   isOpen,
+  isWorthTelling,
   keyOf,
   type Labels,
   nextPhase,
@@ -16,9 +18,10 @@ import {
   followDepartures,
   noDepartures,
 } from "./departures.ts";
+import { followOutage, type Outage, unknownOutage } from "./outage.ts";
 import { isReporter } from "./reporters.ts";
 import { alertOf, type Observation, observe, type Situation } from "./rules.ts";
-import { type Facts, textOf } from "./text.ts";
+import { type Facts, isPage, textOf } from "./text.ts";
 
 export interface Paging {
   /** The most urgent first. The same array as long as nothing in it changes. */
@@ -26,6 +29,7 @@ export interface Paging {
   /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
   readonly missed: number;
   readonly departures: Departures;
+  readonly outage: Outage;
 }
 
 export interface Update extends Omit<Facts, "quorum"> {
@@ -43,6 +47,7 @@ export const noAlerts: Paging = {
   alerts: [],
   missed: 0,
   departures: noDepartures,
+  outage: unknownOutage,
 };
 
 export function updatePaging(before: Paging, update: Update): Updated {
@@ -53,18 +58,20 @@ export function updatePaging(before: Paging, update: Update): Updated {
     state,
   );
   const quorum = current(state, now);
+  const outage = followOutage(before.outage, state, quorum, now);
   const situation = {
-    ...update,
     quorum,
+    outage,
     vanished,
     alerts: before.alerts,
     alertsByKey: new Map(before.alerts.map((alert) => [keyOf(alert), alert])),
+    ...update,
   };
   const alerts = observe(situation).map((observation) =>
     updateAlert(observation, situation),
   );
   if (isDeepStrictEqual(alerts, before.alerts)) {
-    return { paging: { ...before, departures }, resolved: [] };
+    return { paging: { ...before, departures, outage }, resolved: [] };
   }
   const openKeys = before.alerts.filter(isOpen).map(keyOf);
   const resolved = alerts.filter(
@@ -72,45 +79,61 @@ export function updatePaging(before: Paging, update: Update): Updated {
   );
   const missed = resolved.filter((alert) => isMissed(alert, update)).length;
   return {
-    paging: { alerts, missed: before.missed + missed, departures },
+    paging: { alerts, missed: before.missed + missed, departures, outage },
     resolved,
   };
 }
 
 function updateAlert(observation: Observation, situation: Situation): Alert {
-  const { beganAt, condition, forMs = 0 } = observation;
-  const { state, now } = situation;
+  const { beganAt, forMs = 0 } = observation;
+  const { outage, now } = situation;
+  const condition =
+    observation.condition === "gone" ? outage.condition : observation.condition;
   const known = alertOf(observation, situation) ?? idleAlert(observation, now);
   const alert = beganAt ? begin(known, beganAt, observation, situation) : known;
   const coveredBy = isOpen(alert)
     ? (observation.coveredBy ?? alert.coveredBy)
     : undefined;
-  const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
-  if (isFinal) return alert;
-  // During a sync the members are new, but the votes are old.
-  const isSyncing = state.sync !== "none" && condition !== "unknown";
-  if (isSyncing && beganAt === undefined) return { ...alert, coveredBy };
+  if (areVotesOld(situation) && beganAt === undefined)
+    return { ...alert, condition, coveredBy };
 
   const phase = nextPhase(alert, condition, forMs, now);
+  // Whoever was told that it fires has to be told that it is resolved.
+  const isForAlertmanagers =
+    alert.isForAlertmanagers || observation.isForAlertmanagers;
+  const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
+  if (isFinal) return { ...alert, phase, condition, isForAlertmanagers };
   const isQuiet =
     phase === known.phase && !isOpen(known) && phase.kind !== "resolved";
   if (isQuiet) return known;
   const hasFired =
     isOpen({ phase }) && (beganAt !== undefined || !isOpen(alert));
+  // A page ends when its sender works again, so those who stay behind have to take over.
+  const needsReporter =
+    hasFired || (isPage(alert.name) && isWorthTelling(phase, now));
   const isElected =
-    hasFired && (observation.isOwnEvent === true || isReporter(state));
+    needsReporter &&
+    (observation.isOwnEvent === true || isReporter(situation.state));
   const next: Alert = {
     ...alert,
     peers: isOpen(known) ? known.peers : observation.peers,
     returnedIds: observation.returnedIds,
     phase,
+    condition,
     coveredBy,
-    // Whoever was told that it fires has to be told that it is resolved.
-    isForAlertmanagers:
-      alert.isForAlertmanagers || observation.isForAlertmanagers,
+    isForAlertmanagers,
     isForWebhooks: alert.isForWebhooks || isElected,
   };
   return { ...next, text: textOf(next, situation) };
+}
+
+/** During a sync the members are new, but the votes are not. One that is stuck may never bring them. */
+function areVotesOld({ state, quorum }: Situation): boolean {
+  return (
+    state.sync !== "none" &&
+    quorum !== undefined &&
+    quorum.blockedSince === undefined
+  );
 }
 
 /** Opens a new incident, or continues the open one. */
@@ -121,8 +144,10 @@ function begin(
   { state, now }: Situation,
 ): Alert {
   const isSameIncident = isOpen(known) && isOwnEvent !== true;
+  const earlier = hasJustEnded(known, now) ? (known.incidentsInARow ?? 0) : 0;
+  const opened = { ...idleAlert(known, now), incidentsInARow: earlier + 1 };
   return {
-    ...(isOpen(known) ? known : idleAlert(known, now)),
+    ...(isOpen(known) ? known : opened),
     phase: {
       kind: forMs === undefined ? "unconfirmed" : "pending",
       since: now,
@@ -137,6 +162,7 @@ function begin(
 
 function isMissed(alert: Alert, { hasAlertmanagers }: Update): boolean {
   const isReported =
+    !alert.isForAlertmanagers ||
     alert.acceptedLabels !== undefined ||
     (hasAlertmanagers && alert.coveredBy === "reset");
   return alert.name === "CorosyncQuorumLost" && !isReported;

@@ -3,13 +3,15 @@
 // does not grow with the cluster, and one dead exporter does not silence it.
 import type { State } from "../quorum/state.ts";
 import type { Peer } from "./alert.ts";
+import { hasFailed } from "./outage.ts";
 
 const REPORTERS = 2;
 
 /** Whether this node reports for its partition. In doubt it does. */
-export function isReporter({ infos, config, known }: State): boolean {
+export function isReporter(state: State): boolean {
+  const { infos, config, known } = state;
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId;
-  if (ownId === undefined) return true;
+  if (ownId === undefined || hasFailed(state)) return true;
   return reportersOf([ownId, ...(known.members ?? [])]).includes(ownId);
 }
 

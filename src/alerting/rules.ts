@@ -8,11 +8,14 @@ import {
   type AlertName,
   awaitedPeers,
   type Condition,
+  hasJustEnded,
+  hasLasted,
   isOpen,
   keyOf,
   type Peer,
   type Subject,
 } from "./alert.ts";
+import { hasFailed, type Outage } from "./outage.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 import { haveReportersVanished } from "./reporters.ts";
 import { describeReset, type Facts } from "./text.ts";
@@ -20,12 +23,18 @@ import { describeReset, type Facts } from "./text.ts";
 /** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
 const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
+/** While corosync exits cleanly, it looks as if it had crashed. */
+const EXIT_MS = 10_000;
+
+const LOSS: Subject = { name: "CorosyncQuorumLost", peers: [] };
+const STUCK: Subject = { name: "CorosyncMembershipStuck", peers: [] };
 
 export interface Situation extends Facts {
   /** Since the previous evaluation. */
   readonly changes: readonly Change[];
   /** Nodes that have just left without a clean stop. */
   readonly vanished: readonly Peer[];
+  readonly outage: Outage;
   /** As of the previous evaluation. */
   readonly alerts: readonly Alert[];
   readonly alertsByKey: ReadonlyMap<string, Alert>;
@@ -62,22 +71,36 @@ export function observe(situation: Situation): readonly Observation[] {
   return Object.values(rules).flatMap((rule) => rule(situation));
 }
 
+/** Also stands for any other outage that lasts and has no page: a boot without quorum, or a crash of corosync. */
 function quorumLost(situation: Situation): Observation {
-  const { changes, state, quorum } = situation;
-  const subject = { name: "CorosyncQuorumLost", peers: [] } as const;
-  const beganAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
+  const { changes, state, quorum, outage } = situation;
+  const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
   // A restarted corosync has no quorum at first, which is not a loss.
-  const isSameLife = alertOf(subject, situation)?.life === state.life;
-  const isLost = beganAt
+  const isSameLife = alertOf(LOSS, situation)?.life === state.life;
+  const isLost = lostAt
     ? state.known.quorate === false
     : isSameLife && quorum?.quorate === false;
+  const wasOpen = isAlertOpen(LOSS, situation);
+  const isUntold =
+    outage.isLasting && !wasOpen && !isAlertOpen(STUCK, situation);
+  const isLeftToRules =
+    lostAt === undefined && (wasOpen || isUntold) && !isBlocked(situation);
   return {
-    ...subject,
-    beganAt,
-    condition: isLost ? "present" : goneIfHealthy(quorum),
-    isForAlertmanagers: true,
+    name: LOSS.name,
+    peers: [],
+    beganAt: lostAt ?? (isUntold ? outage.since : undefined),
+    condition: isLost || outage.isLasting ? "present" : "gone",
+    isForAlertmanagers: !isLeftToRules,
     coveredBy: coverOfLoss(situation),
   };
+}
+
+/** Whether more is wrong than a lack of quorum, which Prometheus' rule reports after a boot. */
+function isBlocked({ state, quorum, now }: Situation): boolean {
+  if (quorum !== undefined) return quorum.blockedSince !== undefined;
+  return (
+    hasFailed(state) && hasLasted({ since: state.countedUntil }, EXIT_MS, now)
+  );
 }
 
 function coverOfLoss({
@@ -94,41 +117,37 @@ function coverOfLoss({
 }
 
 function membershipStuck(situation: Situation): Observation {
-  const { quorum, now } = situation;
-  const subject = { name: "CorosyncMembershipStuck", peers: [] } as const;
+  const { quorum, outage, now } = situation;
   const isStuck = quorum?.blockedSince !== undefined;
-  const isFiring = alertOf(subject, situation)?.phase.kind === "firing";
+  const isFiring = alertOf(STUCK, situation)?.phase.kind === "firing";
   // That page stays open for as long as membership is stuck, so a second one from this node would add nothing.
-  const loss = alertOf({ name: "CorosyncQuorumLost", peers: [] }, situation);
-  const hasPaged = loss !== undefined && isOpen(loss);
+  const hasPaged = isAlertOpen(LOSS, situation);
   return {
-    ...subject,
+    name: STUCK.name,
+    peers: [],
     beganAt: isStuck && !isFiring && !hasPaged ? now : undefined,
-    condition: isStuck ? "present" : goneIfHealthy(quorum),
+    condition: isStuck || (outage.isLasting && !hasPaged) ? "present" : "gone",
     isForAlertmanagers: true,
   };
-}
-
-function goneIfHealthy(quorum: Current | undefined): Condition {
-  if (quorum === undefined) return "unknown";
-  return quorum.quorate && quorum.blockedSince === undefined
-    ? "gone"
-    : "unclear";
 }
 
 function nodeReset(situation: Situation): Observation {
   const { changes, now } = situation;
   const subject = { name: "CorosyncNodeReset", peers: [] } as const;
   const boot = changes.find(isReset);
-  const resetAt = boot?.at ?? alertOf(subject, situation)?.beganAt ?? now;
+  const alert = alertOf(subject, situation);
+  const resetAt = boot?.at ?? alert?.beganAt ?? now;
   // Negative if the clock was set back before a restart.
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
-  const loss = alertOf({ name: "CorosyncQuorumLost", peers: [] }, situation);
+  const isOver =
+    Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
+    (boot === undefined && alert?.phase.kind === "resolved");
+  const loss = alertOf(LOSS, situation);
   const lostAtMs = loss && isOpen(loss) ? loss.beganAt.realtimeMs : undefined;
   return {
     ...subject,
     beganAt: boot?.at,
-    condition: Math.abs(ageMs) < RESET_FIRES_FOR_MS ? "present" : "gone",
+    condition: isOver ? "gone" : "present",
     isForAlertmanagers: true,
     isOwnEvent: true,
     details: boot && describeReset(boot, lostAtMs, situation),
@@ -161,7 +180,8 @@ function peerVanished(situation: Situation): readonly Observation[] {
     : [];
   const known = alerts.filter(
     (alert) =>
-      alert.name === name && (isOpen(alert) || alert.isForAlertmanagers),
+      alert.name === name &&
+      (isOpen(alert) || hasJustEnded(alert, now) || alert.isForAlertmanagers),
   );
   const hasBegun = vanished.length > 0 && quorum?.quorate === true;
   return lastPerSubject([
@@ -249,7 +269,7 @@ function whenLasting(
   const alert = alertOf(subject, situation);
   const isPending =
     alert?.phase.kind === "pending" && alert.life === state.life;
-  const isKnown = isPending || (alert !== undefined && isOpen(alert));
+  const isKnown = isPending || isAlertOpen(subject, situation);
   return {
     ...subject,
     beganAt: condition === "present" && !isKnown ? now : undefined,
@@ -264,6 +284,11 @@ export function alertOf(
   { alertsByKey }: Situation,
 ): Alert | undefined {
   return alertsByKey.get(keyOf(subject));
+}
+
+function isAlertOpen(subject: Subject, situation: Situation): boolean {
+  const alert = alertOf(subject, situation);
+  return alert !== undefined && isOpen(alert);
 }
 
 function peerOf({ nodeId, name }: SeenNode): Peer {

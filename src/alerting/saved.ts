@@ -36,8 +36,11 @@ const savedAlertSchema = v.object({
   details: v.optional(v.string()),
 
   isPending: v.optional(v.boolean()),
+  /** CLOCK_MONOTONIC, which continues as long as `life` does, even if the clock is set. */
+  pendingSinceMs: v.optional(v.number()),
   openedAtMs: v.optional(timeSchema),
   peers: v.optional(v.array(v.object({ nodeId: count, nodeName: v.string() }))),
+  isForAlertmanagers: v.optional(v.boolean()),
   isForWebhooks: v.optional(v.boolean()),
   returnedIds: v.optional(v.array(count)),
   coveredBy: v.optional(v.picklist(["reset", "peers"])),
@@ -80,16 +83,20 @@ export function savePaging({ alerts, missed }: Paging): SavedPaging {
 }
 
 function saveAlert(alert: Alert): SavedAlert {
+  const { phase } = alert;
   return {
     startsAtMs: alert.beganAt.realtimeMs,
     endsAtMs: endOf(alert),
     acceptedLabels: alert.acceptedLabels,
     life: alert.life,
     details: alert.details,
-    isPending: alert.phase.kind === "pending",
+    isPending: phase.kind === "pending",
+    pendingSinceMs:
+      phase.kind === "pending" ? phase.since.monotonicMs : undefined,
     openedAtMs: alert.openedAtMs,
     peers: alert.peers,
     returnedIds: alert.returnedIds,
+    isForAlertmanagers: alert.isForAlertmanagers,
     isForWebhooks: alert.isForWebhooks,
     coveredBy: alert.coveredBy,
   };
@@ -143,18 +150,22 @@ function restoreAlert(
   const hasBegun =
     subject.name === "CorosyncNodeReset"
       ? details !== undefined
-      : life !== undefined;
+      : life !== undefined || saved.isForWebhooks === true;
   if (!hasBegun) return accepted;
   const beganAt = instantAt(startsAtMs, now);
+  const { pendingSinceMs: monotonicMs = beganAt.monotonicMs } = saved;
   return {
     ...accepted,
     phase: saved.isPending
-      ? { kind: "pending", since: beganAt }
+      ? { kind: "pending", since: { ...beganAt, monotonicMs } }
       : { kind: "unconfirmed", since: now },
     openedAtMs: saved.openedAtMs ?? startsAtMs,
     beganAt,
     life,
     details,
+    isForAlertmanagers:
+      accepted.isForAlertmanagers ||
+      (saved.isForAlertmanagers ?? subject.name === "CorosyncQuorumLost"),
     isForWebhooks: saved.isForWebhooks ?? false,
     returnedIds: saved.returnedIds,
     coveredBy: saved.coveredBy,

@@ -15,6 +15,7 @@ import {
   awaitedPeers,
   type Labels,
 } from "./alert.ts";
+import { hasFailed } from "./outage.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 
 /** What the text of an alert is derived from. */
@@ -27,6 +28,8 @@ export interface Facts {
   readonly history: readonly RecordedChange[];
   /** Added to each alert, unless it has such a label. */
   readonly externalLabels: Labels;
+  /** Of the status page, with a slash at its end. "" if it has none. */
+  readonly exporterUrl?: string;
 }
 
 interface Wording {
@@ -79,6 +82,10 @@ const wordings: Readonly<Record<AlertName, Wording>> = {
 const RUNBOOKS =
   "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks";
 
+export function isPage(name: AlertName): boolean {
+  return wordings[name].severity === "critical";
+}
+
 /** The labels of all alerts of this node. Returns undefined until the name of the cluster is known. */
 export function nodeLabels(
   state: State,
@@ -114,6 +121,9 @@ export function textOf(alert: Alert, facts: Facts): Alert["text"] {
     summary: wordings[name].summary,
     description: wordings[name].describe(alert, names, facts),
     runbook_url: `${RUNBOOKS}/${name}.md`,
+    ...(facts.exporterUrl && {
+      local_runbook_url: `${facts.exporterUrl}runbooks/${name}`,
+    }),
   };
   return { labels, annotations };
 }
@@ -166,6 +176,11 @@ function describeLoss(
   { self }: Names,
   { state, quorum, now, history }: Facts,
 ): string {
+  if (hasFailed(state)) {
+    const failure =
+      state.connection.kind === "timeout" ? "does not answer" : "has crashed";
+    return `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`;
+  }
   if (quorum === undefined) {
     return `${self} lost quorum, and now corosync does not answer.`;
   }
@@ -195,7 +210,7 @@ function describeStuck(
     return `${self}: cluster membership was stuck, and now corosync does not answer.`;
   }
   if (quorum.blockedSince === undefined) {
-    return `${self}: cluster membership is no longer stuck.`;
+    return `${self}: cluster membership is no longer stuck. ${statusSentence(quorum)}`;
   }
   return `${self}: cluster membership has been stuck since ${dateText(quorum.blockedSince.realtimeMs)} UTC. Cluster services are blocked even if corosync reports quorum, and nodes may be reset.`;
 }

@@ -3,8 +3,9 @@
 import * as v from "valibot";
 import {
   type Alert,
-  hasLasted,
+  awaitedPeers,
   isOpen,
+  isWorthTelling,
   keyOf,
   type Notification,
 } from "../alerting/alert.ts";
@@ -14,8 +15,6 @@ import type { Instant } from "../instant.ts";
 
 /** Beyond this the oldest are dropped. docs/webhooks.md states it. */
 const MAX_RESOLVED = 32;
-/** Enough for corosync to start and join. An alert that is neither over nor confirmed by then is worth a message. */
-const CONFIRM_WITHIN_MS = 60_000;
 const LATE =
   "This incident is already over. It could not be reported while it lasted.";
 
@@ -24,6 +23,8 @@ const announcedSchema = v.object({
   startsAtMs: timeSchema,
   /** Receivers match the resolved message by them, even if cluster or node are renamed. */
   labels: labelsSchema,
+  /** Its end may have been sent as well, by a process that could not record that. */
+  isInDoubt: v.optional(v.boolean()),
 });
 
 const resolvedSchema = v.object({
@@ -33,6 +34,7 @@ const resolvedSchema = v.object({
     summary: v.string(),
     description: v.string(),
     runbook_url: v.optional(v.string()),
+    local_runbook_url: v.optional(v.string()),
   }),
 });
 
@@ -71,21 +73,34 @@ export function dueMessages(
 ): readonly Message[] {
   const firing = alerts.flatMap((alert) => {
     const { text, openedAtMs: startsAtMs } = alert;
+    const announcement = announcementOf(alert, outbox);
     const isDue =
-      isWorthAnnouncing(alert, now) && !announcementOf(alert, outbox);
+      alert.isForWebhooks &&
+      isWorthTelling(alert.phase, now) &&
+      (announcement === undefined || announcement.isInDoubt === true);
     if (!isDue || text === undefined) return [];
     return [{ ...text, key: keyOf(alert), startsAtMs, endsAtMs: undefined }];
   });
-  return [...firing, ...outbox.resolved];
+  const ends = outbox.resolved.filter(({ key }) => isStillOver(key, alerts));
+  return [...firing, ...ends];
 }
 
-function isWorthAnnouncing(
-  { isForWebhooks, phase, coveredBy }: Alert,
-  now: Instant,
-): boolean {
-  if (!isForWebhooks) return false;
-  if (phase.kind !== "unconfirmed") return phase.kind === "firing";
-  return coveredBy !== "reset" && hasLasted(phase, CONFIRM_WITHIN_MS, now);
+/** An end that could not be sent at once must not arrive when the same thing, or this node, has failed again. */
+function isStillOver(key: string, alerts: readonly Alert[]): boolean {
+  const [name, ...peerIds] = key.split("/");
+  if (name === "test") return true;
+  const isWorking = alerts.every(
+    ({ name, condition }) =>
+      name !== "CorosyncQuorumLost" || condition === "gone",
+  );
+  const active = alerts.filter(
+    (alert) => isOpen(alert) || alert.phase.kind === "pending",
+  );
+  const awayIds = active.flatMap(awaitedPeers).map(({ nodeId }) => nodeId);
+  const hasFailedAgain =
+    active.some((alert) => keyOf(alert) === key) ||
+    (peerIds.length > 0 && peerIds.every((id) => awayIds.includes(Number(id))));
+  return isWorking && !hasFailedAgain;
 }
 
 function announcementOf(

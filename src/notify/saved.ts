@@ -44,23 +44,28 @@ export function restorePager(
   return isStale ? onlyDelivered(restored) : restored;
 }
 
-/** What was still to be sent may be long over. What was delivered is kept, so that it resolves. */
+/** An alert that was still to be sent may be long over. What may have been delivered is kept, so that it resolves. */
 function onlyDelivered({ paging, outboxes }: Restored): Restored {
-  const announcedKeys = [...outboxes.values()].flatMap(({ announced }) =>
-    announced.map(({ key }) => key),
+  const sentKeys = [...outboxes.values()].flatMap(
+    ({ announced, attempted }) => [
+      ...announced.map(({ key }) => key),
+      ...attempted,
+    ],
   );
   const alerts = paging.alerts.filter(
     (alert) =>
-      alert.acceptedLabels !== undefined ||
-      announcedKeys.includes(keyOf(alert)),
+      alert.acceptedLabels !== undefined || sentKeys.includes(keyOf(alert)),
   );
   return {
     paging: { ...paging, alerts },
-    outboxes: new Map(
-      [...outboxes].map(([name, outbox]) => [
-        name,
-        { ...outbox, resolved: [] },
-      ]),
-    ),
+    outboxes: new Map([...outboxes].map(([id, outbox]) => [id, doubt(outbox)])),
   };
+}
+
+function doubt(outbox: Outbox): Outbox {
+  const announced = outbox.announced.map((each) => ({
+    ...each,
+    isInDoubt: true,
+  }));
+  return { ...outbox, announced };
 }

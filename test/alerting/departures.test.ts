@@ -5,29 +5,34 @@ import {
   followDepartures,
   noDepartures,
 } from "../../src/alerting/departures.ts";
-import type { Change } from "../../src/quorum/change.ts";
-import type { State } from "../../src/quorum/state.ts";
-import { at, healthy, membership, poll, run } from "../quorum/events.ts";
+import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
+import {
+  cmap,
+  healthy,
+  membership,
+  poll,
+  run,
+  tokenArrived,
+  tokenAway,
+} from "../quorum/events.ts";
 
-const loss: readonly Change[] = [
-  { kind: "token-lost", at: at(1_100) },
-  { kind: "token-back", at: at(1_200), gapSeconds: 4 },
-];
+const loss = [cmap(1_000), tokenAway(2_100, 1_000), tokenArrived(2_200, 1_000)];
 
-/** @param before the state between the return of the token and the departure of node 3 */
-function vanishedAfter(before: State): readonly number[] {
-  const { departures } = followDepartures(noDepartures, loss, before);
-  const { changes, state } = run(membership(1_400, [1, 2]), before);
-  return followDepartures(departures, changes, state).vanished.map(
+/** @param events what happens before node 3 leaves */
+function vanishedAfter(events: readonly CorosyncEvent[]): readonly number[] {
+  const { changes, state } = run(
+    [...events, ...membership(2_400, [1, 2])],
+    healthy,
+  );
+  return followDepartures(noDepartures, changes, state).vanished.map(
     ({ nodeId }) => nodeId,
   );
 }
 
 test("a node has vanished even if the token's return is reported before the new members", () => {
-  assert.deepEqual(vanishedAfter(healthy), [3]);
+  assert.deepEqual(vanishedAfter(loss), [3]);
 });
 
 test("a token loss that all members survived does not turn the next clean stop into a failure", () => {
-  const { state } = run([poll(1_300, [1, 2, 3])], healthy);
-  assert.deepEqual(vanishedAfter(state), []);
+  assert.deepEqual(vanishedAfter([...loss, poll(2_300, [1, 2, 3])]), []);
 });
