@@ -1,6 +1,4 @@
-// Incidents with the expected notifications. Steps are commands of the lab, and:
-//   wait SECONDS
-//   lost N    wait until node N has no quorum; the time to a page starts here
+// Incidents with the notifications that Alertmanager is expected to send. steps.ts lists the steps.
 import type { ClusterOptions } from "../../lab/cluster.ts";
 import { PROFILES } from "../../lab/profiles.ts";
 import { RESOLVE_AFTER_MS } from "../../src/alerting/alert.ts";
@@ -177,6 +175,37 @@ export const incidents: readonly Incident[] = [
     steps: ["shutdown 1", "wait 900", "boot 1", "wait 120"],
     pages: 0,
     tickets: 1,
+  },
+  {
+    name: "stopped",
+    what: "corosync stopped on each of 3 running hosts for 4 min, then on one for 15 min",
+    cluster: defaultTimers,
+    steps: [
+      ...[1, 2, 3].flatMap((node) => stop(node, 240)),
+      ...stop(1, 900),
+      "wait 120",
+    ],
+    pages: 0,
+    tickets: 1,
+    firstTicket: ["CorosyncNodeLost node1"],
+  },
+  {
+    name: "rolling-stop",
+    what: "corosync stopped on each running host in turn, 75 s each",
+    steps: [...fiveNodes.flatMap((node) => stop(node, 75)), "wait 420"],
+    pages: 0,
+    tickets: 0,
+  },
+  {
+    name: "crashed",
+    what: "corosync crashes on one node, and is started 4 min later",
+    cluster: { nodes: 3 },
+    steps: ["kill 1", "wait 240", "start 1", untilResolved],
+    pages: 1,
+    within: [180],
+    resolved: 1,
+    tickets: 0,
+    names: ["node1"],
   },
   {
     name: "qnetd",
@@ -538,6 +567,11 @@ function pause(seconds: number): readonly string[] {
 
 function reboot(node: number, seconds: number): readonly string[] {
   return [`shutdown ${node}`, `wait ${seconds}`, `boot ${node}`, "wait 30"];
+}
+
+/** The host stays up, and answers corosync's packets with "port unreachable". */
+function stop(node: number, seconds: number): readonly string[] {
+  return [`stop ${node}`, `wait ${seconds}`, `start ${node}`, "wait 30"];
 }
 
 /** One node loses quorum, and the only Alertmanager is killed and started again. */

@@ -1,12 +1,11 @@
 // Compares the notifications of an incident with the expected ones.
 import type { Notification } from "../../lab/monitoring.ts";
 import type { Count, Incident } from "./incidents.ts";
+import type { Times } from "./steps.ts";
+import { lineOf, type WebhookIncident } from "./webhook-incidents.ts";
 
-export interface Recording {
+export interface Recording extends Times {
   readonly notifications: readonly Notification[];
-  readonly startMs: number;
-  /** When each step `lost` saw the loss of quorum. */
-  readonly lossesMs: readonly number[];
 }
 
 export interface Outcome {
@@ -24,7 +23,7 @@ interface Check {
 }
 
 export function judge(incident: Incident, recording: Recording): Outcome {
-  const { notifications, startMs } = recording;
+  const { notifications } = recording;
   const sentTo = (receiver: string, status: Notification["status"]) =>
     notifications.filter(
       (one) => one.receiver === receiver && one.status === status,
@@ -49,6 +48,29 @@ export function judge(incident: Incident, recording: Recording): Outcome {
     ...checkNames("the page names", pagedNodes, incident.names),
     ...checkNames("the ticket is", ticketAlerts, incident.firstTicket),
   ];
+  return outcomeOf(checks, recording);
+}
+
+export function judgeMessages(
+  { expected }: WebhookIncident,
+  recording: Recording,
+): Outcome {
+  const received = recording.notifications.map(lineOf);
+  const differences = [...new Set([...expected, ...received])]
+    .map((line) => {
+      const countIn = (lines: readonly string[]) =>
+        lines.filter((each) => each === line).length;
+      return checkCount(`"${line}"`, countIn(received), countIn(expected));
+    })
+    .filter(({ isRight }) => !isRight);
+  const total = checkCount("messages", received.length, expected.length);
+  return outcomeOf([total, ...differences], recording);
+}
+
+function outcomeOf(
+  checks: readonly Check[],
+  { notifications, startMs }: Recording,
+): Outcome {
   return {
     wrong: checks.filter(({ isRight }) => !isRight).map(({ text }) => text),
     summary: checks.map(({ text }) => text).join(", "),

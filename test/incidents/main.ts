@@ -1,12 +1,16 @@
 // `npm run incidents`: see the help below.
 import { parseArgs } from "node:util";
-import { type Incident, incidents } from "./incidents.ts";
+import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
+import { webhookIncidents } from "./webhook-incidents.ts";
 
-const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes.
-Prints the notifications next to the expected ones. Playing all of them takes about two hours.
+const incidents = [...alertmanagerIncidents, ...webhookIncidents];
+type Incident = (typeof incidents)[number];
+
+const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
+or with only a webhook. Prints the notifications next to the expected ones. Playing all of them takes about three hours.
 Usage: npm run incidents -- [--parallel=N] [NAME …]
-  --parallel=N   how many at once, default 4; each is a cluster of up to 5 nodes
+  --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes
 ${incidents.map(({ name, what }) => `  ${name.padEnd(20)} ${what}`).join("\n")}
 `;
 

@@ -1,7 +1,7 @@
 // What a cluster without Prometheus reports, and which of its nodes do.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { incidents } from "./incidents.ts";
+import { webhookIncidents } from "../incidents/webhook-incidents.ts";
 import { SimulatedCluster } from "./simulated-cluster.ts";
 
 const RELEASED = [
@@ -10,8 +10,8 @@ const RELEASED = [
   "CorosyncNodeReset",
 ];
 
-for (const incident of incidents) {
-  test(`${incident.name}: ${incident.expected.length} messages, and a new alert for Alertmanager only with two_node`, async () => {
+for (const incident of webhookIncidents) {
+  test(`${incident.what}: ${incident.expected.length} messages, and a new alert for Alertmanager only with two_node`, async () => {
     using cluster = await SimulatedCluster.start(incident);
     await cluster.play(...incident.steps);
     assert.deepEqual([...cluster.lines].sort(), [...incident.expected].sort());

@@ -8,7 +8,6 @@ import { webhookUrl } from "../../src/config/webhook-config.ts";
 import { parseSavedState } from "../../src/journal/saved-state.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
 import { createPager, type Pager } from "../../src/notify/pager.ts";
-import type { Change } from "../../src/quorum/change.ts";
 import {
   type CorosyncEvent,
   DEAD,
@@ -27,8 +26,12 @@ import {
   nodelist,
   quorum,
   started,
+  tokenAway,
 } from "../quorum/events.ts";
-import { type Incident, lineOf } from "./incidents.ts";
+import {
+  type WebhookIncident,
+  lineOf,
+} from "../incidents/webhook-incidents.ts";
 import { realDeps } from "./receivers.ts";
 import { type Posted, respond } from "./simulation.ts";
 
@@ -37,6 +40,7 @@ interface Node {
   /** Nodes with the same one reach each other. */
   partition: string;
   isUnplugged: boolean;
+  hasCrashed?: boolean;
   bootedMs: number;
   /** undefined while corosync does not run. */
   life: string | undefined;
@@ -46,7 +50,7 @@ interface Node {
   journal: string;
 }
 
-const FAILURES = ["cut", "split", "unplug", "off"];
+const FAILURES = ["cut", "split", "unplug", "off", "kill"];
 
 /** Replaces `setTimeout`, so only one test at a time can use it. */
 export class SimulatedCluster implements Disposable {
@@ -60,19 +64,22 @@ export class SimulatedCluster implements Disposable {
   /** How webhook and heartbeat URL answer. */
   answer: Partial<HttpResponse> | "refuse" | "hang" = {};
   isJournalStale = false;
-  readonly #mode: Incident["mode"];
+  readonly #mode: WebhookIncident["mode"];
   #nodes: readonly Node[];
   #isQnetdUp = true;
 
   static async start(
-    options: Pick<Incident, "nodes" | "mode">,
+    options: Pick<WebhookIncident, "nodes" | "mode">,
   ): Promise<SimulatedCluster> {
     const cluster = new SimulatedCluster(options);
     await cluster.play("wait 5");
     return cluster;
   }
 
-  private constructor({ nodes, mode }: Pick<Incident, "nodes" | "mode">) {
+  private constructor({
+    nodes,
+    mode,
+  }: Pick<WebhookIncident, "nodes" | "mode">) {
     mock.timers.enable({ apis: ["setTimeout"] });
     this.#mode = mode;
     this.#nodes = Array.from({ length: nodes }, (_, index) => ({
@@ -95,7 +102,7 @@ export class SimulatedCluster implements Disposable {
     return this.#nodes[id - 1]?.exporter?.pager ?? assert.fail();
   }
 
-  /** The steps of an `Incident`, and `remove NODE` from the configuration. */
+  /** The steps of an `WebhookIncident`, and `remove NODE` from the configuration. */
   async play(...steps: readonly string[]): Promise<void> {
     for (const step of steps) {
       const [command = "", ...args] = step.split(" ");
@@ -142,8 +149,10 @@ export class SimulatedCluster implements Disposable {
         node.bootedMs = this.nowMs;
         for (const each of ["heal", "restart", "start"]) this.#act(each, node);
         return;
+      case "kill":
       case "stop":
       case "start":
+        node.hasCrashed = command === "kill";
         node.life = command === "start" ? `since ${this.nowMs}` : undefined;
         this.#connect(node);
         return;
@@ -175,7 +184,12 @@ export class SimulatedCluster implements Disposable {
       await settled();
       for (const node of this.#nodes) {
         node.exporter?.store.apply([
-          node.life ? this.#poll(node) : disconnected(this.nowMs),
+          node.life
+            ? this.#poll(node)
+            : {
+                ...disconnected(this.nowMs),
+                ...(node.hasCrashed && { hasCrashed: true }),
+              },
         ]);
       }
     }
@@ -284,13 +298,12 @@ export class SimulatedCluster implements Disposable {
     )
       return;
     node.members = members;
-    const { store, pager } = node.exporter;
-    const report = (change: Change) => {
-      if (isFailure) pager.update([change], store.state(), []);
-    };
-    report({ kind: "token-lost", at: at(this.nowMs) });
+    const { store } = node.exporter;
+    if (isFailure) {
+      const memberships = this.nowMs;
+      store.apply([tokenAway(this.nowMs, this.nowMs - 8_000, { memberships })]);
+    }
     store.apply([nodelist(this.nowMs, members)]);
-    report({ kind: "token-back", at: at(this.nowMs), gapSeconds: 8 });
     store.apply([quorum(this.nowMs, this.#isQuorate(node))]);
     store.apply([this.#poll(node)]);
   }

@@ -1,4 +1,4 @@
-// Webhooks and heartbeats of real clusters. test/notify/play.ts plays the longer incidents.
+// Webhooks and heartbeats of real clusters. `npm run incidents` plays the longer incidents.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -7,7 +7,7 @@ import { startExporters } from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { startMonitoring } from "../../../lab/monitoring.ts";
 import { until } from "../../../lab/until.ts";
-import { lineOf } from "../../notify/incidents.ts";
+import { lineOf } from "../../incidents/webhook-incidents.ts";
 import { startRecorder } from "../../notify/recorder.ts";
 
 test("survivors report a node that lost power but not one that was stopped, also without knet's links", async () => {

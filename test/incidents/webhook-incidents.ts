@@ -1,15 +1,12 @@
-// What a webhook gets in each incident of docs/webhooks.md. incidents.slow.test.ts plays them in simulated time, play.ts on
-// real clusters.
+// What a webhook gets in each incident of docs/webhooks.md. test/notify/incidents.slow.test.ts also plays them in
+// simulated time.
 import type { Notification } from "../../lab/monitoring.ts";
 
-export interface Incident {
+export interface WebhookIncident {
   readonly name: string;
+  readonly what: string;
   readonly nodes: number;
   readonly mode?: "two_node" | "qdevice" | "udpu";
-  /**
-   * Commands of the lab, and: `wait SECONDS`, `receiver down|up`, `crash NODE` and `restart NODE` for an exporter, and
-   * `block|unblock` for a membership change that hangs (udpu only).
-   */
   readonly steps: readonly string[];
   /** As `lineOf` writes them, in any order. */
   readonly expected: readonly string[];
@@ -43,9 +40,10 @@ const RESET = "firing CorosyncNodeReset";
 const UNTIL_RESOLVED = "wait 45";
 const UNTIL_RETRIED = "wait 45";
 
-export const incidents: readonly Incident[] = [
+export const webhookIncidents: readonly WebhookIncident[] = [
   {
-    name: "a node loses quorum",
+    name: "webhook-isolated",
+    what: "a node loses quorum",
     nodes: 5,
     steps: ["cut 5", "wait 15", "heal 5", UNTIL_RESOLVED],
     expected: [
@@ -54,7 +52,8 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "three of seven nodes lose quorum",
+    name: "webhook-partition",
+    what: "three of seven nodes lose quorum",
     nodes: 7,
     steps: ["split 5 6 7", "wait 20", "heal 5 6 7", UNTIL_RESOLVED],
     expected: [
@@ -63,7 +62,8 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "a node loses power and comes back, while one exporter is dead and another one restarts",
+    name: "webhook-reset",
+    what: "a node loses power and comes back, while one exporter is dead and another one restarts",
     nodes: 5,
     steps: [
       "crash 1",
@@ -80,7 +80,8 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "a node is cut off, then fenced",
+    name: "webhook-fenced",
+    what: "a node is cut off, then fenced",
     nodes: 3,
     steps: ["cut 1", "wait 15", "off 1", "wait 5", "boot 1", UNTIL_RESOLVED],
     expected: [
@@ -90,7 +91,8 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "a node loses all its networks, then is fenced",
+    name: "webhook-unplugged",
+    what: "a node loses all its networks, then is fenced",
     nodes: 3,
     steps: ["unplug 1", "wait 15", "off 1", "wait 5", "boot 1", UNTIL_RESOLVED],
     expected: [
@@ -99,7 +101,8 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "two nodes with two_node are split",
+    name: "webhook-two-node",
+    what: "two nodes with two_node are split",
     nodes: 2,
     mode: "two_node",
     steps: ["cut 2", "wait 15", "heal 2", UNTIL_RESOLVED],
@@ -109,14 +112,16 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "membership is stuck",
+    name: "webhook-stuck",
+    what: "membership is stuck",
     nodes: 5,
     mode: "udpu",
     steps: ["block", "wait 45", "unblock", "wait 20", UNTIL_RESOLVED],
     expected: firedAndResolved([1, 2], "CorosyncMembershipStuck"),
   },
   {
-    name: "a node is shut down for 10 minutes",
+    name: "webhook-shutdown",
+    what: "a node is shut down for 10 minutes",
     nodes: 4,
     steps: [
       "shutdown 4",
@@ -129,7 +134,8 @@ export const incidents: readonly Incident[] = [
     expected: firedAndResolved([1, 2], "CorosyncNodeLost node4"),
   },
   {
-    name: "two nodes lose power; one comes back, and is later shut down for 10 minutes",
+    name: "webhook-two-off",
+    what: "two nodes lose power; one comes back, and is later shut down for 10 minutes",
     nodes: 5,
     steps: [
       "off 4 5",
@@ -150,14 +156,16 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "the quorum device does not vote for 10 minutes",
+    name: "webhook-qnetd",
+    what: "the quorum device does not vote for 10 minutes",
     nodes: 2,
     mode: "qdevice",
     steps: ["kill qnetd", "wait 630", "start qnetd", "wait 15", UNTIL_RESOLVED],
     expected: firedAndResolved([1, 2], "CorosyncQdeviceNotVoting"),
   },
   {
-    name: "nodes are rebooted, then upgraded, in turn",
+    name: "webhook-rolling",
+    what: "nodes are rebooted, then upgraded, in turn",
     nodes: 3,
     steps: [
       ...[1, 2, 3].flatMap((id) => [
@@ -177,7 +185,8 @@ export const incidents: readonly Incident[] = [
     expected: [],
   },
   {
-    name: "a node flaps for 2 minutes",
+    name: "webhook-flapping",
+    what: "a node flaps for 2 minutes",
     nodes: 3,
     steps: [
       ...Array.from({ length: 6 }, () => [
@@ -194,7 +203,8 @@ export const incidents: readonly Incident[] = [
     ],
   },
   {
-    name: "the receiver is down during the whole incident",
+    name: "webhook-down",
+    what: "the receiver is down during the whole incident",
     nodes: 3,
     steps: [
       "receiver down",
@@ -209,15 +219,45 @@ export const incidents: readonly Incident[] = [
     expected: from([1, 2], `resolved ${VANISHED} node3`),
   },
   {
-    name: "the whole cluster loses its network",
+    name: "webhook-network",
+    what: "the whole cluster loses its network",
     nodes: 3,
     steps: ["unplug 1 2 3", "wait 70"],
     expected: [],
   },
   {
-    name: "the whole cluster loses power, and comes back",
+    name: "webhook-power",
+    what: "the whole cluster loses power, and comes back",
     nodes: 3,
     steps: ["off 1 2 3", "wait 70", "boot 1 2 3", UNTIL_RESOLVED],
     expected: from([1, 2, 3], RESET),
+  },
+  {
+    name: "webhook-boots-alone",
+    what: "the whole cluster loses power, and one node is back long before the others",
+    nodes: 3,
+    steps: [
+      "off 1 2 3",
+      "wait 5",
+      "boot 1",
+      "wait 150",
+      "boot 2 3",
+      UNTIL_RESOLVED,
+    ],
+    expected: [...from([1, 2, 3], RESET), ...firedAndResolved([1], LOST)],
+  },
+  {
+    name: "webhook-crashes",
+    what: "corosync crashes on all nodes",
+    nodes: 3,
+    steps: ["kill 1 2 3", "wait 160", "start 1 2 3", "wait 10", UNTIL_RESOLVED],
+    expected: firedAndResolved([1, 2, 3], LOST),
+  },
+  {
+    name: "webhook-stopped",
+    what: "corosync is stopped on one node for 4 minutes",
+    nodes: 3,
+    steps: ["stop 1", "wait 240", "start 1", UNTIL_RESOLVED],
+    expected: [],
   },
 ];

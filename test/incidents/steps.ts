@@ -1,0 +1,79 @@
+// Plays steps on a real cluster. They are the commands of the lab, and:
+//   wait SECONDS
+//   lost NODE            wait until it has no quorum
+//   crash|restart NODE   kill its exporter, kill and start it
+//   receiver down|up
+//   block|unblock        a membership change that hangs (udpu only)
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "../../lab/cluster.ts";
+import { type Lab, perform } from "../../lab/commands.ts";
+import { until } from "../../lab/until.ts";
+
+export interface Stage extends Lab {
+  readonly receiver?: Readonly<Record<"start" | "stop", () => unknown>>;
+}
+
+export interface Times {
+  readonly startMs: number;
+  /** When each step `lost` saw the loss of quorum. */
+  readonly lossesMs: readonly number[];
+}
+
+export async function playSteps(
+  stage: Stage,
+  steps: readonly string[],
+): Promise<Times> {
+  const startMs = Date.now();
+  const lossesMs: number[] = [];
+  for (const step of steps) {
+    await playStep(stage, step);
+    if (step.startsWith("lost ")) lossesMs.push(Date.now());
+  }
+  return { startMs, lossesMs };
+}
+
+async function playStep(stage: Stage, step: string): Promise<unknown> {
+  const { cluster, exporters, receiver } = stage;
+  const [command = "", argument = ""] = step.split(" ");
+  const exporter = () =>
+    exporters[Number(argument) - 1]?.service ?? assert.fail(step);
+  switch (command) {
+    case "wait":
+      return sleep(Number(argument) * 1_000);
+    case "lost":
+      return until(
+        `node ${argument} has no quorum`,
+        async () => !(await cluster.node(argument).quorumtool()).quorate,
+      );
+    case "crash":
+      return exporter().kill();
+    case "restart":
+      await exporter().kill();
+      return exporter().start();
+    case "receiver":
+      assert.ok(receiver, step);
+      return argument === "up" ? receiver.start() : receiver.stop();
+    case "block":
+      return block(cluster);
+    case "unblock":
+      return cluster.node(1).run("nft delete table ip block");
+    default:
+      return perform(stage, step);
+  }
+}
+
+/** A node joins while the first one gets the token but no messages, which have type 1 in the fourth byte. */
+async function block({ node, nodes }: Cluster): Promise<void> {
+  const joining = node(nodes.length);
+  await joining.corosync.stop();
+  await until(
+    "it has left",
+    async () => (await node(1).quorumtool()).totalVotes < nodes.length,
+  );
+  await node(1).run(`nft add table ip block
+    nft 'add chain ip block input { type filter hook input priority 0; }'
+    nft add rule ip block input udp dport 5405 @th,88,8 1 drop`);
+  // It does not answer until the membership change is complete.
+  void joining.corosync.start();
+}
