@@ -1,0 +1,102 @@
+// The events that an exporter gets from a simulated corosync.
+import assert from "node:assert/strict";
+import { earlier, type Instant } from "../../src/instant.ts";
+import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
+import { cmap, config } from "../quorum/events.ts";
+import {
+  CONSENSUS_MS,
+  type Corosync,
+  isRunning,
+  type News,
+  TOKEN_MS,
+} from "./ring.ts";
+import { type Layout, qdeviceVotesOf } from "./votes.ts";
+
+/** Returns the events for some news, or for a poll. Connects first if it has to. */
+export type Client = (
+  news: News | "poll",
+  at: Instant,
+) => readonly CorosyncEvent[];
+
+export function simulateClient(layout: Layout, node: Corosync): Client {
+  const settings = {
+    ...config(node.votes.infos.map(({ nodeId }) => nodeId)),
+    ownNodeId: node.nodeId,
+    tokenTimeoutSeconds: TOKEN_MS / 1_000,
+    consensusTimeoutSeconds: CONSENSUS_MS / 1_000,
+    hasQdevice: qdeviceVotesOf(layout) > 0,
+  };
+  const stats = { ...(cmap(0).stats ?? assert.fail()), links: [] };
+  let connectedTo: number | undefined;
+  let memberships = 0;
+
+  function token(at: Instant): CorosyncEvent {
+    const hasArrived = node.tokenAwaySinceMs === undefined;
+    const awayMs = hasArrived ? 0 : TOKEN_MS;
+    const counters = { memberships, gathers: 1, timeouts: 0, lagMs: 0 };
+    const seenAt = earlier(at, awayMs);
+    return {
+      kind: "token",
+      at,
+      sample: { hasArrived, awayMs, seenAt, ...counters },
+    };
+  }
+
+  function membership(at: Instant, isFirst: boolean): readonly CorosyncEvent[] {
+    const { members, isSyncing, votes } = node;
+    memberships += 1;
+    const declared = { kind: "quorum", at, quorate: votes.isQuorate } as const;
+    const ringNodeId = Math.min(...members);
+    const nodelist = { kind: "nodelist", at, ringNodeId, members } as const;
+    if (isSyncing) {
+      const first = isFirst ? [{ ...declared, isProvisional: true }] : [];
+      return [nodelist, ...first, poll(node, at), { kind: "cmap-timeout", at }];
+    }
+    const read = { kind: "cmap", at, config: settings, stats } as const;
+    return [nodelist, declared, read, poll(node, at), token(at)];
+  }
+
+  return (news, at) => {
+    if (!isRunning(node)) return [silence(node, at)];
+    if (connectedTo !== node.starts) {
+      connectedTo = node.starts;
+      const life = String(node.starts);
+      return [{ kind: "connected", at, life }, ...membership(at, true)];
+    }
+    switch (news) {
+      case "membership":
+        return membership(at, false);
+      case "process":
+      case "token":
+        return node.isSyncing ? [poll(node, at)] : [token(at), poll(node, at)];
+      case "poll":
+        return [poll(node, at)];
+    }
+  };
+}
+
+function poll(
+  { nodeId, votes: { infos } }: Corosync,
+  at: Instant,
+): CorosyncEvent {
+  const own = infos[nodeId - 1] ?? assert.fail();
+  return {
+    kind: "poll",
+    at,
+    nodes: [own, ...infos.filter((each) => each !== own)],
+  };
+}
+
+function silence(
+  { circumstances: { process } }: Corosync,
+  at: Instant,
+): CorosyncEvent {
+  if (process === "frozen") return { kind: "timeout", at };
+  const failure = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
+  return {
+    kind: "disconnected",
+    at,
+    ...failure,
+    hasCrashed: process === "crashed",
+  };
+}

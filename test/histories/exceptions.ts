@@ -1,0 +1,78 @@
+// Where the judge does not apply a rule. Each exception is a limit in docs/alerts.md.
+import { during, factsOf } from "./periods.ts";
+import type { Recording, Told, Word } from "./recording.ts";
+
+/** For a node to notice that it has become one of the two. */
+const HANDOVER_MS = 15_000;
+
+/** Only the two members of a partition with the lowest IDs report to webhooks. */
+export function isLeftToLowerIds(
+  recording: Recording,
+  { kind }: Told,
+  nodeId: number,
+  ms: number,
+): boolean {
+  return (
+    kind === "webhook" &&
+    during(recording, ms - HANDOVER_MS, ms).some(
+      (moment) => factsOf(moment, nodeId).members.indexOf(nodeId) >= 2,
+    )
+  );
+}
+
+/** Prometheus' rule reports a node without quorum to Alertmanager, unless the exporter has watched it lose quorum. */
+export function isLeftToPrometheus(
+  recording: Recording,
+  { kind }: Told,
+  nodeId: number,
+  ms: number,
+): boolean {
+  if (kind !== "alertmanager") return false;
+  const facts = during(recording, 0, ms).map((each) => factsOf(each, nodeId));
+  const since = facts.slice(
+    facts.findLastIndex(({ corosync }) => corosync === "works"),
+  );
+  return (
+    since.some(({ corosync }) => corosync === "no quorum") &&
+    since.some(
+      ({ corosync, exporter }) =>
+        exporter === undefined || ["stopped", "crashed"].includes(corosync),
+    )
+  );
+}
+
+/** An exporter that ends before it can write its journal does not know what it has sent. */
+export function isForgotten(
+  recording: Recording,
+  { kind, name }: Told,
+  { sender, ms }: Word,
+): boolean {
+  // Alertmanager can be asked, unless it has forgotten too.
+  const canBeAsked =
+    kind === "alertmanager" &&
+    during(recording, ms, Infinity).every(
+      ({ failing }) => !failing.includes(name),
+    );
+  if (canBeAsked) return false;
+  const facts = during(recording, ms, Infinity).map((moment) =>
+    factsOf(moment, sender),
+  );
+  const ended = facts.findIndex(({ exporter }) => exporter === undefined);
+  return (
+    ended >= 0 &&
+    facts.slice(0, Math.max(1, ended)).every(({ isDiskFull }) => isDiskFull)
+  );
+}
+
+/** A host that is shut down while its exporter is dead seems to have been reset. */
+export function isMistakenForReset(
+  recording: Recording,
+  { id, sender, ms }: Word,
+): boolean {
+  return (
+    id.endsWith("CorosyncNodeReset") &&
+    during(recording, 0, ms)
+      .map((moment) => factsOf(moment, sender))
+      .some((node) => node.isExporterKilled && node.corosync === "stopped")
+  );
+}

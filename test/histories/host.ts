@@ -1,0 +1,124 @@
+// A simulated host: its clock, its disk, and an exporter with the real store, pager and saved state.
+import type { Instant } from "../../src/instant.ts";
+import {
+  parseSavedState,
+  type SavedParts,
+} from "../../src/journal/saved-state.ts";
+import type { Send } from "../../src/net/client.ts";
+import type { Pager, PagerDeps } from "../../src/notify/pager.ts";
+import { initialState, save } from "../../src/quorum/state.ts";
+import { createStore, type Store } from "../../src/store.ts";
+import { realDeps } from "../notify/receivers.ts";
+import type { Client } from "./client.ts";
+import { type Clock, EPOCH_MS } from "./clock.ts";
+import type { News } from "./ring.ts";
+
+/** What the faults do to one host. */
+export interface HostCircumstances {
+  readonly isOn: boolean;
+  readonly exporter: "running" | "stopped" | "killed";
+  readonly clockOffsetMs: number;
+  readonly isDiskFull: boolean;
+}
+
+export interface Exporter {
+  readonly pid: number;
+  readonly store: Store;
+  readonly pager: Pager;
+  readonly client: Client;
+}
+
+export interface Host {
+  readonly exporter: () => Exporter | undefined;
+  readonly set: (circumstances: HostCircumstances) => void;
+  readonly tell: (news: News | "poll") => void;
+}
+
+export interface HostDeps {
+  readonly clock: Clock;
+  readonly connect: () => Client;
+  readonly send: Send;
+  readonly createPager: (deps: PagerDeps) => Pager;
+}
+
+/** Polls are left out while nothing happens, and a corosync that does not answer is an event. */
+const FRESH_FOR_MS = 86_400_000;
+
+export function simulateHost({
+  clock,
+  connect,
+  send,
+  createPager,
+}: HostDeps): Host {
+  let circumstances: HostCircumstances | undefined;
+  let exporter: Exporter | undefined;
+  let bootedMs = 0;
+  let journal: SavedParts = {};
+  let isStale = false;
+
+  function now(): Instant {
+    const offsetMs = circumstances?.clockOffsetMs ?? 0;
+    return {
+      realtimeMs: EPOCH_MS + clock.nowMs() + offsetMs,
+      monotonicMs: clock.nowMs() - bootedMs,
+    };
+  }
+
+  function write(isStopping = false): void {
+    if (exporter === undefined) return;
+    isStale = circumstances?.isDiskFull === true;
+    if (isStale) return;
+    const state = save(exporter.store.state(), now(), isStopping);
+    journal = { state, alert: exporter.pager.saved() };
+  }
+
+  function start(): void {
+    const pid = clock.nowMs();
+    const store = createStore(
+      initialState(now(), {
+        freshForMs: FRESH_FOR_MS,
+        bootId: String(bootedMs),
+      }),
+    );
+    const pager = createPager({
+      ...realDeps,
+      now,
+      onChange: write,
+      createClient: () => (request) =>
+        exporter?.pid === pid ? send(request) : new Promise(() => undefined),
+    });
+    const saved = JSON.parse(JSON.stringify(journal)) as SavedParts;
+    const options = { isStale };
+    exporter = { pid, store, pager, client: connect() };
+    store.subscribe((changes, state) => {
+      if (changes.length > 0) write();
+      pager.update(changes, state, []);
+    });
+    pager.restore(saved.alert, options);
+    store.restore(parseSavedState(saved.state, options));
+  }
+
+  function end(isStopping: boolean): void {
+    const ending = exporter;
+    if (isStopping) {
+      void ending?.pager.close();
+      write(true);
+    }
+    exporter = undefined;
+    // Only ends its timers, because it cannot send or write any more.
+    if (!isStopping) void ending?.pager.close();
+  }
+
+  return {
+    exporter: () => exporter,
+    set(next) {
+      // Stands for the periodic write.
+      write();
+      if (next.exporter !== "running") end(next.exporter === "stopped");
+      if (next.isOn && circumstances?.isOn !== true) bootedMs = clock.nowMs();
+      circumstances = next;
+      if (next.exporter === "running" && exporter === undefined) start();
+    },
+    tell: (news) => exporter?.store.apply(exporter.client(news, now())),
+  };
+}

@@ -1,0 +1,272 @@
+// The rules that hold in every history. It imports nothing from src/: its figures are those of the manual.
+import {
+  isForgotten,
+  isLeftToLowerIds,
+  isLeftToPrometheus,
+  isMistakenForReset,
+} from "./exceptions.ts";
+import { during, factsOf, periods } from "./periods.ts";
+import type { Moment, NodeFacts, Recording, Told, Word } from "./recording.ts";
+
+export interface Violation {
+  readonly rule: keyof typeof rules;
+  readonly text: string;
+}
+
+const MINUTE = 60_000;
+export const TOLD_WITHIN_MS = 3 * MINUTE;
+export const ENDS_WITHIN_MS = 6 * MINUTE;
+/** The alert about a reset lasts an hour. */
+export const RESET_ENDS_WITHIN_MS = 60 * MINUTE + ENDS_WITHIN_MS;
+export const PAGES_WITHIN_MS = 20_000;
+const PLANNED_ABSENCE_MS = 10 * MINUTE;
+/** A fault that returns this soon belongs to the same incident, and after the longer time if it keeps doing so. */
+const SAME_INCIDENT_MS = 25_000;
+const KEEPS_COMING_BACK_MS = 100_000;
+const MAX_INCIDENTS_IN_A_ROW = 3;
+/** How old the facts behind a word may be: a token timeout, and Alertmanager's `group_interval`. */
+const LAG_MS = { webhook: 4_000, alertmanager: 10_000 };
+
+type Rule = (recording: Recording, receiver: Told) => readonly string[];
+
+const rules = {
+  "nobody is left untold": untold,
+  "no false all-clear": falseAllClears,
+  "what comes back stays one incident": repeatedIncidents,
+  "everything ends": leftOpen,
+  "the next loss pages again": unpagedLosses,
+  "planned work is silent": noise,
+} satisfies Record<string, Rule>;
+
+export function judge(recording: Recording): readonly Violation[] {
+  const names = Object.keys(rules) as readonly Violation["rule"][];
+  return names.flatMap((rule) =>
+    recording.receivers.flatMap((receiver) =>
+      rules[rule](recording, receiver).map((text) => ({
+        rule,
+        text: `${receiver.name}: ${text}`,
+      })),
+    ),
+  );
+}
+
+function untold(recording: Recording, receiver: Told): readonly string[] {
+  return nodeIds(recording).flatMap((nodeId) => {
+    const owed = periods(recording, (moment) => {
+      const node = factsOf(moment, nodeId);
+      return isBroken(node) && canTell(moment, node, receiver);
+    });
+    const times = owed.flatMap(({ fromMs, untilMs }) =>
+      timesToCheck(recording, receiver, fromMs + TOLD_WITHIN_MS, untilMs),
+    );
+    const untoldMs = times.find(
+      (ms) =>
+        !hasOpenPage(recording, receiver, nodeId, ms) &&
+        !isLeftToLowerIds(recording, receiver, nodeId, ms) &&
+        !isLeftToPrometheus(recording, receiver, nodeId, ms),
+    );
+    return untoldMs === undefined
+      ? []
+      : `no open page about node${nodeId} ${at(untoldMs)}`;
+  });
+}
+
+function hasOpenPage(
+  recording: Recording,
+  receiver: Told,
+  nodeId: number,
+  ms: number,
+): boolean {
+  const members = during(recording, ms - LAG_MS[receiver.kind], ms).flatMap(
+    (moment) => factsOf(moment, nodeId).members,
+  );
+  return openAt(receiver, ms).some(
+    ({ isCritical, sender }) => isCritical && members.includes(sender),
+  );
+}
+
+function falseAllClears(
+  recording: Recording,
+  { kind, words }: Told,
+): readonly string[] {
+  return words
+    .filter(({ isOpen, ms, sender, peers, text }) => {
+      if (isOpen) return false;
+      const hasWorked = during(recording, ms - LAG_MS[kind], ms)
+        .map((moment) => factsOf(moment, sender))
+        .some(
+          ({ corosync, members }) =>
+            corosync === "works" &&
+            (peers.length === 0 || peers.some((id) => members.includes(id))),
+        );
+      return !hasWorked || /services are blocked/.test(text);
+    })
+    .map(({ id, ms, text }) => `resolved ${id} ${at(ms)}: ${text}`);
+}
+
+function repeatedIncidents(
+  recording: Recording,
+  receiver: Told,
+): readonly string[] {
+  const limits = [
+    [SAME_INCIDENT_MS, 1],
+    [KEEPS_COMING_BACK_MS, MAX_INCIDENTS_IN_A_ROW],
+  ] as const;
+  return nodeIds(recording).flatMap((nodeId) =>
+    limits.flatMap(([gapMs, maxIncidents]) =>
+      periods(
+        recording,
+        (moment) => factsOf(moment, nodeId).corosync === "no quorum",
+        gapMs,
+      ).flatMap(({ fromMs, untilMs }) => {
+        // Otherwise words are late, or sent twice because no answer came.
+        const isUndisturbed = during(
+          recording,
+          fromMs - ENDS_WITHIN_MS,
+          untilMs,
+        ).every((moment) => {
+          const node = factsOf(moment, nodeId);
+          return (
+            canTell(moment, node, receiver) &&
+            !node.isClockWrong &&
+            !["stopped", "crashed"].includes(node.corosync)
+          );
+        });
+        const ends = receiver.words.filter(
+          ({ id, isOpen, ms }) =>
+            id === `node${nodeId} CorosyncQuorumLost` &&
+            !isOpen &&
+            ms > fromMs + LAG_MS[receiver.kind] &&
+            ms < untilMs,
+        );
+        return isUndisturbed && ends.length >= maxIncidents
+          ? `${ends.length + 1} incidents of node${nodeId}, the first ${at(fromMs)}`
+          : [];
+      }),
+    ),
+  );
+}
+
+function leftOpen(recording: Recording, receiver: Told): readonly string[] {
+  return periods(recording, isHealthy).flatMap(({ fromMs, untilMs }) =>
+    openAt(receiver, untilMs - 1)
+      .filter(({ id }) => {
+        const isReset = id.endsWith("CorosyncNodeReset");
+        const limitMs = isReset ? RESET_ENDS_WITHIN_MS : ENDS_WITHIN_MS;
+        return untilMs - fromMs >= limitMs;
+      })
+      .filter((word) => !isForgotten(recording, receiver, word))
+      .map(({ id }) => `${id} is still open ${at(untilMs)}`),
+  );
+}
+
+/** The first loss of quorum after a healthy time. */
+function unpagedLosses(
+  recording: Recording,
+  receiver: Told,
+): readonly string[] {
+  return periods(recording, isHealthy)
+    .filter(({ fromMs, untilMs }) => untilMs - fromMs >= ENDS_WITHIN_MS)
+    .flatMap(({ untilMs: faultMs }) => {
+      const dueMs = faultMs + PAGES_WITHIN_MS;
+      const moments = during(recording, faultMs, dueMs);
+      const isUndisturbed = moments.every((moment) =>
+        moment.nodes.every(
+          (node) =>
+            canTell(moment, node, receiver) && node.corosync !== "stopped",
+        ),
+      );
+      const isLost = during(recording, (faultMs + dueMs) / 2, dueMs).every(
+        ({ nodes }) => nodes.at(-1)?.corosync === "no quorum",
+      );
+      const hasPaged = receiver.words.some(
+        ({ isOpen, isCritical, ms }) =>
+          isOpen && isCritical && ms >= faultMs && ms <= dueMs,
+      );
+      const isStillOpen = openAt(receiver, faultMs).some((word) =>
+        isForgotten(recording, receiver, word),
+      );
+      return isUndisturbed && isLost && !hasPaged && !isStillOpen
+        ? `no page for the fault ${at(faultMs)}`
+        : [];
+    });
+}
+
+function noise(recording: Recording, { words }: Told): readonly string[] {
+  const { moments } = recording;
+  const unplanned = moments.find(
+    ({ hasFailure, nodes }, index) =>
+      hasFailure ||
+      nodes.every(({ corosync }) => corosync !== "works") ||
+      nodes.some(
+        ({ corosync }, node) =>
+          corosync === "no quorum" &&
+          moments[index - 1]?.nodes[node]?.corosync === "works",
+      ),
+  );
+  const overdue = nodeIds(recording)
+    .flatMap((nodeId) =>
+      periods(recording, (each) => factsOf(each, nodeId).corosync !== "works"),
+    )
+    .filter(({ fromMs, untilMs }) => untilMs - fromMs >= PLANNED_ABSENCE_MS)
+    .map(({ fromMs }) => fromMs + PLANNED_ABSENCE_MS);
+  const plannedUntilMs = Math.min(unplanned?.ms ?? Infinity, ...overdue);
+  return words
+    .filter(
+      (word) =>
+        word.ms < plannedUntilMs && !isMistakenForReset(recording, word),
+    )
+    .map(({ id, ms }) => `${id} ${at(ms)}`);
+}
+
+function isBroken({ corosync }: NodeFacts): boolean {
+  return corosync !== "works" && corosync !== "stopped";
+}
+
+function canTell(
+  { failing }: Moment,
+  node: NodeFacts,
+  { name }: Told,
+): boolean {
+  return (
+    node.exporter !== undefined && !node.isUnplugged && !failing.includes(name)
+  );
+}
+
+function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
+  return (
+    !hasFailure &&
+    failing.length === 0 &&
+    nodes.every(
+      ({ corosync, exporter, isClockWrong }) =>
+        corosync === "works" && exporter !== undefined && !isClockWrong,
+    )
+  );
+}
+
+/** Both ends, and each change in between. */
+function timesToCheck(
+  { moments }: Recording,
+  { words }: Told,
+  fromMs: number,
+  untilMs: number,
+): readonly number[] {
+  const changes = [...moments, ...words].flatMap(({ ms }) => [ms - 1, ms]);
+  return [fromMs, ...changes, untilMs - 1].filter(
+    (ms) => ms >= fromMs && ms < untilMs,
+  );
+}
+
+function openAt({ words }: Told, ms: number): readonly Word[] {
+  const last = new Map<string, Word>();
+  for (const word of words) if (word.ms <= ms) last.set(word.id, word);
+  return [...last.values()].filter(({ isOpen }) => isOpen);
+}
+
+function nodeIds({ moments }: Recording): readonly number[] {
+  return moments[0]?.nodes.map((_, index) => index + 1) ?? [];
+}
+
+function at(ms: number): string {
+  return `at ${(ms / 1_000).toFixed(1)} s`;
+}

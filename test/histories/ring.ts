@@ -1,0 +1,183 @@
+// A model of corosync on all nodes: memberships follow the faults after totem's timeouts.
+import type { Clock } from "./clock.ts";
+import type { Condition } from "./recording.ts";
+import { countVotes, type Layout, type Votes } from "./votes.ts";
+
+export const TOKEN_MS = 3_000;
+export const CONSENSUS_MS = 3_600;
+const JOIN_MS = 1_000;
+
+/** What the faults do to one corosync. */
+export interface Circumstances {
+  readonly process: "running" | "frozen" | "stopped" | "crashed" | "off";
+  /** Nodes on the same one reach each other. */
+  readonly segment: string;
+  readonly hangsInSync: boolean;
+}
+
+export interface Corosync {
+  readonly nodeId: number;
+  circumstances: Circumstances;
+  starts: number;
+  members: readonly number[];
+  votes: Votes;
+  /** As of the last sync that has ended. */
+  isQuorate: boolean;
+  isSyncing: boolean;
+  tokenAwaySinceMs: number | undefined;
+}
+
+/** What a client of corosync can notice. */
+export type News = "process" | "token" | "membership";
+
+export interface Ring {
+  readonly nodes: readonly Corosync[];
+  readonly set: (
+    circumstancesOf: (nodeId: number) => Circumstances,
+    isQnetdUp: boolean,
+  ) => void;
+}
+
+export function simulateRing(
+  layout: Layout,
+  { nowMs }: Clock,
+  tell: (node: Corosync, news: News) => void,
+): Ring {
+  const all = Array.from({ length: layout.nodes }, (_, index) => index + 1);
+  const nodes = all.map((nodeId): Corosync => ({
+    nodeId,
+    circumstances: { process: "running", segment: "", hangsInSync: false },
+    starts: 0,
+    ...fresh(all, true),
+  }));
+  let hasQnetd = true;
+  let formsAtMs = 0;
+  let timer: NodeJS.Timeout | undefined;
+
+  function fresh(members: readonly number[], hasQdeviceVote: boolean) {
+    const partition = { members, quorateBefore: 0, hasQdeviceVote };
+    const votes = countVotes(layout, partition);
+    const { isQuorate } = votes;
+    return {
+      members,
+      votes,
+      isQuorate,
+      isSyncing: false,
+      tokenAwaySinceMs: undefined,
+    };
+  }
+
+  function reachableFrom({ circumstances }: Corosync): readonly Corosync[] {
+    return nodes.filter(
+      (each) =>
+        isRunning(each) && each.circumstances.segment === circumstances.segment,
+    );
+  }
+
+  function formIn(ms: number): void {
+    formsAtMs = Math.max(formsAtMs, nowMs() + ms);
+    clearTimeout(timer);
+    timer = setTimeout(form, formsAtMs - nowMs());
+  }
+
+  function form(): void {
+    const partitions = nodes
+      .filter((node) => reachableFrom(node)[0] === node)
+      .map(reachableFrom)
+      .sort((a, b) => b.length - a.length);
+    for (const [index, partition] of partitions.entries())
+      install(partition, hasQnetd && index === 0);
+  }
+
+  function install(
+    partition: readonly Corosync[],
+    hasQdeviceVote: boolean,
+  ): void {
+    const members = partition.map(({ nodeId }) => nodeId);
+    const quorateBefore = Math.max(
+      ...partition.map((each) => (each.isQuorate ? each.members.length : 0)),
+    );
+    const votes = countVotes(layout, {
+      members,
+      quorateBefore,
+      hasQdeviceVote,
+    });
+    const isSyncing = partition.some((each) => each.circumstances.hangsInSync);
+    for (const node of partition) {
+      const isSame =
+        String(node.members) === String(members) &&
+        node.votes.infos[0]?.flags === votes.infos[0]?.flags &&
+        node.isSyncing === isSyncing &&
+        node.tokenAwaySinceMs === undefined;
+      if (isSame) continue;
+      Object.assign(node, { members, votes, isSyncing });
+      node.tokenAwaySinceMs = undefined;
+      if (!isSyncing) node.isQuorate = votes.isQuorate;
+      tell(node, "membership");
+    }
+  }
+
+  function loseToken(node: Corosync): void {
+    if (node.tokenAwaySinceMs !== undefined) return;
+    node.tokenAwaySinceMs = nowMs();
+    setTimeout(tell, TOKEN_MS, node, "token");
+    formIn(TOKEN_MS + CONSENSUS_MS);
+  }
+
+  function hasLostMember(node: Corosync): boolean {
+    const reachable = reachableFrom(node);
+    return nodes.some(
+      (each) =>
+        node.members.includes(each.nodeId) &&
+        !reachable.includes(each) &&
+        each.circumstances.process !== "stopped",
+    );
+  }
+
+  function change(node: Corosync, circumstances: Circumstances): void {
+    const before = node.circumstances.process;
+    const existed = exists(node);
+    node.circumstances = circumstances;
+    if (circumstances.process === before) return;
+    if (exists(node) && !existed) {
+      node.starts += 1;
+      Object.assign(node, fresh([node.nodeId], false));
+    }
+    if (before === "frozen" && isRunning(node)) loseToken(node);
+    tell(node, "process");
+  }
+
+  return {
+    nodes,
+    set(circumstancesOf, isQnetdUp) {
+      hasQnetd = isQnetdUp;
+      for (const node of nodes) change(node, circumstancesOf(node.nodeId));
+      for (const node of nodes.filter(isRunning).filter(hasLostMember))
+        loseToken(node);
+      formIn(JOIN_MS);
+    },
+  };
+}
+
+export function isRunning({ circumstances }: Corosync): boolean {
+  return circumstances.process === "running";
+}
+
+function exists(node: Corosync): boolean {
+  return isRunning(node) || node.circumstances.process === "frozen";
+}
+
+export function conditionOf(node: Corosync): Condition {
+  switch (node.circumstances.process) {
+    case "off":
+    case "stopped":
+      return "stopped";
+    case "crashed":
+    case "frozen":
+      return "crashed";
+    case "running":
+      if (node.isSyncing) return "stuck";
+      if (!node.isQuorate) return "no quorum";
+      return node.tokenAwaySinceMs === undefined ? "works" : "token lost";
+  }
+}

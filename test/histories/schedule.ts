@@ -1,0 +1,87 @@
+// When each fault of a history holds, and what the faults that hold together do to a node.
+import type { Fault, FaultKind } from "./history.ts";
+import type { HostCircumstances } from "./host.ts";
+import type { Period } from "./periods.ts";
+import type { Circumstances } from "./ring.ts";
+
+export type Injection = Period & Pick<Fault, "kind" | "targets">;
+
+/** As from a hardware clock in local time. */
+const CLOCK_STEP_MS = 2 * 3_600_000;
+
+export function schedule(faults: readonly Fault[]): readonly Injection[] {
+  let startMs = 0;
+  return faults.flatMap(({ kind, targets, ...times }) => {
+    startMs += times.afterSeconds * 1_000;
+    let untilMs = startMs;
+    return [0, ...times.pausesSeconds].map((pauseSeconds) => {
+      const fromMs = untilMs + pauseSeconds * 1_000;
+      untilMs = fromMs + times.forSeconds * 1_000;
+      return { kind, targets, fromMs, untilMs };
+    });
+  });
+}
+
+/** The faults of one of `count` nodes or receivers. */
+export function kindsOf(
+  active: readonly Injection[],
+  index: number,
+  count: number,
+): readonly FaultKind[] {
+  return active
+    .filter(({ targets }) => targets.some((each) => each % count === index))
+    .map(({ kind }) => kind);
+}
+
+/** In these tables the first row that applies wins. */
+type Effects<Effect> = readonly (readonly [FaultKind, Effect])[];
+
+const processes: Effects<Circumstances["process"]> = [
+  ["reset", "off"],
+  ["reboot", "stopped"],
+  ["crash corosync", "crashed"],
+  ["stop corosync", "stopped"],
+  ["freeze corosync", "frozen"],
+];
+const exporters: Effects<HostCircumstances["exporter"]> = [
+  ["reset", "killed"],
+  ["reboot", "stopped"],
+  ["kill exporter", "killed"],
+  ["stop exporter", "stopped"],
+];
+const clockOffsets: Effects<number> = [
+  ["clock ahead", CLOCK_STEP_MS],
+  ["clock behind", -CLOCK_STEP_MS],
+];
+
+function effectOf<Effect>(
+  kinds: readonly FaultKind[],
+  effects: Effects<Effect>,
+): Effect | undefined {
+  return effects.find(([kind]) => kinds.includes(kind))?.[1];
+}
+
+export function onCorosync(
+  kinds: readonly FaultKind[],
+  nodeId: number,
+): Circumstances {
+  const segments: Effects<string> = [
+    ["cut", `only ${nodeId}`],
+    ["unplug", `only ${nodeId}`],
+    ["split", "other"],
+  ];
+  return {
+    process: effectOf(kinds, processes) ?? "running",
+    segment: effectOf(kinds, segments) ?? "main",
+    hangsInSync: kinds.includes("hang in sync"),
+  };
+}
+
+export function onHost(kinds: readonly FaultKind[]): HostCircumstances {
+  return {
+    isOn: !kinds.includes("reset") && !kinds.includes("reboot"),
+    exporter: effectOf(kinds, exporters) ?? "running",
+    clockOffsetMs: effectOf(kinds, clockOffsets) ?? 0,
+    isDiskFull: kinds.includes("disk full"),
+  };
+}
