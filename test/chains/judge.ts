@@ -148,6 +148,7 @@ function onsetOf(injection: Injection, truth: Truth): Span {
 function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
   const { fault, nodeIds, first, all } = claim;
   const { doneTo } = meanings[fault.cause];
+  if (fault.cause === "stalled" && wasForming(claim, truth)) return;
   if (first.length === 0) {
     yield "nothing of that kind began then";
     return;
@@ -218,6 +219,20 @@ function* endErrors(
   }
   if (untilMs > calmMs + TOLERANCE_MS)
     yield `all was well from ${secondsText(calmMs)}`;
+}
+
+/** On a busy host, corosync loses tokens of its own accord while nodes that are all healthy find each other. */
+function wasForming({ fromMs }: Claim, truth: Truth): boolean {
+  const soon = instant(fromMs + 2 * TRANSIENT_MS);
+  const forming = spansWhere(truth, (views) =>
+    views.some(({ members }) => members?.length !== truth.nodes),
+  );
+  return (
+    forming.some((span) => overlap(span, soon)) &&
+    !truth.injections.some(
+      (each) => OUTAGES.includes(each.action) && overlap(spanOf(each), soon),
+    )
+  );
 }
 
 /** Each boot and each end of corosync is told once. */

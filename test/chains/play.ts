@@ -20,6 +20,8 @@ type Repair = () => unknown;
 
 /** Before the first fault and before the question, so that the exporters have seen and saved the current state. */
 const CALM_MS = 12_000;
+/** On a busy host, twelve nodes can take minutes to find each other. */
+const FORMING_MS = 480_000;
 /** corosync's default `sync_timeout`. */
 const QDEVICE_WAIT_MS = 30_000;
 
@@ -57,7 +59,6 @@ export async function play(
   );
   await all(hosts.map((host) => host.startCorosync()));
   await untilComplete(hosts);
-  await sleep(CALM_MS);
 
   const startMs = Date.now();
   const elapsedMs = () => Date.now() - startMs;
@@ -82,9 +83,9 @@ export async function play(
   const wrong = hosts.filter(({ clock }) => clock.aheadMs() !== 0);
   for (const host of wrong.slice(lasting.length > 0 ? 0 : 1))
     correctClock(host, stage);
+  await sleep(CALM_MS);
   if (lasting.length === 0) await untilComplete(hosts);
   else await sleep(detectionMs(profile) + (hasQdevice ? QDEVICE_WAIT_MS : 0));
-  await sleep(CALM_MS);
   for (const host of hosts) {
     const isEnded = lasting.some(
       ({ action, nodeId }) =>
@@ -247,9 +248,17 @@ function assertRunning({ node: { name, corosync } }: Host): void {
 async function untilComplete(hosts: readonly Host[]): Promise<void> {
   const isComplete = ({ views }: Host) => {
     const view = views.at(-1);
-    return view?.quorate === true && view.members?.length === hosts.length;
+    return (
+      view?.quorate === true &&
+      view.members?.length === hosts.length &&
+      Date.now() - view.atMs > CALM_MS
+    );
   };
-  await until("all nodes are members", () => hosts.every(isComplete), 240_000);
+  await until(
+    "all nodes are members",
+    () => hosts.every(isComplete),
+    FORMING_MS,
+  );
 }
 
 function canAnswer({ node, exporter }: Host): boolean {
