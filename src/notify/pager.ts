@@ -106,6 +106,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
         now: now(),
         history,
         externalLabels,
+        exporterUrl: deps.generatorUrl(),
         hasAlertmanagers: alertmanagers.length > 0,
       });
       const hasChanged = updated.paging.alerts !== paging.alerts;
