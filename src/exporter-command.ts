@@ -23,26 +23,35 @@ export async function run(
   return 0;
 }
 
-/** The file with the receivers was already read with the flags. */
+/** The files with the receivers were already read with the flags. */
 async function checkConfig(
   config: Config,
   { print }: CommandDeps,
 ): Promise<void> {
-  const { webConfigFile, alertmanagers, webhooks, heartbeats, externalLabels } =
-    config;
+  const {
+    webConfigFile,
+    alertmanagers,
+    notifiers,
+    webhooks,
+    heartbeats,
+    externalLabels,
+  } = config;
   print("The flags are valid");
   for (const { url } of alertmanagers) print(`Alertmanager: ${url}`);
   // Their URLs are secrets.
+  for (const { name, service } of notifiers)
+    print(`Notify: ${name} (${service})`);
   for (const { name } of webhooks) print(`Webhook: ${name}`);
   for (const { name } of heartbeats) print(`Heartbeat: ${name}`);
   for (const [name, value] of Object.entries(externalLabels)) {
     print(`External label: ${name}=${JSON.stringify(value)}`);
   }
-  if (alertmanagers.length === 0 && webhooks.length === 0) {
-    print(
-      "Warning: this node will page nobody, because no Alertmanager or webhook is configured",
-    );
-  }
+  for (const warning of config.warnings) print(`Warning: ${warning}`);
+  // Whoever checks only the web configuration has left out the other flags of the service.
+  const isWebOnly =
+    webConfigFile !== undefined && config.receiverFiles.length === 0;
+  if (!isWebOnly && [...alertmanagers, ...notifiers, ...webhooks].length === 0)
+    print("Warning: with these flags alone, this node will page nobody");
   if (webConfigFile === undefined) return;
   await readWebConfig(webConfigFile);
   print(`${webConfigFile} is valid`);

@@ -49,7 +49,7 @@ function verdictsOf(
   if (results.length > 0)
     return results.map((result) => verdictOf(result, wanted));
   const text =
-    "This node notifies nobody: set --alertmanager.url or --webhook.url.";
+    "This node notifies nobody: set --notify.url, --alertmanager.url or --webhook.url.";
   return [{ isOk: false, text }];
 }
 

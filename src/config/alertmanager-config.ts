@@ -1,4 +1,4 @@
-// `--alertmanager.config.file`: Alertmanagers and external labels as in prometheus.yml, webhooks and heartbeats.
+// `--alertmanager.config.file`: Alertmanagers and external labels as in prometheus.yml, and all other receivers.
 import { isIPv4 } from "node:net";
 import { type Environment, type Format, nearest } from "./command-line.ts";
 import type { EndpointConfig } from "./endpoint-config.ts";
@@ -17,6 +17,7 @@ import {
   textOf,
   wordOf,
 } from "./item.ts";
+import { type NotifierConfig, readNotifier } from "./notify-config.ts";
 import {
   readHeartbeat,
   readWebhook,
@@ -27,6 +28,7 @@ import { readYaml } from "./yaml.ts";
 /** Whom a node notifies. */
 export interface ReceiversConfig {
   readonly alertmanagers: readonly AlertmanagerConfig[];
+  readonly notifiers?: readonly NotifierConfig[];
   readonly webhooks: readonly WebhookConfig[];
   readonly heartbeats: readonly EndpointConfig[];
   /** Added to each alert, unless it has such a label. */
@@ -54,7 +56,7 @@ export function alertmanagerFromUrl(
 }
 
 /** Without a slash at the end. Returns undefined if invalid. */
-function normalUrl(text: string): string | undefined {
+export function normalUrl(text: string): string | undefined {
   const [, typed] = /^https?:\/\/([^@?#\s,/]+)[^@?#\s,]*$/i.exec(text) ?? [];
   if (typed === undefined || !URL.canParse(text)) return undefined;
   const { origin, hostname, pathname } = new URL(text);
@@ -80,9 +82,10 @@ const ignoredKeys = [
 export async function readAlertmanagerFile(
   path: string,
   env: Environment,
-): Promise<ReceiversConfig> {
+): Promise<Required<ReceiversConfig>> {
   const map = keysOf(await readYaml(path), [
     "alertmanagers",
+    "notify",
     "webhooks",
     "heartbeats",
     "external_labels",
@@ -100,6 +103,7 @@ export async function readAlertmanagerFile(
   }
   return {
     alertmanagers: (await Promise.all(items.map(readAlertmanager))).flat(),
+    notifiers: await Promise.all(listOf(map.notify).map(readNotifier)),
     webhooks: await Promise.all(listOf(map.webhooks).map(readWebhook)),
     heartbeats: await Promise.all(listOf(map.heartbeats).map(readHeartbeat)),
     externalLabels: {

@@ -10,6 +10,8 @@ export interface Flag {
   /** Placeholder for the value, such as "URL". A switch has none. */
   readonly value?: string;
   readonly default?: string;
+  /** Whether all its values count. Otherwise the last one wins. */
+  readonly isRepeatable?: boolean;
   /** Half a line, without a full stop. */
   readonly summary: string;
   /** Further sentences, with literals in backticks. */
@@ -28,6 +30,8 @@ export interface CommandLine {
   readonly flags: ReadonlyMap<string, readonly string[]>;
   readonly words: readonly string[];
   readonly syntax: Syntax;
+  /** One for each flag that a later one overrides. */
+  readonly warnings: readonly string[];
 }
 
 /** Throws a `UsageError` with the flag and what is accepted. */
@@ -37,6 +41,7 @@ export function readCommandLine(
 ): CommandLine {
   const flags = new Map<string, string[]>();
   const words: string[] = [];
+  const warnings = new Set<string>();
   const rest = [...argv];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (!word.startsWith("-") && syntax.words !== undefined) {
@@ -56,11 +61,16 @@ export function readCommandLine(
     if (value === undefined) {
       throw new UsageError(`--${name} needs a value: --${name}=${flag.value}`);
     }
-    flags.set(name, [...(flags.get(name) ?? []), value]);
-    // The last one wins.
-    flags.delete(opposite(name));
+    const earlier = flags.get(name) ?? [];
+    flags.set(name, [...earlier, value]);
+    if (!flag.isRepeatable && earlier.some((each) => each !== value))
+      warnings.add(
+        `--${name} is given more than once: only the last one counts`,
+      );
+    if (flags.delete(opposite(name)))
+      warnings.add(`--${opposite(name)} is overridden by --${name}`);
   }
-  return { flags, words, syntax };
+  return { flags, words, syntax, warnings: [...warnings] };
 }
 
 function spellings({ name }: Flag): readonly string[] {

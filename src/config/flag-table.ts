@@ -23,6 +23,7 @@ function webFlags(defaultAddress: string): readonly Flag[] {
       value: "ADDRESS",
       default: defaultAddress,
       summary: "Address to listen on; repeatable",
+      isRepeatable: true,
       details:
         "Accepts `:PORT`, `HOST:PORT`, `[IPv6]:PORT` and `unix:/PATH`. A host name stands for all its addresses.",
     },
@@ -93,6 +94,13 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
     flags: [
       ...webFlags(":10064"),
       {
+        name: "web.external-url",
+        value: "URL",
+        summary: "URL of this exporter, for links in alerts",
+        details:
+          "The default is made of the host name and the port. If it has a path, the reverse proxy must remove that path from requests.",
+      },
+      {
         name: "corosync.poll-interval",
         value: "DURATION",
         default: "1s",
@@ -114,28 +122,41 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       },
       journalPath("Where to store events and counters", "votequorum-exporter"),
       {
+        name: "notify.url",
+        value: "URL",
+        summary: "Phone, chat or mailbox to notify; repeatable",
+        isRepeatable: true,
+        details:
+          "Takes a URL of ntfy.sh, Slack, Discord or Telegram; a URL with the prefix `ntfy+`, `gotify+`, `slack+`, `discord+` or `telegram+`; or `smtp://HOST?to=ADDRESS`. Local users can read flags, so put a secret URL into the configuration file.",
+      },
+      {
         name: "alertmanager.url",
         value: "URL",
         summary: "Alertmanager to send alerts to; repeatable",
+        isRepeatable: true,
       },
       {
         name: "webhook.url",
         value: "URL",
         summary: "Webhook to send alerts to; repeatable",
+        isRepeatable: true,
         details: "The body is in Alertmanager's webhook format.",
       },
       {
         name: "heartbeat.url",
         value: "URL",
         summary: "Dead man's switch to ping; repeatable",
+        isRepeatable: true,
         details:
           "It is requested once a minute while this node has quorum and is not blocked.",
       },
       {
         name: "alertmanager.config.file",
         value: "FILE",
-        summary: "Receivers that need a login, TLS or a proxy",
-        details: "It also sets external labels.",
+        summary: "File with receivers of any kind; repeatable",
+        isRepeatable: true,
+        details:
+          "It keeps URLs private, and also sets logins, TLS, a proxy and external labels.",
       },
       ...logFlags,
       configCheck,

@@ -22,6 +22,8 @@ export interface ServerConfig {
   readonly webConfigFile: string | undefined;
   readonly logLevel: "debug" | "info" | "warn" | "error";
   readonly logFormat: "logfmt" | "json";
+  /** What is valid, but probably not meant. */
+  readonly warnings: readonly string[];
 }
 
 const path: Format<string> = {
@@ -51,5 +53,6 @@ export function readServerFlags(
     webConfigFile: textOf(line, "web.config.file"),
     logLevel: valueOf(line, "log.level", logLevel),
     logFormat: valueOf(line, "log.format", logFormat),
+    warnings: line.warnings,
   };
 }

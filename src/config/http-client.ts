@@ -96,7 +96,8 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   ]);
   const user = await readSecret(basic.username, basic.username_file);
   const password = await readSecret(basic.password, basic.password_file);
-  if (user && password) return basicLogin(user, password);
+  // ntfy takes a token as the password of an empty user, and other services as a user without a password.
+  if (user || password) return basicLogin(user ?? "", password ?? "");
   const { type, credentials, credentials_file } = keysOf(authorization, [
     "type",
     "credentials",

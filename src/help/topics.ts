@@ -40,8 +40,8 @@ export const topics: Readonly<Record<ProgramMode, Topic>> = {
     description:
       "Shows the cluster as this node sees it now. With `--cluster`, it shows which nodes see each other, and where their configurations differ. The first line and the exit code make it a check for Nagios and Icinga.",
     exitCodes: {
-      0: "OK: quorate, and a node can fail",
-      1: "WARNING: the next failure costs quorum, all links to a member are down, or the ring shows early signs of failure (a late token, a lossy or slow link, constant retransmits). With `--cluster` also: a node cannot be queried, the nodes disagree, a reload was refused, or the quorum device is not voting",
+      0: "OK: quorate with all nodes, and a node can fail",
+      1: "WARNING: the next failure costs quorum, a node is missing, a link is down, the quorum device is not voting, the configuration is unsafe or was refused, or the ring shows early signs of failure. With `--cluster` also: a node cannot be queried, or the nodes disagree",
       2: "CRITICAL: no quorum, or services are blocked because the token is lost or membership is stuck. With `--cluster` also: the cluster is partitioned",
       3: "UNKNOWN: the exporter or corosync does not answer, or a flag or file is invalid",
     },

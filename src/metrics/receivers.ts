@@ -1,11 +1,11 @@
-// The health of Alertmanagers, webhooks and heartbeats.
+// The health of each receiver.
 import type { ReceiverStatus } from "../api/status.ts";
 import type { Metric, Section, Value } from "./section.ts";
 
 export const receivers: Section = {
   title: "Receivers",
   absent:
-    "`kind` is `alertmanager`, `webhook` or `heartbeat`. `votequorum_receiver_healthy` is absent until something was sent to the receiver or a request failed.",
+    "`kind` is `alertmanager`, `notify`, `webhook` or `heartbeat`. `votequorum_receiver_healthy` is absent until something was sent to the receiver or a request failed.",
   metrics: {
     votequorum_receiver_healthy: {
       help: "1 if the last request to a receiver succeeded, 0 if it failed.",

@@ -17,7 +17,9 @@ export interface HttpRequest {
   readonly route?: Route | undefined;
   /** The header `Authorization`. Takes precedence over any other login. */
   readonly authorization?: string | undefined;
-  /** JSON */
+  /** Take precedence over the client's. */
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  /** JSON, unless `headers` has a `Content-Type`. */
   readonly body?: string | undefined;
   /** For everything from resolving the name to the last byte. Default: the client's. */
   readonly timeoutMs?: number | undefined;
@@ -83,6 +85,7 @@ async function send(
       method,
       url: withoutLogin(url),
       route,
+      headers: request.headers,
       body,
       signal,
       onSent: request.onSent,

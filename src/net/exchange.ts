@@ -5,6 +5,7 @@ import type { RequestOptions } from "node:https";
 import type { Duplex } from "node:stream";
 import type { ConnectionOptions, SecureContext } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/http-client.ts";
+import { connectOptions } from "./connection.ts";
 import { RequestError } from "./request-error.ts";
 
 /** Where to connect if a URL cannot express it. No proxy is used then. */
@@ -20,13 +21,13 @@ export interface Exchange {
   /** Without a login. */
   readonly url: URL;
   readonly route: Route | undefined;
+  readonly headers: Readonly<Record<string, string>> | undefined;
   readonly body: string | undefined;
   readonly signal: AbortSignal;
   readonly onSent: (() => void) | undefined;
 }
 
-/** By default Node.js 18 tries only the first address of a name, which can be an unreachable IPv6 address. */
-const connection = { agent: false, autoSelectFamily: true } as const;
+const connection = { agent: false, ...connectOptions } as const;
 
 /** Resolves when the headers of the response have arrived. */
 export async function exchange(what: Exchange): Promise<IncomingMessage> {
@@ -40,6 +41,7 @@ export async function exchange(what: Exchange): Promise<IncomingMessage> {
       ...client.headers,
       "User-Agent": "votequorum-exporter",
       ...(body !== undefined && { "Content-Type": "application/json" }),
+      ...what.headers,
     },
     servername: tls.servername,
     rejectUnauthorized: tls.rejectUnauthorized,

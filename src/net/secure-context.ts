@@ -10,6 +10,14 @@ export interface ContextCache {
   readonly refresh: () => void;
 }
 
+export async function trustedOptions(
+  tls: SecureContextOptions,
+): Promise<SecureContextOptions> {
+  const ca = tls.ca ?? (await systemAuthorities());
+  // As in Go, an intermediate CA or the certificate itself is enough.
+  return { ...tls, ca, allowPartialTrustChain: true };
+}
+
 export function cacheSecureContext(tls: SecureContextOptions): ContextCache {
   let options: SecureContextOptions | undefined;
   let context: SecureContext | undefined;
@@ -17,9 +25,7 @@ export function cacheSecureContext(tls: SecureContextOptions): ContextCache {
   async function update(): Promise<SecureContext> {
     // Loaded only for TLS, because it takes memory.
     const { createSecureContext } = await import("node:tls");
-    const ca = tls.ca ?? (await systemAuthorities());
-    // As in Go, an intermediate CA or the certificate itself is enough.
-    const next = { ...tls, ca, allowPartialTrustChain: true };
+    const next = await trustedOptions(tls);
     // Parsing the system's CAs takes 25 ms.
     if (context === undefined || !isDeepStrictEqual(next, options)) {
       context = createSecureContext(next);

@@ -24,8 +24,11 @@ const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
 /** A disk can be stuck. */
 const RELOAD_TIMEOUT_MS = 250;
 
+/** What is wrong although the receiver has accepted a message. */
+export type Caveat = string | undefined;
+
 export type Outcome =
-  | { readonly kind: "accepted" }
+  | { readonly kind: "accepted"; readonly reason?: Caveat }
   /** "rejected" stands for a `Rejection`. */
   | { readonly kind: "failed" | "rejected"; readonly reason: string };
 
@@ -40,13 +43,11 @@ export interface Endpoint<To extends Target = Target> {
     objection: Objection,
   ) => Promise<HttpResponse>;
   /** Counts an attempt to deliver as sent or failed. */
-  readonly count: (attempt: Promise<unknown>) => Promise<void>;
+  readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
   /** Logs and shows what is wrong, or that nothing is. */
   readonly report: (error: string | null) => void;
   /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
-  readonly deliver: (
-    send: (target: To) => Promise<unknown>,
-  ) => Promise<Outcome>;
+  readonly deliver: (send: (target: To) => Promise<Caveat>) => Promise<Outcome>;
   /** How much longer `Retry-After` applies. */
   readonly waitMs: () => number;
   readonly status: () => Omit<ReceiverStatus, "pending">;
@@ -92,10 +93,11 @@ export function connectEndpoint<To extends Target>(
     notBeforeMs = Math.max(notBeforeMs, now().monotonicMs + delayMs);
   }
 
-  async function count(attempt: Promise<unknown>): Promise<void> {
+  async function count<Result>(attempt: Promise<Result>): Promise<Result> {
     try {
-      await attempt;
+      const result = await attempt;
       sent += 1;
+      return result;
     } catch (failure) {
       failed += 1;
       throw failure;
@@ -121,9 +123,9 @@ export function connectEndpoint<To extends Target>(
     report,
     async deliver(sendTo) {
       try {
-        await count(reload().then(sendTo));
-        report(null);
-        return { kind: "accepted" };
+        const reason = await count(reload().then(sendTo));
+        report(reason ?? null);
+        return { kind: "accepted", reason };
       } catch (failure) {
         const reason = errorText(failure);
         report(reason);
@@ -134,6 +136,11 @@ export function connectEndpoint<To extends Target>(
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
     status: () => ({ kind, name: target.name, error, sent, failed }),
   };
+}
+
+/** For `test-alert`, which also fails on a caveat. */
+export function assertFlawless({ reason }: Outcome): void {
+  if (reason !== undefined) throw new Error(reason);
 }
 
 /** The digest is too short to reveal the secret part of the URL. */

@@ -2,7 +2,7 @@
 import type { EndpointConfig } from "../config/endpoint-config.ts";
 import type { HttpResponse } from "../net/client.ts";
 import type { Current } from "../quorum/current.ts";
-import { connectEndpoint, type Outcome } from "./endpoint.ts";
+import { assertFlawless, connectEndpoint, type Outcome } from "./endpoint.ts";
 import { backoffMs, type Receiver, type ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
@@ -29,9 +29,13 @@ export function startHeartbeat(
   }
 
   function ping(): Promise<Outcome> {
-    return endpoint.deliver(({ url }) =>
-      endpoint.request({ method: "GET", url, isBodyOptional: true }, objection),
-    );
+    return endpoint.deliver(async ({ url }) => {
+      await endpoint.request(
+        { method: "GET", url, isBodyOptional: true },
+        objection,
+      );
+      return undefined;
+    });
   }
 
   /** Resolves with the time until the next attempt. */
@@ -54,8 +58,7 @@ export function startHeartbeat(
       // Even a test must not claim that the cluster works.
       const reason = reasonForSilence(deps.quorum());
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
-      const outcome = await ping();
-      if (outcome.kind !== "accepted") throw new Error(outcome.reason);
+      assertFlawless(await ping());
     },
     close() {
       isClosed = true;

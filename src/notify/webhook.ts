@@ -1,7 +1,9 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
 import type { Alert, Notification } from "../alerting/alert.ts";
+import { webhookMisfit } from "../config/services.ts";
 import type { WebhookConfig } from "../config/webhook-config.ts";
-import { connectEndpoint, type Outcome } from "./endpoint.ts";
+import { statusText } from "./answer.ts";
+import { assertFlawless, connectEndpoint } from "./endpoint.ts";
 import {
   dueMessages,
   emptyOutbox,
@@ -52,7 +54,10 @@ export function startWebhook(
   const sender = startSender({
     due,
     send: (message) =>
-      post(message, () => keep(markAttempted(outbox, message))),
+      endpoint.deliver(async ({ url }) => {
+        await post(url, message, () => keep(markAttempted(outbox, message)));
+        return undefined;
+      }),
     onAccepted: (message) => keep(markDone(outbox, message)),
     waitMs: endpoint.waitMs,
   });
@@ -71,17 +76,27 @@ export function startWebhook(
     onChange();
   }
 
-  function post(
+  async function post(
+    url: string,
     notification: Notification,
     onSent?: () => void,
-  ): Promise<Outcome> {
+  ): Promise<void> {
     const body = webhookBody(notification, generatorUrl());
-    return endpoint.deliver(({ url }) =>
-      endpoint.request(
-        { method: "POST", url, body, onSent, isBodyOptional: true },
-        () => undefined,
-      ),
+    await endpoint.request(
+      { method: "POST", url, body, onSent, isBodyOptional: true },
+      (response) => {
+        const misfit = response.status === 400 ? webhookMisfit(url) : undefined;
+        return misfit && `${statusText(response)}: ${misfit}`;
+      },
     );
+  }
+
+  function endTestLater(notification: Notification): void {
+    const key = `test/${notification.labels["severity"]}`;
+    const end = { ...notification, key, endsAtMs: now().realtimeMs };
+    const timer = setTimeout(() => endTest(timer, end), TEST_MS).unref();
+    tests.set(timer, end);
+    onChange();
   }
 
   function endTest(timer: NodeJS.Timeout, message: ResolvedMessage): void {
@@ -108,14 +123,13 @@ export function startWebhook(
     },
     status: () => ({ ...endpoint.status(), pending: due().length }),
     async test(notification) {
-      const outcome = await post(notification);
-      if (outcome.kind !== "accepted") throw new Error(outcome.reason);
-      if (!config.sendResolved) return;
-      const key = `test/${notification.labels["severity"]}`;
-      const end = { ...notification, key, endsAtMs: now().realtimeMs };
-      const timer = setTimeout(() => endTest(timer, end), TEST_MS).unref();
-      tests.set(timer, end);
-      onChange();
+      const outcome = await endpoint.deliver(async ({ url }) => {
+        await post(url, notification);
+        if (config.sendResolved) endTestLater(notification);
+        // Only a test says so, because a workflow that converts the format must not count as failing for good.
+        return webhookMisfit(url);
+      });
+      assertFlawless(outcome);
     },
     close() {
       for (const [timer, message] of tests) endTest(timer, message);

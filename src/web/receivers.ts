@@ -10,7 +10,8 @@ export function renderReceivers({
   if (receivers.length === 0) {
     return html`<h2>Notifications</h2>
       <p>
-        This node notifies nobody by itself. Set up a
+        This node notifies nobody by itself. Set up
+        <a href="docs/notifications">notifications</a>, a
         <a href="docs/webhooks">webhook</a> or an
         <a href="docs/alertmanager">Alertmanager</a>.
       </p>`;

@@ -28,8 +28,12 @@ test("the defaults are port 10064, a journal in /var/lib and no Alertmanager", a
     collectCmap: true,
     journalPath: "/var/lib/votequorum-exporter/journal.jsonl",
     alertmanagers: [],
+    notifiers: [],
     webhooks: [],
     heartbeats: [],
+    externalUrl: undefined,
+    receiverFiles: [],
+    warnings: [],
     externalLabels: {},
     logLevel: "info",
     logFormat: "logfmt",
@@ -58,7 +62,11 @@ test("flags are parsed like those of Prometheus' exporters", async () => {
   ];
   for (const [flags, expected] of cases) {
     const config = await configOf(flags.split(" "));
-    assert.deepEqual(config, { ...(await configOf([])), ...expected }, flags);
+    assert.deepEqual(
+      { ...config, warnings: [] },
+      { ...(await configOf([])), ...expected },
+      flags,
+    );
   }
 });
 

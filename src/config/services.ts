@@ -1,0 +1,37 @@
+// The services that people read, and how their URLs are recognised.
+
+export const webServices = [
+  "ntfy",
+  "gotify",
+  "slack",
+  "discord",
+  "telegram",
+] as const;
+
+export type WebService = (typeof webServices)[number];
+
+/** Teams takes its webhooks through connectors, Logic Apps and Power Automate. */
+const TEAMS = /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
+
+export function hostedService({
+  hostname,
+  pathname,
+}: URL): WebService | undefined {
+  if (hostname === "ntfy.sh") return "ntfy";
+  if (hostname === "api.telegram.org") return "telegram";
+  if (/^hooks\.slack(?:-gov)?\.com$/.test(hostname)) return "slack";
+  if (/^(?:ptb\.|canary\.)?discord(?:app)?\.com$/.test(hostname))
+    return pathname.endsWith("/slack") ? "slack" : "discord";
+  return undefined;
+}
+
+/** Says so if this URL is of a service that does not understand what `--webhook.url` sends. */
+export function webhookMisfit(text: string): string | undefined {
+  const url = new URL(text);
+  if (TEAMS.test(url.hostname))
+    return "Microsoft Teams posts nothing in Alertmanager's webhook format, unless your workflow converts it";
+  const service = hostedService(url);
+  // ntfy has a template for it.
+  if (service === undefined || service === "ntfy") return undefined;
+  return "this service does not take Alertmanager's webhook format: use --notify.url";
+}

@@ -1,0 +1,27 @@
+// https://gotify.net/docs/pushmsg
+import type { Message, Priority } from "./message.ts";
+import { bodyOf, titleOf } from "./plain-text.ts";
+import { endingWith, type Post } from "./post.ts";
+
+/** The Android app makes a sound from 4 on, and pops up from 8 on. */
+const priorities: Readonly<Record<Priority, number>> = {
+  urgent: 8,
+  normal: 5,
+  quiet: 2,
+};
+
+export function gotify(message: Message, url: string): Post {
+  const { priority, link } = message;
+  return {
+    url: endingWith(url, "/message").href,
+    body: JSON.stringify({
+      title: titleOf(message),
+      // Gotify refuses an empty one.
+      message: bodyOf(message) || titleOf(message),
+      priority: priorities[priority],
+      ...(link && {
+        extras: { "client::notification": { click: { url: link } } },
+      }),
+    }),
+  };
+}
