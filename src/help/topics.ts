@@ -83,7 +83,7 @@ export const topics: Readonly<Record<ProgramMode, Topic>> = {
   doctor: {
     summary: "Check the setup, and say how to fix problems",
     description:
-      "Checks the exporter, corosync, this host, the alert receivers, and the connection to the exporter of every other node. Lines marked `FAIL` are problems. Lines marked `later` are warnings: the cluster works now, but they can cause trouble later. Run it as root. With `--url`, the checks of this host are skipped.",
+      "Checks the exporter, corosync, this host, the alert receivers, and the connection to the exporter of every other node. Lines marked `FAIL` are problems. Lines marked `WARN` are warnings: the cluster works now, but they can cause trouble later. Run it as root. With `--url`, the checks of this host are skipped.",
     exitCodes: {
       0: "No check failed; there may be warnings",
       1: "At least one check failed",

@@ -27,6 +27,8 @@ export interface HttpRequest {
   readonly maxBytes?: number | undefined;
   /** The status is enough: a body that is late or breaks off is read as "". */
   readonly isBodyOptional?: boolean | undefined;
+  /** Its name lookup must not delay that of a page. */
+  readonly givesWay?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */
   readonly onSent?: (() => void) | undefined;
@@ -88,6 +90,7 @@ async function send(
       headers: request.headers,
       body,
       signal,
+      givesWay: request.givesWay ?? false,
       onSent: request.onSent,
     });
     return readResponse(response, request);

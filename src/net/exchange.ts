@@ -5,7 +5,7 @@ import type { RequestOptions } from "node:https";
 import type { Duplex } from "node:stream";
 import type { ConnectionOptions, SecureContext } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/http-client.ts";
-import { connectOptions } from "./connection.ts";
+import { connectOptions, lookupGivingWay } from "./connection.ts";
 import { RequestError } from "./request-error.ts";
 
 /** Where to connect if a URL cannot express it. No proxy is used then. */
@@ -23,6 +23,7 @@ export interface Exchange {
   readonly route: Route | undefined;
   readonly headers: Readonly<Record<string, string>> | undefined;
   readonly body: string | undefined;
+  readonly givesWay: boolean;
   readonly signal: AbortSignal;
   readonly onSent: (() => void) | undefined;
 }
@@ -43,6 +44,7 @@ export async function exchange(what: Exchange): Promise<IncomingMessage> {
       ...(body !== undefined && { "Content-Type": "application/json" }),
       ...what.headers,
     },
+    ...(what.givesWay && { lookup: lookupGivingWay }),
     servername: tls.servername,
     rejectUnauthorized: tls.rejectUnauthorized,
     secureContext: isTls ? await secureContext() : undefined,
@@ -93,7 +95,7 @@ async function request(
     url.protocol === "https:" ? await import("node:https") : http;
   return new Promise((resolve, reject) => {
     protocol
-      .request(url, { ...options, ...connection }, resolve)
+      .request(url, { ...connection, ...options }, resolve)
       .on("error", reject)
       .on("finish", () => {
         if (!signal.aborted) onSent?.();

@@ -57,6 +57,8 @@ interface Delivery {
     | { readonly kind: "nothing" | "open" }
     | { readonly kind: "resolved"; readonly processName: string | undefined };
   isPending: boolean;
+  /** Whether the cause is back, so that an end which is still to be sent would be a false all-clear. */
+  hasRelapsed: boolean;
   failure?: { readonly reason: string; readonly count: number } | undefined;
   timer?: NodeJS.Timeout;
 }
@@ -77,6 +79,9 @@ export function startAlertmanager(
     const key = keyOf(alert);
     const latest = versionOf(alert);
     const known = deliveries.find((each) => each.key === key);
+    const hasRelapsed =
+      latest?.endsAtMs !== undefined && (alert.condition ?? "gone") !== "gone";
+    if (known !== undefined) known.hasRelapsed = hasRelapsed;
     if (latest === undefined || isDeepStrictEqual(latest, known?.latest))
       return undefined;
     if (known !== undefined)
@@ -88,6 +93,7 @@ export function startAlertmanager(
       posting: new Set(),
       accepted: { kind: "nothing" },
       isPending: true,
+      hasRelapsed,
     };
     deliveries.push(delivery);
     return delivery;
@@ -101,7 +107,7 @@ export function startAlertmanager(
     const givesWay = needsQuery(delivery) && deliveries.some(isUndeliveredPage);
     const waitMs = givesWay ? LONGEST_RETRY_MS : endpoint.waitMs();
     if (waitMs > 0) {
-      delivery.timer = setTimeout(start, waitMs, delivery);
+      schedule(delivery, waitMs);
       return;
     }
     const attempt = run(delivery).finally(() => running.delete(attempt));
@@ -113,7 +119,12 @@ export function startAlertmanager(
     const isOvertaken = () => delivery.attempt !== attempt;
     try {
       const isNeeded = !needsQuery(delivery) || (await isExpected(delivery));
-      if (isNeeded && !isOvertaken()) await endpoint.count(deliver(delivery));
+      if (isOvertaken()) return;
+      if (isNeeded && delivery.hasRelapsed) {
+        schedule(delivery, LONGEST_RETRY_MS);
+        return;
+      }
+      if (isNeeded) await endpoint.count(deliver(delivery));
       if (!isOvertaken()) finish(delivery, undefined);
     } catch (error) {
       if (!isOvertaken()) finish(delivery, errorText(error));
@@ -169,12 +180,11 @@ export function startAlertmanager(
     delivery.failure = reason === undefined ? undefined : { reason, count };
     delivery.isPending = reason !== undefined;
     endpoint.report(worstFailure(deliveries));
-    if (isClosed) return;
-    delivery.timer = setTimeout(
-      start,
-      pauseMs(delivery, now().realtimeMs),
-      delivery,
-    );
+    schedule(delivery, pauseMs(delivery, now().realtimeMs));
+  }
+
+  function schedule(delivery: Delivery, delayMs: number): void {
+    if (!isClosed) delivery.timer = setTimeout(start, delayMs, delivery);
   }
 
   function health(): Omit<AlertmanagerStatus, "url" | "clockSkewSeconds"> {

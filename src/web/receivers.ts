@@ -4,7 +4,7 @@ import { type Html, html } from "./html.ts";
 import { marked } from "./tone.ts";
 
 export function renderReceivers({
-  receivers = [],
+  receivers,
   alertmanagers,
 }: StatusDocument): Html {
   if (receivers.length === 0) {
