@@ -29,7 +29,9 @@ export function healthSummary(status: StatusDocument): string {
   const worst = worstFinding(status);
   if (worst === undefined) return status.summary;
   const { headline, isInSummary } = meaningOf(worst);
-  return isInSummary ? status.summary : `${status.summary}, but ${headline}`;
+  if (isInSummary) return status.summary;
+  const conjunction = hasFinding(status, "no-margin") ? "and" : "but";
+  return `${status.summary}, ${conjunction} ${headline}`;
 }
 
 /** Whether the services that need corosync can work on this node. */

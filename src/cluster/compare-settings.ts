@@ -1,4 +1,4 @@
-// Settings that should be the same on all nodes, and are not.
+// Settings that should be the same on all nodes and are not, and what else can keep running nodes apart.
 import { hasFinding } from "../api/health.ts";
 import type { Severity } from "../health/finding.ts";
 import {
@@ -201,9 +201,9 @@ function suspectNetwork(
     {
       code: "network-suspected",
       severity: "info",
-      text: "corosync is running on each side",
+      text: "the partitions do not reach each other, although corosync is running in each",
       advice: [
-        "Check the ring network between them, and the firewall for corosync's UDP ports (5405 and up).",
+        "Check the ring network, and the firewall for corosync's UDP ports (5405 and up).",
         ...transportSteps(apart.status.config?.totem?.transport),
       ].join(" "),
     },

@@ -32,7 +32,7 @@ export function findingsNotRuledOut(
 
 /** The worst first. */
 export function findingsOfViews(
-  views: readonly Pick<View, "name" | "status">[],
+  views: readonly View[],
   nodes: readonly NodeStatus[],
 ): readonly NodeFinding[] {
   return worstFirst(
@@ -45,16 +45,22 @@ export function findingsOfViews(
   );
 }
 
-/** Many nodes see the same fault, so each message and each step is said once. */
+/**
+ * Many nodes see the same fault, so each message and each step is said once.
+ * @param above the notes that precede these
+ */
 export function findingNotes(
   findings: readonly NodeFinding[],
+  above: readonly string[] = [],
 ): readonly string[] {
   const saidSteps = new Set<string>();
   return groupByValue(findings, ({ message }) => message).map(
     ({ value: message, items }) => {
       const sentences = [message];
       for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {
-        if (!saidSteps.has(step)) sentences.push(step);
+        const isSaid =
+          saidSteps.has(step) || above.some((note) => note.includes(step));
+        if (!isSaid) sentences.push(step);
         saidSteps.add(step);
       }
       return `On ${namesOf(items)}: ${sentences.join(" ")}`;

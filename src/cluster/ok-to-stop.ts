@@ -4,7 +4,7 @@ import type { StatusDocument } from "../api/status.ts";
 import { listNames } from "../text.ts";
 import { hasCode, hasEffect, meaningOf } from "../health/table.ts";
 import { viewsOf } from "./compare.ts";
-import { findingNotes, findingsOfViews } from "./findings.ts";
+import { findingNotes } from "./findings.ts";
 import { memberIds } from "./members.ts";
 import {
   couldBeQuorate,
@@ -109,7 +109,13 @@ export function stopWarnings(
   reports: readonly NodeReport[],
 ): readonly string[] {
   const quorate = viewsOf(reports).filter(({ quorum }) => quorum.quorate);
-  return findingNotes(findingsOfViews(quorate, reports).filter(hasEffect));
+  return findingNotes(
+    quorate.flatMap(({ name, status }) =>
+      status.findings
+        .filter(hasEffect)
+        .map((finding) => ({ ...finding, name })),
+    ),
+  );
 }
 
 function findPartition(

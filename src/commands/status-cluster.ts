@@ -33,11 +33,10 @@ export function clusterDetails({
     ...hostChecks.map(({ text }) => `On ${ownName(first)}: ${text}`),
     ...explainFailures(nodes),
     ...explainMissingViews(nodes),
-    ...findingNotes(state.findings),
   ];
   if (nodes.length === 0) notes.push(`On ${ownName(first)}: ${first.summary}.`);
   return [
-    ...bullets(notes),
+    ...bullets([...notes, ...findingNotes(state.findings, notes)]),
     ...(nodes.length === 0 ? [] : ["", ...table(nodeRows(nodes))]),
   ];
 }
