@@ -10,6 +10,8 @@ case ${1-} in
     # The services. Without these limits, Node.js uses three times the memory before it collects garbage, and keeps what
     # it has freed. The heap has room for the largest journal that src/journal/size.ts accepts.
     export MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=16384
+    # Half of these threads may resolve names. With the default of 4, two names that hang would delay all others.
+    export UV_THREADPOOL_SIZE=16
     set -- --optimize-for-size --max-semi-space-size=2 --max-old-space-size=80 --single-threaded-gc \
       "$folder/dist/main.js" "$@"
     ;;

@@ -109,7 +109,12 @@ async function runCommand(
 ): Promise<number> {
   const { command } = await commands[name]();
   try {
-    return await command.run(readCommandLine(argv, command.flags), deps);
+    const line = readCommandLine(argv, command.flags);
+    // A service has a log for them.
+    if (name !== "qnetd" || line.flags.has("config.check")) {
+      for (const warning of line.warnings) stderr.print(`Warning: ${warning}`);
+    }
+    return await command.run(line, deps);
   } catch (error) {
     if (!command.isPlugin) throw error;
     // Also for a bug, because scripts read 1 as WARNING or NO.

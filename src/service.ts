@@ -29,6 +29,7 @@ export async function runService(
   start: (log: Log) => Promise<Service>,
 ): Promise<number> {
   const { log, flush } = createLog(config);
+  for (const warning of config.warnings) log.warn(warning);
   try {
     await serve(log, deps, start);
     return 0;
