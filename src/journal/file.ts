@@ -2,6 +2,7 @@
 import { constants } from "node:fs";
 import {
   type FileHandle,
+  link,
   mkdir,
   open,
   rename,
@@ -24,12 +25,16 @@ const FIRST_LINE = '{"journal":"votequorum-exporter"';
 const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
 const STALE_TIME = new Date(0);
+/** Twice the size at which a journal is written anew. Disk images also start with zeroes. */
+const MAX_DAMAGED_BYTES = 32 * 1024 * 1024;
 
 export interface JournalFile extends Content {
   /** undefined if it does not exist. */
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
   readonly canAppend: boolean;
+  /** Where the file is kept, if its start is damaged. */
+  readonly keptAs?: string | undefined;
 }
 
 /** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
@@ -50,7 +55,9 @@ export async function readJournal(
   const { file, isWritable } = await openForAppending(path);
   try {
     if (!lock(file.fd)) throw new Error(IN_USE);
-    const canAppend = (await startsAsJournal(file, path)) && isWritable;
+    const start = await readStart(file, path);
+    const canAppend = start === "header" && isWritable;
+    const keptAs = start === "zeroes" ? await keepAside(path) : undefined;
     const { mtimeMs } = await file.stat();
     const content = await parseContent(
       file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }),
@@ -58,7 +65,7 @@ export async function readJournal(
     // On a read-only disk, the previous exporter could not even mark it.
     const isStale =
       content.isStale || mtimeMs === STALE_TIME.getTime() || !isWritable;
-    return { ...content, file, canAppend, isStale };
+    return { ...content, file, canAppend, isStale, keptAs };
   } catch (error) {
     await file.close();
     throw error;
@@ -127,17 +134,28 @@ async function openForAppending(
   }
 }
 
-/** Returns false if the file is empty. */
-async function startsAsJournal(
+/** A second name needs no free space, and the journal stays locked until it is replaced. */
+async function keepAside(path: string): Promise<string> {
+  const keptAs = `${path}.damaged`;
+  await rm(keptAs, { force: true });
+  await link(path, keptAs);
+  return keptAs;
+}
+
+/** Zeroes are what a power failure or a bad sector leaves. */
+async function readStart(
   file: FileHandle,
   path: string,
-): Promise<boolean> {
+): Promise<"header" | "empty" | "zeroes"> {
   const { length } = FIRST_LINE;
   const { buffer, bytesRead } = await file.read(Buffer.alloc(length), {
     position: 0,
   });
-  if (bytesRead === 0) return false;
-  if (buffer.toString("latin1") === FIRST_LINE) return true;
+  if (bytesRead === 0) return "empty";
+  if (buffer.toString("latin1") === FIRST_LINE) return "header";
+  const { size } = await file.stat();
+  if (buffer.every((byte) => byte === 0) && size <= MAX_DAMAGED_BYTES)
+    return "zeroes";
   throw new UsageError(
     `--journal.path=${path} is not a journal of this exporter; name another file`,
   );

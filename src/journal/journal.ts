@@ -92,7 +92,9 @@ export function openJournal(
 
   async function read(): Promise<unknown> {
     const found = await readJournal(path, lock);
-    const { damaged, saved } = found;
+    const { damaged, saved, keptAs } = found;
+    if (keptAs !== undefined)
+      log.warn({ path, keptAs }, "The start of the journal is damaged");
     if (damaged > 0)
       log.warn({ path, damaged }, "Skipped damaged entries of the journal");
     events = newest([...found.events, ...events]);

@@ -184,6 +184,22 @@ test("if the last line is whole but unreadable, the state before it is known to 
   }
 });
 
+test("a journal whose first sector is zeroes is kept aside, and goes on with what is left", async (context) => {
+  const path = join(folder(context), "journal");
+  for (const saved of [7, undefined]) {
+    const damaged = "\0".repeat(512) + (saved ? `\n{"saved":${saved}}` : "");
+    writeFileSync(path, damaged);
+    const journal = openAt(path);
+    assert.equal(await journal.restored, saved);
+    journal.write([], 8);
+    await until("it is replaced", () =>
+      readFileSync(path, "utf8").startsWith(HEADER),
+    );
+    await journal.close();
+    assert.equal(readFileSync(`${path}.damaged`, "utf8"), damaged);
+  }
+});
+
 test("a file that is not a journal is refused and not changed", async (context) => {
   const path = folder(context);
   const other = join(path, "important.json");
