@@ -1,5 +1,7 @@
 // A dead man's switch: requests a URL once a minute, as long as the cluster works on this node.
 import type { EndpointConfig } from "../config/endpoint-config.ts";
+import { outages } from "../health/outages.ts";
+import { meaningOf } from "../health/table.ts";
 import type { HttpResponse } from "../net/client.ts";
 import type { Current } from "../quorum/current.ts";
 import { assertFlawless, connectEndpoint, type Outcome } from "./endpoint.ts";
@@ -82,10 +84,9 @@ function objection({ text }: HttpResponse): string | undefined {
 
 function reasonForSilence(quorum: Current | undefined): string | undefined {
   if (quorum === undefined) return "corosync does not answer";
-  if (!quorum.quorate) return "this node has no quorum";
-  const isBlocked =
-    quorum.isSyncing ||
-    quorum.blockedSince !== undefined ||
-    quorum.token?.state === "lost";
-  return isBlocked ? "cluster services are blocked" : undefined;
+  const [outage] = outages(quorum);
+  if (outage !== undefined)
+    return `the cluster does not work here: ${meaningOf(outage).headline}`;
+  // Stricter than the table of health: the change may turn out to cost quorum.
+  return quorum.isSyncing ? "membership is changing" : undefined;
 }
