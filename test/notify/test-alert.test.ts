@@ -59,7 +59,7 @@ test("test-alert succeeds only if every receiver accepted the alert", async (t) 
 
 test("--severity reaches the exporter, and fails if an old one ignores it", async (t) => {
   const results = (severity: string) => [
-    { kind: "webhook", url: "https://ntfy.sh", severity },
+    { kind: "webhook", url: "https://hooks.example.com", severity },
     { kind: "heartbeat", url: "https://hc-ping.com", severity },
   ];
   assertExample(
