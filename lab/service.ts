@@ -25,7 +25,7 @@ const SENT_SIGNALS: readonly NodeJS.Signals[] = ["SIGKILL", "SIGTERM"];
 
 /** @param isReady throws or returns false until the daemon answers */
 export function createService(
-  machine: Machine,
+  machine: Pick<Machine, "name" | "spawn">,
   command: readonly string[],
   isReady: () => Promise<boolean>,
   name = command[0],
