@@ -4,7 +4,7 @@ import struct
 import sys
 import time
 
-MESSAGE_BYTES = 1000
+MESSAGE_BYTES = int(sys.argv[1]) if len(sys.argv) > 1 else 1000
 MESSAGES_PER_SECOND = 20
 CS_OK, CS_ERR_TRY_AGAIN, CS_DISPATCH_ALL, CPG_TYPE_AGREED = 1, 6, 2, 2
 

@@ -1,5 +1,5 @@
 // The addon cmap.node. One thread reads corosync's configuration and statistics on request, and samples a few keys
-// in between.
+// in between. Keys are only read by name: corosync crashes if reloads remove the key on which an iterator rests.
 #include <corosync/cmap.h>
 #include <dlfcn.h>
 
@@ -7,9 +7,11 @@
 #include <array>
 #include <cstring>
 #include <optional>
+#include <span>
 #include <variant>
 #include <vector>
 
+#include "client.h"
 #include "thread.h"
 
 namespace {
@@ -19,13 +21,13 @@ enum MapId { kIcmap = 0, kStats = 1 };
 
 struct Request {
   MapId map;
-  // A name that ends with a dot is a prefix.
   std::vector<std::string> names;
 };
 
 // See Sampling in src/cmap/token-sample.ts.
 struct Sampling {
   Request request;
+  std::string signal;
   double interval_ms;
   double rest_ms;
 };
@@ -35,90 +37,79 @@ using Values = std::vector<std::pair<std::string, Value>>;
 
 constexpr std::size_t kMaxValueBytes = 4096;
 constexpr int kAttempts = 10;
-constexpr double kTryAgainMs = 50;
+constexpr std::chrono::milliseconds kTryAgainAfter{50};
 
 // corosync 2 has only one map. Its library lacks cmap_initialize_map, and its daemon does not know that request.
-std::optional<Failure> Initialize(cmap_handle_t* handle, MapId map) {
-  if (map == kIcmap) {
-    const cs_error_t code = cmap_initialize(handle);
-    if (code == CS_OK) return std::nullopt;
-    return Failure{"cmap_initialize", code};
-  }
+cs_error_t InitializeStats(Handle* handle) {
   const auto initialize_map =
       reinterpret_cast<cs_error_t (*)(cmap_handle_t*, MapId)>(
           dlsym(RTLD_DEFAULT, "cmap_initialize_map"));
-  const cs_error_t code = initialize_map == nullptr
-                              ? CS_ERR_NOT_SUPPORTED
-                              : initialize_map(handle, map);
-  if (code == CS_OK) return std::nullopt;
-  return Failure{"cmap_initialize_map", code};
+  return initialize_map == nullptr ? CS_ERR_NOT_SUPPORTED
+                                   : initialize_map(handle, kStats);
 }
 
-// A connection to one of corosync's maps. All calls can block if corosync is frozen.
+// By MapId.
+constexpr std::array kLibraries{
+    Library{"cmap_initialize", cmap_initialize, cmap_fd_get, cmap_finalize},
+    Library{"cmap_initialize_map", InitializeStats, cmap_fd_get,
+            cmap_finalize}};
+
+// One of corosync's maps. Reads block while corosync is frozen, and while `is_paused`.
 class Map {
  public:
-  explicit Map(MapId map) : open_failure_(Initialize(&handle_, map)) {
-    cmap_fd_get(handle_, &fd_);
-  }
-  // Also if opening failed, because libcmap can have connected before.
-  ~Map() { cmap_finalize(handle_); }
-  Map(const Map&) = delete;
-  Map& operator=(const Map&) = delete;
+  Map(MapId map, Thread& thread, const std::atomic<bool>& is_paused)
+      : client_(kLibraries.at(map)), thread_(thread), is_paused_(is_paused) {}
 
-  int fd() const { return fd_; }
+  int Fd() { return client_.Fd(); }
 
-  // Skips keys that do not exist.
-  std::optional<Failure> Read(const std::vector<std::string>& names,
+  // Appends to `values`. Skips keys that do not exist.
+  std::optional<Failure> Read(std::span<const std::string> names,
                               Values& values) {
-    if (open_failure_) return open_failure_;
-    std::vector<std::string> keys;
     for (const std::string& name : names) {
-      if (name.back() != '.') {
-        keys.push_back(name);
-      } else if (const auto failure = List(name, keys)) {
-        return failure;
+      auto failure = Get(name, values);
+      for (int attempt = 1;
+           attempt < kAttempts && failure && failure->code == CS_ERR_TRY_AGAIN;
+           attempt++) {
+        std::this_thread::sleep_for(kTryAgainAfter);
+        failure = Get(name, values);
       }
-    }
-    for (const std::string& key : keys) {
-      if (const auto failure = Get(key, values)) return failure;
+      if (failure) return failure;
     }
     return std::nullopt;
   }
 
  private:
-  std::optional<Failure> List(const std::string& prefix,
-                              std::vector<std::string>& keys) {
-    cmap_iter_handle_t iterator = 0;
-    cs_error_t code = cmap_iter_init(handle_, prefix.c_str(), &iterator);
-    if (code != CS_OK) return Failure{"cmap_iter_init", code};
-    while (true) {
-      std::array<char, CMAP_KEYNAME_MAXLEN + 1> key{};
-      std::size_t size = 0;
-      cmap_value_types_t type{};
-      code = cmap_iter_next(handle_, iterator, key.data(), &size, &type);
-      if (code != CS_OK) break;
-      keys.emplace_back(key.data());
-    }
-    cmap_iter_finalize(handle_, iterator);
-    if (code == CS_ERR_NO_SECTIONS) return std::nullopt;
-    return Failure{"cmap_iter_next", code};
+  std::optional<Failure> Get(const std::string& key, Values& values) {
+    WaitWhilePaused();
+    if (thread_.IsStopping()) return Failure{"cmap_get", CS_ERR_LIBRARY};
+    std::optional<Value> value;
+    const auto failure = client_.Ask(
+        "cmap_get", value, [key](Handle handle, std::optional<Value>& answer) {
+          return GetValue(handle, key, answer);
+        });
+    if (value) values.emplace_back(key, *std::move(value));
+    return failure;
   }
 
-  std::optional<Failure> Get(const std::string& key, Values& values) {
+  void WaitWhilePaused() {
+    if (!is_paused_) return;
+    while (is_paused_ && !thread_.IsStopping()) thread_.Wait(-1, 0, -1);
+    // For orders that came in the meantime.
+    thread_.Wake();
+  }
+
+  static cs_error_t GetValue(Handle handle, const std::string& key,
+                             std::optional<Value>& value) {
     std::array<char, kMaxValueBytes + 1> bytes{};
     std::size_t size = kMaxValueBytes;
     cmap_value_types_t type{};
     const cs_error_t code =
-        cmap_get(handle_, key.c_str(), bytes.data(), &size, &type);
+        cmap_get(handle, key.c_str(), bytes.data(), &size, &type);
+    if (code == CS_OK) value = ToValue(type, bytes.data());
     // CS_ERR_INVALID_PARAM means that the value is too long.
-    if (code == CS_ERR_NOT_EXIST || code == CS_ERR_INVALID_PARAM) {
-      return std::nullopt;
-    }
-    if (code != CS_OK) return Failure{"cmap_get", code};
-    if (auto value = ToValue(type, bytes.data())) {
-      values.emplace_back(key, *std::move(value));
-    }
-    return std::nullopt;
+    const bool is_absent =
+        code == CS_ERR_NOT_EXIST || code == CS_ERR_INVALID_PARAM;
+    return is_absent ? CS_OK : code;
   }
 
   // Returns nothing for types other than numbers and text.
@@ -156,9 +147,9 @@ class Map {
     }
   }
 
-  cmap_handle_t handle_ = 0;
-  const std::optional<Failure> open_failure_;
-  int fd_ = -1;
+  Client client_;
+  Thread& thread_;
+  const std::atomic<bool>& is_paused_;
 };
 
 Napi::Object ToObject(Napi::Env env, const Values& values) {
@@ -187,7 +178,7 @@ class Sampler {
     // A stall counts from after one read until before another, so that a slow read cannot lengthen it.
     const double asked_ms = Now().monotonic_ms;
     Values values;
-    const auto failure = map.Read(names, values);
+    const auto failure = Read(map, values);
     const Instant at = Now();
     due_ms_ = at.monotonic_ms + sampling_.interval_ms;
     // The next regular read reports a failure.
@@ -205,7 +196,7 @@ class Sampler {
     const bool is_reported = must_report_ || is_stalled || have_others_changed;
     last_ = values;
     if (has_moved) moved_at_ = at;
-    must_report_ = is_stalled;
+    must_report_ = is_stalled || have_others_changed;
     // To find the end of a stall more exactly.
     if (is_stalled) due_ms_ = at.monotonic_ms + sampling_.interval_ms / 3;
     if (!is_reported) return std::nullopt;
@@ -218,6 +209,22 @@ class Sampler {
   }
 
  private:
+  // While nothing happens, the first key and the signal are enough.
+  std::optional<Failure> Read(Map& map, Values& values) const {
+    const std::span names(sampling_.request.names);
+    if (const auto failure = map.Read(names.first(1), values)) return failure;
+    if (!must_report_) {
+      Values signal;
+      if (const auto failure = map.Read({&sampling_.signal, 1}, signal))
+        return failure;
+      if (!signal.empty() && std::ranges::count(last_, signal[0]) > 0) {
+        values.insert(values.end(), last_.begin() + 1, last_.end());
+        return std::nullopt;
+      }
+    }
+    return map.Read(names.subspan(1), values);
+  }
+
   Sampling sampling_{};
   double due_ms_ = 0;
   Values last_;
@@ -246,22 +253,8 @@ class Mailbox {
 struct Orders {
   Mailbox<Request> read;
   Mailbox<Sampling> sampling;
+  std::atomic<bool> is_paused{false};
 };
-
-// Connects if necessary, and again while corosync asks to try again.
-std::optional<Failure> Read(Thread& thread, std::optional<Map>& map,
-                            const Request& request, Values& values) {
-  std::optional<Failure> failure;
-  for (int attempt = 0; attempt < kAttempts; attempt++) {
-    if (!map) map.emplace(request.map);
-    values.clear();
-    failure = map->Read(request.names, values);
-    if (!failure || failure->code != CS_ERR_TRY_AGAIN) break;
-    map.reset();
-    thread.Wait(-1, 0, kTryAgainMs);
-  }
-  return failure;
-}
 
 void Run(Thread& thread, Orders& orders) {
   std::array<std::optional<Map>, 2> maps;
@@ -275,7 +268,7 @@ void Run(Thread& thread, Orders& orders) {
   };
   while (!thread.IsStopping()) {
     // corosync sends nothing here, so any event means that it has ended.
-    const int fd = maps[kIcmap] ? maps[kIcmap]->fd() : -1;
+    const int fd = maps[kIcmap] ? maps[kIcmap]->Fd() : -1;
     if (thread.Wait(fd, 0, sampler ? sampler->WaitMs() : -1) != 0) close();
 
     const auto sampling = orders.sampling.Take();
@@ -290,9 +283,10 @@ void Run(Thread& thread, Orders& orders) {
 
     const auto request = orders.read.Take();
     if (!request) continue;
+    auto& map = maps.at(request->map);
+    if (!map) map.emplace(request->map, thread, orders.is_paused);
     Values values;
-    if (const auto failure =
-            Read(thread, maps.at(request->map), *request, values)) {
+    if (const auto failure = map->Read(request->names, values)) {
       thread.Push(ToEvent("failed", *failure));
       close();
     } else {
@@ -314,8 +308,7 @@ Request ToRequest(const Napi::Value& map, const Napi::Value& names) {
   return request;
 }
 
-// open(notify) returns { take(), stop(), isRunning(), read(map, names), sample(sampling) }. Each read() is answered by
-// one event, "read" or "failed". Only one read() at a time.
+// open(notify) returns a CmapThread, see src/corosync/addon.ts.
 Napi::Value Open(const Napi::CallbackInfo& info) {
   const Napi::Env env = info.Env();
   const auto orders = std::make_shared<Orders>();
@@ -332,8 +325,14 @@ Napi::Value Open(const Napi::CallbackInfo& info) {
       env, [thread, orders](const Napi::CallbackInfo& call) {
         const auto given = call[0].As<Napi::Object>();
         orders->sampling.Put({ToRequest(given.Get("map"), given.Get("names")),
+                              given.Get("signal").As<Napi::String>(),
                               given.Get("intervalMs").As<Napi::Number>(),
                               given.Get("restMs").As<Napi::Number>()});
+        thread->Wake();
+      });
+  object["setPaused"] = Napi::Function::New(
+      env, [thread, orders](const Napi::CallbackInfo& call) {
+        orders->is_paused = call[0].As<Napi::Boolean>().Value();
         thread->Wake();
       });
   return object;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "client.h"
 #include "thread.h"
 
 namespace {
@@ -18,6 +19,11 @@ struct Options {
 };
 
 constexpr double kTryAgainMs = 50;
+
+constexpr Library kWithoutCallbacks{
+    "votequorum_initialize",
+    [](Handle* handle) { return votequorum_initialize(handle, nullptr); },
+    votequorum_fd_get, votequorum_finalize};
 
 Napi::Object ToObject(Napi::Env env, const votequorum_info& info) {
   auto node = Napi::Object::New(env);
@@ -33,7 +39,8 @@ Napi::Object ToObject(Napi::Env env, const votequorum_info& info) {
   return node;
 }
 
-// A votequorum handle. All calls except dispatch and finalize can block if corosync is frozen.
+// One votequorum handle for callbacks, and another one for polls, so that withdrawing a poll loses no callback. All calls
+// except dispatch and finalize can block if corosync is frozen.
 class Connection {
  public:
   Connection(Thread& thread, const Options& options)
@@ -46,7 +53,7 @@ class Connection {
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
 
-  bool IsOpen() const { return is_open_; }
+  bool HasCalledBack() const { return has_called_back_; }
 
   // Returns why the connection ended, or nothing if the thread was asked to stop.
   std::optional<Failure> Watch() {
@@ -77,6 +84,7 @@ class Connection {
     code =
         votequorum_trackstart(handle_, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
     if (code != CS_OK) return Failure{"votequorum_trackstart", code};
+    if (const auto failure = polls_.Connect()) return failure;
     // The first callbacks are already queued. Poll after them.
     next_poll_ms_ = Now().monotonic_ms + options_.poll_interval_ms;
     thread_.Push(
@@ -149,7 +157,12 @@ class Connection {
     for (const std::uint32_t node_id : node_ids_) {
       if (!infos.empty() && node_id == infos[0].node_id) continue;
       votequorum_info info{};
-      const cs_error_t code = votequorum_getinfo(handle_, node_id, &info);
+      const auto failure =
+          polls_.Ask("votequorum_getinfo", info,
+                     [node_id](Handle handle, votequorum_info& answer) {
+                       return votequorum_getinfo(handle, node_id, &answer);
+                     });
+      const cs_error_t code = failure ? failure->code : CS_OK;
       if (infos.empty()) at = Now();
       // The node is just joining.
       if (code == CS_ERR_NOT_EXIST && !infos.empty()) continue;
@@ -185,6 +198,7 @@ class Connection {
   Thread& thread_;
   const Options& options_;
   votequorum_handle_t handle_ = 0;
+  Client polls_{kWithoutCallbacks};
   bool is_open_ = false;
   int fd_ = -1;
   double next_poll_ms_ = 0;
@@ -218,7 +232,7 @@ void Run(Thread& thread, const Options& options) {
       if (!failure) return;
       // Report the loss before the cleanup.
       thread.Push(ToEvent("disconnected", *failure));
-      if (connection.IsOpen() || failure->code != code) {
+      if (connection.HasCalledBack() || failure->code != code) {
         code = failure->code;
         since_ms = Now().monotonic_ms;
       }

@@ -18,6 +18,8 @@ export interface ClusterConfig {
   readonly configVersion?: number | undefined;
   readonly tokenTimeoutSeconds?: number | undefined;
   readonly consensusTimeoutSeconds?: number | undefined;
+  /** The longest of all links. */
+  readonly knetPingTimeoutSeconds?: number | undefined;
   /** knet, udp or udpu. */
   readonly transport?: string | undefined;
   /** The configured link numbers. */
@@ -79,20 +81,41 @@ const quorumNames: readonly string[] = [
   "device.net.tie_breaker",
 ].map((name) => `quorum.${name}`);
 
-export const NODE_LIST = "nodelist.node.";
+const votequorumNames: readonly string[] = [
+  "atb_type",
+  "ev_barrier",
+  "ev_tracking_barrier",
+  "highest_node_id",
+  "lowest_node_id",
+  "qdevice_can_operate",
+  "qdevice_master_wins",
+  "this_node_id",
+  "two_node",
+].map((name) => `runtime.votequorum.${name}`);
 
-/** The other keys and prefixes of the map ICMAP. */
+/** Whenever the running configuration changes, one of these keys does. */
+export const changeNames: readonly string[] = [
+  // Counts reloads, also those that fail.
+  "runtime.services.cfg.3.rx",
+  // Count what votequorum sends when a key of `quorum` or `nodelist` is set, and when votes are set.
+  "runtime.services.votequorum.0.rx",
+  "runtime.services.votequorum.1.rx",
+  // These can change without a message.
+  "totem.config_version",
+  "runtime.config.totem.token",
+  "runtime.config.totem.consensus",
+  "runtime.config.totem.hold",
+  "runtime.votequorum.wait_for_all_status",
+];
+
+/** The other keys with fixed names. */
 export const settingNames: readonly string[] = [
   "totem.cluster_name",
-  "totem.config_version",
   "totem.transport",
   "totem.secauth",
   "totem.crypto_hash",
   ...quorumNames,
-  "runtime.config.totem.token",
-  "runtime.config.totem.consensus",
-  "runtime.config.totem.hold",
-  "runtime.votequorum.",
+  ...votequorumNames,
   COROSYNC_2_KEY,
   "config.reload_in_progress",
   "config.reload_status",
@@ -100,6 +123,7 @@ export const settingNames: readonly string[] = [
   "config.totemconfig_reload_in_progress",
 ];
 
+const ENCRYPTED_PACKETS = "stats.knet.handle.tx_crypt_packets";
 const CS_OK = 1;
 
 export function clusterConfig(values: CmapValues): ClusterConfig {
@@ -108,6 +132,7 @@ export function clusterConfig(values: CmapValues): ClusterConfig {
     configVersion: number(values, "totem.config_version"),
     tokenTimeoutSeconds: seconds(values, "runtime.config.totem.token"),
     consensusTimeoutSeconds: seconds(values, "runtime.config.totem.consensus"),
+    knetPingTimeoutSeconds: longestPingTimeoutSeconds(values),
     transport: transport(values),
     links: linkNumbers(values),
     isAuthenticated: isAuthenticated(values),
@@ -174,6 +199,31 @@ export function boundAddressesName(values: CmapValues): string {
   return `${members}.${ownNodeId(values) ?? 0}.ip`;
 }
 
+export function nodeIdName(position: number): string {
+  return `nodelist.node.${position}.nodeid`;
+}
+
+/** The other keys of a node. */
+export function nodeNames(position: number): readonly string[] {
+  return [
+    "name",
+    "quorum_votes",
+    ...LINK_NUMBERS.map((link) => `ring${link}_addr`),
+  ].map((name) => `nodelist.node.${position}.${name}`);
+}
+
+export function pingTimeoutNames(values: CmapValues): readonly string[] {
+  if (transport(values) !== "knet") return [];
+  return linkNumbers(values).map(
+    (link) => `runtime.config.totem.interface.${link}.knet_ping_timeout`,
+  );
+}
+
+/** Keys of the statistics, because only they show whether corosync was built to encrypt by default. */
+export function encryptionNames(values: CmapValues): readonly string[] {
+  return transport(values) === "knet" ? [ENCRYPTED_PACKETS] : [];
+}
+
 /** `nodelist.local_node_pos` is missing after a failed reload. */
 export function ownNodeId(values: CmapValues): number | undefined {
   return number(values, "runtime.votequorum.this_node_id");
@@ -210,7 +260,15 @@ function isAuthenticated(values: CmapValues): boolean {
   const hash = text(values, "totem.crypto_hash");
   if (hash !== undefined) return hash !== "none";
   const secauth = text(values, "totem.secauth");
-  return isCorosync2(values) ? secauth !== "off" : secauth === "on";
+  if (secauth !== undefined) return secauth === "on";
+  return isCorosync2(values) || flag(values, ENCRYPTED_PACKETS) === true;
+}
+
+function longestPingTimeoutSeconds(values: CmapValues): number | undefined {
+  const timeouts = pingTimeoutNames(values).flatMap(
+    (name) => seconds(values, name) ?? [],
+  );
+  return timeouts.length > 0 ? Math.max(...timeouts) : undefined;
 }
 
 /** From "r(0) ip(10.0.0.1) r(1) ip(10.0.1.1) ". */

@@ -117,8 +117,16 @@ const TOTEM_KEYS = [
   "firewall_enabled_or_nic_failure",
 ] as const;
 
-const RINGS = "runtime.totem.pg.mrp.rrp.";
-const PAUSES = "stats.schedmiss.";
+const RING_NUMBERS = [0, 1];
+const PAUSES = Array.from(
+  { length: 10 },
+  (_, index) => `stats.schedmiss.${index}`,
+);
+export const NEWEST_PAUSE = "stats.schedmiss.0.timestamp";
+export const pauseNames: readonly string[] = PAUSES.flatMap((pause) => [
+  `${pause}.timestamp`,
+  `${pause}.delay`,
+]);
 /** Until knet has probed a link, it assumes the smallest MTU of IPv4. */
 const UNPROBED_MTU_BYTES = 576;
 
@@ -126,19 +134,23 @@ export function statsSource(config: CmapValues): StatsSource {
   return isCorosync2(config) ? COROSYNC_2 : COROSYNC_3;
 }
 
-/** The links are read by name, because iterating over `stats.knet.` costs corosync as much as reading forty links. */
+/** The key that counts the memberships that totem has formed. */
+export function membershipsName(config: CmapValues): string {
+  return `${statsSource(config).totem}.operational_entered`;
+}
+
 export function linkNames(config: CmapValues): readonly string[] {
-  return knetLinks(config)
+  return configuredLinks(config)
     .map(linkPrefix)
     .flatMap((prefix) => LINK_KEYS.map((key) => `${prefix}.${key}`));
 }
 
-/** Keys and prefixes of the other statistics. */
+/** The keys of the other statistics. */
 export function totemNames(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [
     ...TOTEM_KEYS.map((key) => `${totem}.${key}`),
-    isCorosync2(config) ? RINGS : PAUSES,
+    ...(isCorosync2(config) ? RING_NUMBERS.map(faultyName) : [NEWEST_PAUSE]),
   ];
 }
 
@@ -153,14 +165,16 @@ export function linkCounters(
   );
 }
 
-/** @param stats the values of `linkNames()` and `totemNames()` */
-export function cmapStats(config: CmapValues, stats: CmapValues): CmapStats {
-  const links = knetLinks(config).flatMap((id) => knetLink(id, stats) ?? []);
-  return withLinks(links, config, stats);
+/** @param stats the values of `linkNames()` */
+export function knetLinks(
+  config: CmapValues,
+  stats: CmapValues,
+): readonly KnetLink[] {
+  return configuredLinks(config).flatMap((id) => knetLink(id, stats) ?? []);
 }
 
-/** @param stats the values of `totemNames()` */
-export function withLinks(
+/** @param stats the values of `totemNames()` and `pauseNames` */
+export function cmapStats(
   links: readonly KnetLink[],
   config: CmapValues,
   stats: CmapValues,
@@ -183,7 +197,7 @@ export function findLink<Link extends LinkId>(
 }
 
 /** The configured links to other nodes. */
-function knetLinks(config: CmapValues): readonly LinkId[] {
+function configuredLinks(config: CmapValues): readonly LinkId[] {
   if (transport(config) !== "knet") return [];
   return Object.keys(config)
     .flatMap((key) => {
@@ -236,9 +250,13 @@ function knetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
   };
 }
 
+function faultyName(ring: number): string {
+  return `runtime.totem.pg.mrp.rrp.${ring}.faulty`;
+}
+
 function redundantRings(stats: CmapValues): readonly RedundantRing[] {
-  return [0, 1].flatMap((ring) => {
-    const isFaulty = flag(stats, `${RINGS}${ring}.faulty`);
+  return RING_NUMBERS.flatMap((ring) => {
+    const isFaulty = flag(stats, faultyName(ring));
     return isFaulty === undefined ? [] : [{ ring, isFaulty }];
   });
 }
@@ -259,9 +277,9 @@ function totemStats({ totem }: StatsSource, stats: CmapValues): TotemStats {
 }
 
 function schedulingPauses(stats: CmapValues): readonly SchedulingPause[] {
-  return [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((index) => {
-    const realtimeMs = number(stats, `${PAUSES}${index}.timestamp`);
-    const delayMs = number(stats, `${PAUSES}${index}.delay`);
+  return PAUSES.flatMap((pause) => {
+    const realtimeMs = number(stats, `${pause}.timestamp`);
+    const delayMs = number(stats, `${pause}.delay`);
     if (realtimeMs === undefined || delayMs === undefined) return [];
     return [{ realtimeMs, delaySeconds: delayMs / 1e3 }];
   });

@@ -1,13 +1,15 @@
 // How the token is observed: by sampling the counter of received tokens. corosync's own
 // `time_since_token_last_received` is renewed only every 1.5 s, and is wrong after 49.7 days of uptime or a clear.
 import { type CmapValues, number } from "./cluster-config.ts";
-import { type CmapName, statsSource } from "./cmap-stats.ts";
+import { type CmapName, membershipsName, statsSource } from "./cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 
 /** What native/cmap.cc samples. It reports nothing while the first key keeps moving and the others stay the same. */
 export interface Sampling {
   readonly map: CmapName;
   readonly names: readonly string[];
+  /** One of `names`. The rest changes only after it, and so is read only then, during a stall and for the first sample. */
+  readonly signal: string;
   /** During a stall it is a third of this. */
   readonly intervalMs: number;
   /** How long the first key may stay the same without being reported. */
@@ -62,10 +64,11 @@ export function tokenSampling(config: CmapValues): Sampling | undefined {
     // They are read one by one. In this order, the end of a membership change is never seen before its beginning.
     names: [
       `${totem}.orf_token_rx`,
-      `${totem}.operational_entered`,
+      membershipsName(config),
       `${totem}.gather_entered`,
       `${totem}.operational_token_lost`,
     ],
+    signal: `${totem}.gather_entered`,
     intervalMs: Math.min(usefulMs, LONGEST_INTERVAL_MS),
     restMs: Math.max(timeoutMs / 4, holdMs * HOLD_TOLERANCE) + lagMs,
   };
@@ -77,7 +80,7 @@ export function tokenSample(
   { values, movedAt, stillMs, isStalled }: Sample,
 ): TokenSample | undefined {
   const { totem, lagMs } = statsSource(config);
-  const memberships = number(values, `${totem}.operational_entered`);
+  const memberships = number(values, membershipsName(config));
   const gathers = number(values, `${totem}.gather_entered`);
   const timeouts = number(values, `${totem}.operational_token_lost`);
   if (

@@ -17,10 +17,12 @@ export interface NativeThread<Event> {
 }
 
 export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
-  /** Answered by one event. A name that ends with a dot is a prefix. */
+  /** Answered by one event. Only one at a time. */
   readonly read: (map: CmapName, names: readonly string[]) => void;
   /** Samples a map that was just read, until its connection ends. The next sample is reported in any case. */
   readonly sample: (sampling: Sampling) => void;
+  /** While paused, it sends no request: reads and samples wait. */
+  readonly setPaused: (isPaused: boolean) => void;
 }
 
 export interface CmapSample extends Sample {

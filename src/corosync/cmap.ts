@@ -1,5 +1,5 @@
 // Reads cmap on request: first the configuration with the names of the nodes, then the statistics. In between,
-// the native thread samples the token.
+// the native thread samples the token. Both wait while corosync is in a sync.
 import { inBackground } from "../background.ts";
 import type { Log } from "../log.ts";
 import type { Instant } from "../instant.ts";
@@ -10,11 +10,25 @@ import {
   type CmapThread,
   loadAddon,
 } from "./addon.ts";
-import type { CmapValues } from "../cmap/cluster-config.ts";
-import type { CmapName } from "../cmap/cmap-stats.ts";
+import {
+  clusterConfig,
+  type CmapValues,
+  number,
+} from "../cmap/cluster-config.ts";
+import {
+  type CmapName,
+  membershipsName,
+  statsSource,
+} from "../cmap/cmap-stats.ts";
 import { tokenSample, tokenSampling } from "../cmap/token-sample.ts";
-import { checkQuickly, readCompletely, type Reading } from "./cmap-reading.ts";
+import {
+  type Answer,
+  type ConfigReading,
+  readConfig,
+} from "./config-reading.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";
+import { readStats, type StatsReading } from "./stats-reading.ts";
+import { type Sync, syncAfterCount, syncAfterEvent } from "./sync.ts";
 
 export interface CorosyncDeps {
   /** Called with all new events, oldest first. */
@@ -24,10 +38,10 @@ export interface CorosyncDeps {
 }
 
 export interface CmapReader {
-  /** Starts a complete read, or another one after the current one. */
+  /** Learns from an event of votequorum when a sync begins and ends. */
+  readonly follow: (event: CorosyncEvent) => void;
+  /** Starts a read, or another one after the current one. */
   readonly read: () => void;
-  /** The same, but a quick check may do. */
-  readonly refresh: () => void;
   readonly stop: () => void;
   readonly isRunning: () => boolean;
 }
@@ -42,7 +56,9 @@ export function createCmapReader(
   let answer: (answer: CmapAnswer) => void = () => undefined;
   /** The configuration for which the token is sampled. */
   let sampled: CmapValues = {};
-  let last: Reading | undefined;
+  let config: ConfigReading | undefined;
+  let stats: StatsReading | undefined;
+  let sync: Sync = { kind: "unknown" };
   let mustReadCompletely = false;
   const failures = createFailureLog(
     log,
@@ -53,37 +69,73 @@ export function createCmapReader(
     const timer = setTimeout(() => {
       apply([{ kind: "cmap-timeout", at: now() }]);
     }, TIMEOUT_MS);
-    const previous = mustReadCompletely ? undefined : last;
-    mustReadCompletely = false;
-    last =
-      (previous && (await checkQuickly(ask, previous))) ??
-      (await readCompletely(ask, options.collectCmap));
+    const event = await read();
     clearTimeout(timer);
-    if (last === undefined) return;
-    const { at, settings, config, stats } = last;
-    if (stats !== undefined || !options.collectCmap) failures.clear();
-    if (stats !== undefined) sampleToken(settings);
-    apply([{ kind: "cmap", at, config, stats }]);
+    if (event !== undefined) apply([event]);
   });
 
-  function sampleToken(config: CmapValues): void {
-    sampled = config;
-    const sampling = tokenSampling(config);
+  async function read(): Promise<CorosyncEvent | undefined> {
+    const { collectCmap } = options;
+    const last = mustReadCompletely ? undefined : config;
+    mustReadCompletely = false;
+    config = await readConfig(ask, last, collectCmap);
+    if (config === undefined) return undefined;
+    const { at, values } = config;
+    const isCounted = await countMemberships(values);
+    const lastStats = values === last?.values ? stats : undefined;
+    stats =
+      collectCmap && isCounted
+        ? await readStats(ask, values, lastStats)
+        : undefined;
+    if (collectCmap ? stats !== undefined : isCounted) failures.clear();
+    if (stats !== undefined) sampleToken(values);
+    return {
+      kind: "cmap",
+      at: stats?.at ?? at,
+      config: clusterConfig(values),
+      stats: stats?.stats,
+    };
+  }
+
+  /** Returns whether corosync has answered. */
+  async function countMemberships(values: CmapValues): Promise<boolean> {
+    const { map, lagMs } = statsSource(values);
+    const name = membershipsName(values);
+    const countedMs = now().monotonicMs - lagMs;
+    const counted = await ask(map, [name]);
+    const memberships = counted && number(counted.values, name);
+    if (memberships !== undefined)
+      setSync(syncAfterCount(sync, memberships, countedMs));
+    return counted !== undefined;
+  }
+
+  function setSync(next: Sync): void {
+    const hasChanged = next.kind !== sync.kind;
+    sync = next;
+    if (!hasChanged) return;
+    thread?.setPaused(sync.kind === "running");
+    // This read waits for the end of the sync, so its timeout reports a long one.
+    if (sync.kind === "running") reading.start();
+  }
+
+  function sampleToken(values: CmapValues): void {
+    sampled = values;
+    const sampling = tokenSampling(values);
     if (sampling !== undefined) thread?.sample(sampling);
   }
 
   async function ask(
     map: CmapName,
     names: readonly string[],
-  ): Promise<CmapAnswer> {
+  ): Promise<Answer | undefined> {
     const answered = await askThread(map, names);
+    if (answered.kind === "read") return answered;
     // CS_ERR_LIBRARY means that corosync has exited, which watch.ts logs.
-    if (answered.kind === "failed" && answered.code !== "CS_ERR_LIBRARY")
-      failures.warn(answered);
-    return answered;
+    if (answered.code !== "CS_ERR_LIBRARY") failures.warn(answered);
+    return undefined;
   }
 
-  /** Does not settle while corosync is frozen. */
+  /** Does not settle while corosync is frozen or in a sync. */
   function askThread(
     map: CmapName,
     names: readonly string[],
@@ -98,6 +150,7 @@ export function createCmapReader(
         return;
       }
       answer = resolve;
+      thread.setPaused(sync.kind === "running");
       thread.read(map, names);
     });
   }
@@ -111,15 +164,21 @@ export function createCmapReader(
 
   function applySample(event: CmapSample): void {
     const sample = tokenSample(sampled, event);
-    if (sample !== undefined) apply([{ kind: "token", at: event.at, sample }]);
+    if (sample === undefined) return;
+    setSync(syncAfterCount(sync, sample.memberships));
+    // It would show the new membership before votequorum has named its members.
+    if (sync.kind !== "running")
+      apply([{ kind: "token", at: event.at, sample }]);
   }
 
   return {
-    read() {
-      mustReadCompletely = true;
-      reading.start();
+    follow(event) {
+      // The counters of another corosync process can be equal by chance.
+      if (event.kind === "connected" || event.kind === "disconnected")
+        mustReadCompletely = true;
+      setSync(syncAfterEvent(sync, event));
     },
-    refresh: reading.start,
+    read: reading.start,
     stop: () => thread?.stop(),
     isRunning: () => thread?.isRunning() ?? false,
   };

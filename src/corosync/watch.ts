@@ -26,6 +26,8 @@ export interface CorosyncWatch {
 
 const CLOSE_TIMEOUT_MS = 300;
 const LATE_ANSWER_MS = 100;
+/** `RetryMs()` in native/votequorum.cc */
+const LONGEST_RETRY_MS = 10_000;
 /** How often to look for a missing library. */
 const LOAD_INTERVAL_MS = 10_000;
 /** corosync removes it only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
@@ -40,8 +42,7 @@ export function watchCorosync(
   const failures = createFailureLog(log, "Cannot monitor corosync");
   const cmap = createCmapReader(options, deps);
   const cmapTimer = setInterval(() => {
-    if (hasAnswered) cmap.refresh();
-    else if (isRefused) cmap.read();
+    if (hasAnswered || isRefused) cmap.read();
   }, CMAP_INTERVAL_MS);
   let thread: NativeThread<CorosyncEvent> | undefined;
   let loadTimer: NodeJS.Timeout | undefined;
@@ -73,11 +74,11 @@ export function watchCorosync(
     for (const event of events) follow(event);
     apply(events);
     // Read names immediately, and the links as they were when a node left.
-    const kinds = events.map(({ kind }) => kind);
-    if (kinds.includes("nodelist") || kinds.includes("quorum")) cmap.read();
+    if (events.some(({ kind }) => kind === "quorum")) cmap.read();
   }
 
   function follow(event: CorosyncEvent): void {
+    cmap.follow(event);
     if (event.kind === "connected") {
       log.info("Connected to corosync");
       awaitPoll();
@@ -87,7 +88,7 @@ export function watchCorosync(
       failures.clear();
       awaitPoll();
     } else if (event.kind === "disconnected") {
-      clearTimeout(pollTimer);
+      awaitPoll(LONGEST_RETRY_MS);
       // After a lost connection, the error of the next attempt explains more.
       if (!hasAnswered) failures.warn(event);
       hasAnswered = false;
@@ -95,15 +96,16 @@ export function watchCorosync(
     }
   }
 
-  function awaitPoll(): void {
+  function awaitPoll(dueMs = pollIntervalMs): void {
     clearTimeout(pollTimer);
     pollTimer = setTimeout(() => {
       // If this process itself was stopped for a while, the answer follows in a moment.
       pollTimer = setTimeout(() => {
         failures.warn({ call: "votequorum_getinfo", code: "TIMEOUT" });
+        awaitPoll();
         apply([{ kind: "timeout", at: now() }]);
       }, LATE_ANSWER_MS);
-    }, pollIntervalMs + timeoutMs);
+    }, dueMs + timeoutMs);
   }
 
   return {

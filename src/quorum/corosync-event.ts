@@ -50,7 +50,7 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly kind: "poll";
         readonly nodes: readonly [NodeInfo, ...NodeInfo[]];
       }
-    /** corosync is connected but did not answer a poll in time. */
+    /** corosync runs but did not answer in time. Repeated while that lasts. */
     | { readonly kind: "timeout" }
     /** Connecting failed, or the connection has ended. */
     | ({
@@ -60,7 +60,7 @@ export type CorosyncEvent = { readonly at: Instant } &
       } & Failure)
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
-    /** cmap has not answered for a while. During a sync corosync only serves votequorum. */
+    /** A read of cmap has not ended in time. It waits for the end of a sync. */
     | { readonly kind: "cmap-timeout" }
     | {
         readonly kind: "cmap";

@@ -1,7 +1,7 @@
 // How long a membership change has been running. It begins when totem gathers members, and ends with the quorum
 // callback. Until then corosync delivers no messages, so that services hang, although it reports the old quorum state.
 // votequorum calls back late or not at all. So it also counts that totem gathers members again and again, and that cmap
-// does not answer: during a sync corosync only serves votequorum.
+// is silent: it is not read during a sync.
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 import type { MemberChange, State } from "./state.ts";

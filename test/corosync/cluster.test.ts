@@ -10,6 +10,7 @@ import {
 import { asUser } from "../../lab/machine.ts";
 import { until } from "../../lab/until.ts";
 import { follow } from "../native/standin.ts";
+import { needs } from "../needs.ts";
 import { watchArguments, type Watched, watched } from "./watched.ts";
 
 let cluster: Cluster;
@@ -64,7 +65,7 @@ test("all clients, also in a container, see the same life of corosync until its 
   await contained.next("cmap");
   await corosync.next("cmap");
   await node.corosync.kill();
-  await corosync.next("disconnected");
+  assert.equal((await corosync.next("disconnected")).hasCrashed, true);
   // Otherwise several MiB are lost with each crash of corosync.
   await until("libqb's folders are removed", () => {
     const entries = readdirSync(node.path("/dev/shm"), {
@@ -76,12 +77,40 @@ test("all clients, also in a container, see the same life of corosync until its 
   assert.notEqual((await corosync.next("connected")).life, life);
 });
 
-test("the command in the log gives a refused user access to corosync", async () => {
-  const node = cluster.node(2);
-  const corosync = watch(node, asUser(65534));
-  const { message } = await corosync.next("log");
-  const command = "corosync-cmapctl -s uidgid.uid.65534 u8 1";
-  assert.ok(message.includes(command), message);
-  await node.run(command);
-  await corosync.next("poll");
+test("a corosync that was stopped has not crashed", async () => {
+  const node = cluster.node(3);
+  const corosync = watch(node);
+  await corosync.next("cmap");
+  await node.corosync.stop();
+  await corosync.next("disconnected", ({ hasCrashed }) => hasCrashed === false);
+  await node.corosync.start();
 });
+
+test("a key that is set at run time is read without a reload", async () => {
+  await cluster.untilComplete();
+  const node = cluster.node(3);
+  const corosync = watch(node);
+  await corosync.next("token");
+  const key = "quorum.device.timeout";
+  await node.run(`corosync-cmapctl -s ${key} u32 1234`);
+  const { config } = await corosync.next(
+    "cmap",
+    ({ config }) => config.quorum[key] === 1234,
+  );
+  // Half the token timeout.
+  assert.equal(config.knetPingTimeoutSeconds, 0.5);
+});
+
+test(
+  "the command in the log gives a refused user access to corosync",
+  needs("root"),
+  async () => {
+    const node = cluster.node(2);
+    const corosync = watch(node, asUser(65534));
+    const { message } = await corosync.next("log");
+    const command = "corosync-cmapctl -s uidgid.uid.65534 u8 1";
+    assert.ok(message.includes(command), message);
+    await node.run(command);
+    await corosync.next("poll");
+  },
+);

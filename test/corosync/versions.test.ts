@@ -33,11 +33,6 @@ function serveCmap(
   { answers }: Standin,
   values: Readonly<Record<string, number>>,
 ): void {
-  answers["cmap_iter_init"] = (prefix) =>
-    [
-      CS_OK,
-      ...Object.keys(values).filter((key) => key.startsWith(prefix)),
-    ].join(" ");
   answers["cmap_get"] = (key) => {
     const value = values[key];
     if (value === undefined) return CS_ERR_NOT_EXIST;
@@ -46,15 +41,56 @@ function serveCmap(
   };
 }
 
-test("the addon loads with the libcmap of corosync 2, which lacks cmap_initialize_map", () => {
+function neededCmapFunctions(): readonly string[] {
   const needed = execFileSync(
     "nm",
     ["--dynamic", "--undefined-only", "native/build/Release/cmap.node"],
     { encoding: "utf8" },
   );
-  assert.match(needed, /\bcmap_initialize\b/);
-  assert.doesNotMatch(needed, /cmap_initialize_map/);
+  return needed.match(/\bcmap_\w+/g) ?? [];
+}
+
+test("the addon loads with the libcmap of corosync 2, which lacks cmap_initialize_map", () => {
+  assert.ok(!neededCmapFunctions().includes("cmap_initialize_map"));
 });
+
+test("the addon cannot iterate over cmap, which can crash corosync, nor change or track it", () => {
+  assert.deepEqual(neededCmapFunctions(), [
+    "cmap_fd_get",
+    "cmap_finalize",
+    "cmap_get",
+    "cmap_initialize",
+  ]);
+});
+
+for (const totem of ["stats.srp", "runtime.totem.pg.mrp.srp"]) {
+  test(`a sync that votequorum has not announced shows in ${totem}, and cmap is not asked until it ends`, async () => {
+    await using standin = await startStandin();
+    const values: Record<string, number> = {
+      ...timers,
+      ...totemCounters(totem),
+    };
+    serveCmap(standin, values);
+    const corosync = watched(standin.start(watchArguments));
+    const { at: endedAt } = await corosync.next("quorum");
+    // The counters of corosync 2 lag behind.
+    await corosync.next(
+      "poll",
+      ({ at }) => at.monotonicMs > endedAt.monotonicMs + 2_000,
+    );
+    await corosync.next("cmap");
+    values[`${totem}.operational_entered`] = 5;
+    await corosync.next("cmap-timeout");
+    const requests = () =>
+      standin.calls.filter((call) => call.startsWith("cmap")).length;
+    const before = requests();
+    for (let poll = 0; poll < 10; poll += 1) await corosync.next("poll");
+    assert.equal(requests(), before);
+    standin.send("quorum 1 1 1 2 1");
+    await corosync.next("token", ({ sample }) => sample.memberships === 5);
+    await corosync.close();
+  });
+}
 
 test("corosync 2 is never asked for the statistics map, and what it lacks is absent", async () => {
   await using standin = await startStandin();

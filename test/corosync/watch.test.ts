@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/clock.ts";
-import { cmapStats } from "../../src/cmap/cmap-stats.ts";
+import { knetLinks } from "../../src/cmap/cmap-stats.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {
@@ -43,6 +43,7 @@ test("a quorum loss is reported even if corosync freezes right after it, and shu
   standin.answers["votequorum_getinfo"] = hangs;
   standin.send("quorum 0 1 1 2 2");
   await corosync.next("quorum", ({ quorate }) => !quorate);
+  await corosync.next("timeout");
   await corosync.next("timeout");
   await corosync.close();
 });
@@ -190,11 +191,6 @@ test("names are valid Unicode, available without statistics, and the node ID if 
   };
   Object.assign(standin.answers, {
     cmap_initialize_map: () => CS_ERR_NOT_EXIST,
-    cmap_iter_init: (prefix: string) =>
-      [
-        CS_OK,
-        ...Object.keys(cmap).filter((key) => key.startsWith(prefix)),
-      ].join(" "),
     cmap_get(key: string) {
       const [type, bytes] = cmap[key] ?? [];
       return bytes === undefined
@@ -223,7 +219,7 @@ test("a link that is down has no latency", () => {
       [`${link}.connected`]: connected,
       [`${link}.latency_ave`]: 250,
     };
-    return cmapStats(config, stats).links[0]?.latencySeconds;
+    return knetLinks(config, stats)[0]?.latencySeconds;
   });
   assert.deepEqual(latencies, [0.00025, undefined]);
 });

@@ -24,7 +24,6 @@ struct Client {
 
 std::mutex mutex;  // guards all below
 std::map<std::uint64_t, Client> clients;
-std::map<std::uint64_t, std::vector<std::string>> iterations;
 std::uint64_t last_handle = 0;
 
 int Send(const std::string& line) {
@@ -94,7 +93,7 @@ extern "C" {
 cs_error_t votequorum_initialize(votequorum_handle_t* handle,
                                  votequorum_callbacks_t* callbacks) {
   const cs_error_t code = Call("votequorum_initialize");
-  if (code == CS_OK) *handle = AddClient(*callbacks);
+  if (code == CS_OK) *handle = AddClient(callbacks ? *callbacks : votequorum_callbacks_t{});
   return code;
 }
 
@@ -199,33 +198,6 @@ cs_error_t cmap_get(cmap_handle_t, const char* key, void* value, size_t* size,
     static_cast<unsigned char*>(value)[i] =
         static_cast<unsigned char>(bytes[i]);
   }
-  return CS_OK;
-}
-
-// The answer is a list of keys.
-cs_error_t cmap_iter_init(cmap_handle_t, const char* prefix,
-                          cmap_iter_handle_t* iterator) {
-  std::istringstream in;
-  const cs_error_t code = Call(std::string("cmap_iter_init ") + prefix, in);
-  const std::lock_guard lock(mutex);
-  *iterator = ++last_handle;
-  iterations[*iterator] = Rest<std::string>(in);
-  return code;
-}
-
-cs_error_t cmap_iter_next(cmap_handle_t, cmap_iter_handle_t iterator,
-                          char key[], size_t*, cmap_value_types_t*) {
-  const std::lock_guard lock(mutex);
-  auto& keys = iterations[iterator];
-  if (keys.empty()) return CS_ERR_NO_SECTIONS;
-  std::strncpy(key, keys.back().c_str(), CMAP_KEYNAME_MAXLEN + 1);
-  keys.pop_back();
-  return CS_OK;
-}
-
-cs_error_t cmap_iter_finalize(cmap_handle_t, cmap_iter_handle_t iterator) {
-  const std::lock_guard lock(mutex);
-  iterations.erase(iterator);
   return CS_OK;
 }
 

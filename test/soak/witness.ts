@@ -1,6 +1,6 @@
 // What happened on one node: the callbacks of listener.c, the scrapes, and the faults. Times are CLOCK_MONOTONIC.
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, renameSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { ClusterNode } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
@@ -48,14 +48,17 @@ export function clockMs(): number {
 }
 
 export function compileListener(): void {
+  // Test files run side by side.
+  const unfinished = `${LISTENER}.${process.pid}`;
   execFileSync("cc", [
     "-Wall",
     "-Werror",
     "-o",
-    LISTENER,
+    unfinished,
     "test/soak/listener.c",
     "-lvotequorum",
   ]);
+  renameSync(unfinished, LISTENER);
 }
 
 export async function startWitness(

@@ -1,0 +1,182 @@
+// Requests that never stay unread in corosync. Used by both corosync addons.
+//
+// corosync stops reading from its established connections during a sync (except those of votequorum), and while totem's
+// send queue is full. libqb keeps polling their sockets, so a single unread request makes corosync spin at real-time
+// priority. The client libraries neither show that state nor time out. So a request that stays unread is withdrawn by
+// shutting down its socket. The next one opens a new connection, which corosync serves in either state.
+#ifndef NATIVE_CLIENT_H_
+#define NATIVE_CLIENT_H_
+
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "thread.h"
+
+// cmap_handle_t or votequorum_handle_t
+using Handle = std::uint64_t;
+
+struct Library {
+  const char* initialize_name;
+  cs_error_t (*initialize)(Handle*);
+  cs_error_t (*fd_get)(Handle, int*);
+  cs_error_t (*finalize)(Handle);
+};
+
+// A handle, and a thread for its blocking calls. A withdrawn call keeps that thread for up to 2 s, until libqb looks at
+// the socket.
+class Channel {
+ public:
+  using Call = std::function<cs_error_t(Handle&)>;
+
+  explicit Channel(const Library& library) : library_(library) {}
+  ~Channel() {
+    {
+      const std::lock_guard lock(mutex_);
+      is_closing_ = true;
+    }
+    changed_.notify_all();
+    thread_.join();
+    // Also if initializing failed, because libcmap can have connected before.
+    library_.finalize(handle_);
+  }
+  Channel(const Channel&) = delete;
+  Channel& operator=(const Channel&) = delete;
+
+  // Returns nothing if the request was withdrawn. Then the channel is of no further use.
+  std::optional<cs_error_t> Run(Call call, std::chrono::milliseconds patience) {
+    std::unique_lock lock(mutex_);
+    call_ = std::move(call);
+    changed_.notify_all();
+    // Looks twice, because it may be this process that was not scheduled.
+    bool was_unread = false;
+    while (!changed_.wait_for(lock, patience / 2, [this] { return !call_; })) {
+      const bool is_unread = HasUnreadRequest();
+      if (is_unread && was_unread) {
+        shutdown(Fd(), SHUT_RDWR);
+        return std::nullopt;
+      }
+      was_unread = is_unread;
+    }
+    return code_;
+  }
+
+  bool IsIdle() {
+    const std::lock_guard lock(mutex_);
+    return !call_;
+  }
+
+  // -1 until connected. Also works during cmap_initialize_map(), which sets the handle before it sends a request.
+  int Fd() {
+    int fd = -1;
+    library_.fd_get(std::atomic_ref(handle_).load(), &fd);
+    return fd;
+  }
+
+ private:
+  // libqb announces each request in shared memory with one byte on the socket.
+  bool HasUnreadRequest() {
+    int bytes = 0;
+    return ioctl(Fd(), SIOCOUTQ, &bytes) == 0 && bytes > 0;
+  }
+
+  void Serve() {
+    std::unique_lock lock(mutex_);
+    while (true) {
+      changed_.wait(lock, [this] { return call_ || is_closing_; });
+      if (!call_) return;
+      lock.unlock();
+      const cs_error_t code = call_(handle_);
+      lock.lock();
+      code_ = code;
+      call_ = nullptr;
+      changed_.notify_all();
+    }
+  }
+
+  const Library library_;
+  alignas(std::atomic_ref<Handle>::required_alignment) Handle handle_ = 0;
+
+  std::mutex mutex_;  // guards the next four
+  std::condition_variable changed_;
+  Call call_;
+  cs_error_t code_ = CS_OK;
+  bool is_closing_ = false;
+
+  std::thread thread_{[this] { Serve(); }};
+};
+
+// For one thread. A withdrawn request fails with CS_ERR_TRY_AGAIN. Connecting blocks while corosync is frozen.
+class Client {
+ public:
+  explicit Client(const Library& library) : library_(library) {}
+
+  int Fd() { return channel_ ? channel_->Fd() : -1; }
+
+  std::optional<Failure> Connect() {
+    if (channel_) return refusal_;
+    channel_ = std::make_unique<Channel>(library_);
+    const cs_error_t code =
+        Run([initialize = library_.initialize](Handle& handle) {
+          return initialize(&handle);
+        });
+    if (code == CS_OK) return std::nullopt;
+    const Failure failure{library_.initialize_name, code};
+    if (code == CS_ERR_TRY_AGAIN) {
+      channel_.reset();
+    } else {
+      refusal_ = failure;
+    }
+    return failure;
+  }
+
+  // `call(handle, answer)` can outlive this function, so it must capture by value.
+  template <typename Answer, typename Call>
+  std::optional<Failure> Ask(const char* name, Answer& answer, Call call) {
+    if (const auto failure = Connect()) return failure;
+    const auto shared = std::make_shared<Answer>();
+    const cs_error_t code =
+        Run([shared, call](Handle handle) { return call(handle, *shared); });
+    if (code != CS_OK) return Failure{name, code};
+    answer = *shared;
+    return std::nullopt;
+  }
+
+ private:
+  // An answer usually takes 0.1 ms.
+  static constexpr std::chrono::milliseconds kPatience{50};
+  // It doubles with each recent withdrawal, so that a corosync that is only slow is not flooded with connections.
+  static constexpr double kRecentMs = 60'000;
+  static constexpr std::size_t kMaxDoublings = 5;
+
+  cs_error_t Run(Channel::Call call) {
+    const double now_ms = Now().monotonic_ms;
+    std::erase_if(withdrawals_ms_,
+                  [now_ms](double ms) { return now_ms - ms > kRecentMs; });
+    const auto patience =
+        kPatience * (1 << std::min(withdrawals_ms_.size(), kMaxDoublings));
+    const auto code = channel_->Run(std::move(call), patience);
+    // Only after an answer, because then corosync is there to remove their shared memory.
+    if (code == CS_OK) {
+      std::erase_if(withdrawn_,
+                    [](const auto& each) { return each->IsIdle(); });
+    }
+    if (code) return *code;
+    withdrawn_.push_back(std::move(channel_));
+    withdrawals_ms_.push_back(now_ms);
+    return CS_ERR_TRY_AGAIN;
+  }
+
+  const Library library_;
+  std::vector<std::unique_ptr<Channel>> withdrawn_;
+  std::vector<double> withdrawals_ms_;
+  std::unique_ptr<Channel> channel_;
+  // It is final, because corosync logs each refused connection.
+  std::optional<Failure> refusal_;
+};
+
+#endif  // NATIVE_CLIENT_H_

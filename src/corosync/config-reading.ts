@@ -1,0 +1,113 @@
+// Reads the configuration. Each key is a request to corosync, so it is read only when one of a few keys shows a change.
+import { isDeepStrictEqual } from "node:util";
+import {
+  boundAddressesName,
+  changeNames,
+  type CmapValues,
+  encryptionNames,
+  nodeIdName,
+  nodeNames,
+  pingTimeoutNames,
+  settingNames,
+} from "../cmap/cluster-config.ts";
+import type { CmapName } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
+
+export interface Answer {
+  readonly at: Instant;
+  readonly values: CmapValues;
+}
+
+/** Resolves with undefined if the map cannot be read. */
+export type Ask = (
+  map: CmapName,
+  names: readonly string[],
+) => Promise<Answer | undefined>;
+
+/** `at` is when the values were last confirmed. */
+export interface ConfigReading extends Answer {
+  /** The values of `changeNames`, as of the last complete read. */
+  readonly changes: Answer;
+}
+
+/** For keys that are set by hand, and that corosync ignores. */
+const COMPLETE_READ_INTERVAL_MS = 600_000;
+const MAX_ATTEMPTS = 5;
+/** The node list ends with so many positions without a node ID. corosync 2 lets nodes be deleted from its middle. */
+const POSITIONS_PER_STEP = 8;
+/** corosync supports 384 nodes. */
+const MAX_POSITIONS = 1_024;
+
+/** Returns undefined if the configuration cannot be read, or keeps changing meanwhile. */
+export async function readConfig(
+  ask: Ask,
+  last: ConfigReading | undefined,
+  withStats: boolean,
+): Promise<ConfigReading | undefined> {
+  let before = await ask("icmap", changeNames);
+  if (before && last && isCurrent(last, before))
+    return { ...last, at: before.at };
+  for (let attempt = 0; before && attempt < MAX_ATTEMPTS; attempt += 1) {
+    const values = await readValues(ask, withStats);
+    if (values === undefined) return undefined;
+    // corosync reloads in one step, between two requests.
+    const after = await ask("icmap", changeNames);
+    if (after && isDeepStrictEqual(after.values, before.values))
+      return {
+        at: after.at,
+        values: { ...values, ...after.values },
+        changes: after,
+      };
+    before = after;
+  }
+  return undefined;
+}
+
+function isCurrent(
+  { changes }: ConfigReading,
+  { at, values }: Answer,
+): boolean {
+  return (
+    isDeepStrictEqual(values, changes.values) &&
+    at.monotonicMs - changes.at.monotonicMs < COMPLETE_READ_INTERVAL_MS
+  );
+}
+
+async function readValues(
+  ask: Ask,
+  withStats: boolean,
+): Promise<CmapValues | undefined> {
+  const settings = await ask("icmap", settingNames);
+  if (settings === undefined) return undefined;
+  const nodes = await readNodeList(ask);
+  if (nodes === undefined) return undefined;
+  const values = { ...settings.values, ...nodes };
+  const links = await ask("icmap", [
+    boundAddressesName(values),
+    ...pingTimeoutNames(values),
+  ]);
+  if (links === undefined) return undefined;
+  const names = withStats ? encryptionNames(values) : [];
+  const encryption = names.length > 0 ? await ask("stats", names) : undefined;
+  return { ...values, ...links.values, ...encryption?.values };
+}
+
+async function readNodeList(ask: Ask): Promise<CmapValues | undefined> {
+  let nodeIds: CmapValues = {};
+  // The first node shows which links exist, even if it has no ID.
+  const positions = new Set([0]);
+  for (let first = 0; first < MAX_POSITIONS; first += POSITIONS_PER_STEP) {
+    const step = Array.from(
+      { length: POSITIONS_PER_STEP },
+      (_, index) => first + index,
+    );
+    const answer = await ask("icmap", step.map(nodeIdName));
+    if (answer === undefined) return undefined;
+    const found = step.filter((each) => nodeIdName(each) in answer.values);
+    if (found.length === 0) break;
+    for (const position of found) positions.add(position);
+    nodeIds = { ...nodeIds, ...answer.values };
+  }
+  const nodes = await ask("icmap", [...positions].flatMap(nodeNames));
+  return nodes && { ...nodeIds, ...nodes.values };
+}

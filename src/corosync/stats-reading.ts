@@ -1,0 +1,86 @@
+// Reads the statistics. Each key is a request to corosync, and the links of 32 nodes can have 700 of them. So those of a
+// large cluster are read only every few times, and whenever a quick check shows that one has gone down or up.
+import type { CmapValues } from "../cmap/cluster-config.ts";
+import {
+  type CmapStats,
+  cmapStats,
+  type KnetLink,
+  knetLinks,
+  linkCounters,
+  linkNames,
+  NEWEST_PAUSE,
+  pauseNames,
+  statsSource,
+  totemNames,
+} from "../cmap/cmap-stats.ts";
+import type { Instant } from "../instant.ts";
+import type { Ask } from "./config-reading.ts";
+
+export interface StatsReading {
+  readonly at: Instant;
+  readonly stats: CmapStats;
+  /** The values of `pauseNames`. */
+  readonly pauses: CmapValues;
+  /** How many quick checks may follow. */
+  readonly checksLeft: number;
+}
+
+/** Up to this many links, every read is complete. */
+const LINKS_PER_READ = 16;
+const MAX_CHECKS_IN_A_ROW = 3;
+
+/**
+ * Returns undefined if the statistics cannot be read.
+ * @param last a reading with the same `config`
+ */
+export async function readStats(
+  ask: Ask,
+  config: CmapValues,
+  last: StatsReading | undefined,
+): Promise<StatsReading | undefined> {
+  const isQuick =
+    last !== undefined &&
+    last.checksLeft > 0 &&
+    (await areUnchanged(ask, last.stats.links));
+  const answer = await ask(statsSource(config).map, [
+    ...(isQuick ? [] : linkNames(config)),
+    ...totemNames(config),
+  ]);
+  if (answer === undefined) return undefined;
+  const { at, values } = answer;
+
+  const knownPauses = last?.pauses ?? {};
+  const pauses =
+    values[NEWEST_PAUSE] === knownPauses[NEWEST_PAUSE]
+      ? knownPauses
+      : (await ask("stats", pauseNames))?.values;
+  if (pauses === undefined) return undefined;
+
+  const links = isQuick ? last.stats.links : knetLinks(config, values);
+  const stats = cmapStats(links, config, { ...values, ...pauses });
+  return isQuick
+    ? {
+        at,
+        pauses,
+        stats: { ...stats, areLinksReused: true },
+        checksLeft: last.checksLeft - 1,
+      }
+    : { at, pauses, stats, checksLeft: checksInARow(links) };
+}
+
+async function areUnchanged(
+  ask: Ask,
+  links: readonly KnetLink[],
+): Promise<boolean> {
+  const counters = linkCounters(links);
+  const answer = await ask(
+    "stats",
+    counters.map(({ name }) => name),
+  );
+  return counters.every(({ name, value }) => answer?.values[name] === value);
+}
+
+function checksInARow(links: readonly KnetLink[]): number {
+  const reads = Math.ceil(links.length / LINKS_PER_READ);
+  return Math.min(reads - 1, MAX_CHECKS_IN_A_ROW);
+}

@@ -1,0 +1,200 @@
+// cmap is read with few requests, and no change of a link or setting waits for that.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type ClusterConfig,
+  clusterConfig,
+} from "../../src/cmap/cluster-config.ts";
+import {
+  type Ask,
+  type ConfigReading,
+  readConfig,
+} from "../../src/corosync/config-reading.ts";
+import {
+  readStats,
+  type StatsReading,
+} from "../../src/corosync/stats-reading.ts";
+import { type Sync, syncAfterCount } from "../../src/corosync/sync.ts";
+import { at } from "../quorum/events.ts";
+
+type Values = Record<string, string | number>;
+
+const RELOADS = "runtime.services.cfg.3.rx";
+
+/** Nodes with two links each. Link 1 is down. */
+function cmapOf(nodes: number, firstNodeId = 1): Values {
+  const values: Values = { "runtime.votequorum.this_node_id": 1, [RELOADS]: 0 };
+  for (let position = 0; position < nodes; position += 1) {
+    const nodeId = firstNodeId + position;
+    values[`nodelist.node.${position}.nodeid`] = nodeId;
+    for (const link of [0, 1]) {
+      const prefix = `stats.knet.node${nodeId}.link${link}`;
+      values[`nodelist.node.${position}.ring${link}_addr`] =
+        `10.0.${link}.${nodeId}`;
+      values[`${prefix}.connected`] = 1 - link;
+      values[`${prefix}.up_count`] = 1 - link;
+      values[`${prefix}.down_count`] = 1;
+    }
+  }
+  return values;
+}
+
+/** @param cmap called for each request */
+function asking(cmap: () => Values, ms = 0): Ask {
+  return (_, names) => {
+    const values: Values = {};
+    for (const name of names) {
+      const value = cmap()[name];
+      if (value !== undefined) values[name] = value;
+    }
+    return Promise.resolve({ at: at(ms), values });
+  };
+}
+
+async function configOf(
+  cmap: () => Values,
+  last?: ConfigReading,
+  ms = 0,
+): Promise<ConfigReading & ClusterConfig> {
+  const reading = await readConfig(asking(cmap, ms), last, true);
+  assert.ok(reading);
+  return { ...reading, ...clusterConfig(reading.values) };
+}
+
+async function statsOf(
+  values: Values,
+  last?: StatsReading,
+): Promise<StatsReading> {
+  const reading = await readStats(
+    asking(() => values),
+    values,
+    last,
+  );
+  assert.ok(reading);
+  return reading;
+}
+
+test("a node list is never half old and half new, whichever request a reload precedes", async () => {
+  const before = cmapOf(3);
+  const after = { ...cmapOf(2, 2), [RELOADS]: 1 };
+  const seen = new Set<string>();
+  for (let reloadAt = 0; reloadAt < 200; reloadAt += 1) {
+    let requests = 0;
+    const { nodes } = await configOf(() =>
+      requests++ < reloadAt ? before : after,
+    );
+    seen.add(
+      nodes
+        .map(({ nodeId, addresses }) => [nodeId, ...addresses].join(" "))
+        .join(),
+    );
+  }
+  const kept = "2 10.0.0.2 10.0.1.2,3 10.0.0.3 10.0.1.3";
+  assert.deepEqual([...seen], [kept, `1 10.0.0.1 10.0.1.1,${kept}`]);
+});
+
+test("a configuration that changes during every read is not reported", async () => {
+  let reloads = 0;
+  const ask = asking(() => ({ [RELOADS]: reloads++ }));
+  assert.equal(await readConfig(ask, undefined, true), undefined);
+});
+
+test("the configuration is read again only after a reload, or after ten minutes", async () => {
+  const values = cmapOf(3);
+  const first = await configOf(() => values);
+  values["nodelist.node.3.nodeid"] = 4;
+  const nodesAt = async (ms: number) =>
+    (await configOf(() => values, first, ms)).nodes.length;
+  assert.equal(await nodesAt(5_000), 3);
+  assert.equal(await nodesAt(600_000), 4);
+  values[RELOADS] = 1;
+  assert.equal(await nodesAt(5_000), 4);
+});
+
+test("all nodes and addresses are found, also after a gap in their numbers", async () => {
+  const values = cmapOf(384);
+  delete values["nodelist.node.8.nodeid"];
+  values["nodelist.node.383.ring7_addr"] = "last";
+  const { nodes } = await configOf(() => values);
+  assert.equal(nodes.length, 383);
+  assert.equal(nodes.at(-1)?.addresses.at(-1), "last");
+});
+
+test("a corosync that encrypts by default needs an authkey", async () => {
+  for (const packets of [0, 7]) {
+    const config = await configOf(() => ({
+      "stats.knet.handle.tx_crypt_packets": packets,
+    }));
+    assert.equal(config.isAuthenticated, packets > 0);
+  }
+});
+
+test("up to 16 links every read is complete, and with more at least every fourth", async () => {
+  async function checksInARow(nodes: number): Promise<number> {
+    const values = cmapOf(nodes);
+    let last = await statsOf(values);
+    for (let checks = 0; ; checks += 1) {
+      last = await statsOf(values, last);
+      if (!last.stats.areLinksReused) return checks;
+    }
+  }
+  assert.deepEqual(
+    await Promise.all([3, 9, 12, 32, 64].map(checksInARow)),
+    [0, 0, 1, 3, 3],
+  );
+});
+
+test("a quick check renews the counters of totem and the pauses", async () => {
+  const values = cmapOf(32);
+  const first = await statsOf(values);
+  Object.assign(values, {
+    "stats.srp.gather_entered": 7,
+    "stats.schedmiss.0.timestamp": 20_000,
+    "stats.schedmiss.0.delay": 3_000,
+    "stats.schedmiss.1.timestamp": 10_000,
+    "stats.schedmiss.1.delay": 4_000,
+  });
+  const second = await statsOf(values, first);
+  for (const { stats } of [second, await statsOf(values, second)]) {
+    assert.equal(stats.areLinksReused, true);
+    assert.equal(stats.totem.gathers, 7);
+    assert.deepEqual(
+      stats.pauses?.map(({ delaySeconds }) => delaySeconds),
+      [3, 4],
+    );
+  }
+});
+
+test("a link that goes down or up makes the read complete", async () => {
+  for (const key of [
+    "stats.knet.node32.link0.down_count",
+    "stats.knet.node32.link1.up_count",
+  ]) {
+    const values = cmapOf(32);
+    const first = await statsOf(values);
+    values[key] = 2;
+    const { stats } = await statsOf(values, first);
+    assert.equal(stats.areLinksReused, undefined, key);
+  }
+});
+
+test("knet's retries are not pings", async () => {
+  const { stats } = await statsOf({
+    ...cmapOf(2),
+    "stats.knet.node2.link0.tx_ping_packets": 19,
+    "stats.knet.node2.link0.tx_ping_retries": 9,
+    "stats.knet.node2.link0.rx_pong_packets": 10,
+  });
+  assert.deepEqual(stats.links[0]?.pings, { sent: 10, answered: 10 });
+});
+
+test("only a membership that has formed after the last quorum callback means a sync", () => {
+  const ended: Sync = { kind: "ended", endedMs: 1_000 };
+  const kindAfter = (sync: Sync, countedMs: number, memberships: number) =>
+    syncAfterCount(syncAfterCount(sync, 4, countedMs), memberships).kind;
+  assert.equal(kindAfter(ended, 1_001, 5), "running");
+  assert.equal(kindAfter(ended, 999, 5), "ended");
+  // The statistics were cleared.
+  assert.equal(kindAfter(ended, 1_001, 0), "ended");
+  assert.equal(kindAfter({ kind: "unknown" }, 1_001, 5), "unknown");
+});

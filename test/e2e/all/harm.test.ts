@@ -1,0 +1,223 @@
+// corosync behaves the same with the exporter, on node 1, as without it, on node 2.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test, type TestContext } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  type Cluster,
+  type ClusterNode,
+  startCluster,
+} from "../../../lab/cluster.ts";
+import { type Exporter, startExporter } from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
+import { kill } from "../../../lab/process.ts";
+import { writeLayout } from "../../../lab/reload.ts";
+import { until } from "../../../lab/until.ts";
+import { requestsPerSecond } from "../../../lab/usage.ts";
+import { privateMiB } from "../../bench/measure.ts";
+
+const MEASURED_MS = 5_000;
+const LINK = "corosync_knet_link_connected";
+
+test("corosync idles during a long sync, also if a request was under way or commands are run", async (t) => {
+  await using cluster = await startCluster({
+    nodes: 4,
+    qdevice: true,
+    timers: "default",
+  });
+  const node = cluster.node(1);
+  const exporter = await watch(node);
+  const qdevice = Number(
+    await node.run("cat /run/corosync-qdevice/corosync-qdevice.pid"),
+  );
+  const logged = logsFromNow(cluster);
+  // When it thaws, a sample is due before it has heard of the sync.
+  exporter.service.freeze();
+  process.kill(qdevice, "SIGSTOP");
+  await cluster.node(4).corosync.stop();
+  await until("the sync waits", () =>
+    logged(1).includes("waiting for quorum device"),
+  );
+  exporter.service.thaw();
+
+  const commands = Promise.all(
+    ["status", "doctor", "ok-to-stop", "why"].map((name) =>
+      runCommand(node, [name]),
+    ),
+  );
+  await assertNotSpinning(t, cluster);
+  assert.doesNotMatch(logged(1), /Completed service sync/);
+  await exporter.shows(
+    "the sync",
+    (scrape) => scrape.value("votequorum_sync_in_progress") === 1,
+  );
+  process.kill(qdevice, "SIGCONT");
+  await commands;
+  await exporter.shows(
+    "the link that is down",
+    (scrape) => scrape.value(LINK, { peer_id: "4" }) === 0,
+  );
+  assertNoComplaints(logged);
+});
+
+test("corosync idles while its send queue is full, and the exporter keeps watching", async (t) => {
+  await using cluster = await startCluster({
+    nodes: 3,
+    totem: {
+      token: 120_000,
+      hold: 100,
+      token_retransmit: 500,
+      transport: "udpu",
+      link_mode: undefined,
+    },
+  });
+  const exporter = await watch(cluster.node(1));
+  const logged = logsFromNow(cluster);
+  const nodes = [cluster.node(1), cluster.node(2)];
+  const senders = nodes.map((node) =>
+    node.spawn(["python3", "lab/traffic.py", "100000"], { stdio: "ignore" }),
+  );
+  const clientsOf = (node: ClusterNode) =>
+    node.run("timeout 1 corosync-cmapctl -m stats stats.ipcs.");
+  for (const node of nodes)
+    await until("messages are sent", async () =>
+      /service2\S+\.requests .* \d\d/.test(await clientsOf(node)),
+    );
+  cluster.node(3).corosync.freeze();
+  for (const node of nodes)
+    await until("the queue is full", async () =>
+      /flow_control .* 2$/m.test(await clientsOf(node)),
+    );
+  // They can have unread requests too.
+  await Promise.all(senders.map(kill));
+
+  await assertNotSpinning(t, cluster);
+  await exporter.shows(
+    "corosync",
+    (scrape) => scrape.value("votequorum_up") === 1,
+  );
+  assertNoComplaints(logged);
+});
+
+test("reloads and pauses cost corosync no more memory or log lines, and no node list is mixed", async (t) => {
+  await using cluster = await startCluster({ nodes: 3, twoRings: true });
+  const [watched, control] = [cluster.node(1), cluster.node(2)];
+  const exporter = await watch(watched);
+  const logged = logsFromNow(cluster);
+  const extraMiB = () =>
+    privateMiB(watched.corosync) - privateMiB(control.corosync);
+  const connections = () =>
+    readdirSync(`/proc/${String(watched.corosync.pid)}/fd`).length;
+  const before = { extraMiB: extraMiB(), connections: connections() };
+  const hashes = new Set<number | undefined>();
+
+  for (let round = 0; round < 20; round += 1) {
+    await writeLayout(
+      cluster,
+      round % 2 === 0
+        ? { extraNodes: 9, links: 1 }
+        : { extraNodes: 0, links: 2 },
+    );
+    await until("two reloads", () =>
+      cluster.node(3).run("corosync-cfgtool -R; corosync-cfgtool -R"),
+    );
+    // Long enough for the exporter to withdraw a request.
+    for (const { corosync } of [watched, control]) corosync.freeze();
+    await sleep(300);
+    for (const { corosync } of [watched, control]) corosync.thaw();
+    hashes.add((await exporter.scrape()).value("corosync_config_hash"));
+  }
+  await writeLayout(cluster, { extraNodes: 1, links: 2 });
+  await until("a reload", () => cluster.node(3).run("corosync-cfgtool -R"));
+  await exporter.shows(
+    "the last node list",
+    (scrape) => scrape.all(LINK).length === 6,
+  );
+
+  hashes.delete(undefined);
+  assert.ok(hashes.size <= 2, [...hashes].join());
+  await until(
+    "no connection is left over",
+    () => connections() <= before.connections,
+  );
+  const grownMiB = extraMiB() - before.extraMiB;
+  t.diagnostic(`${grownMiB.toFixed(1)} MiB more than without the exporter`);
+  // Each connection has a buffer of 1 MiB, which malloc may keep.
+  assert.ok(grownMiB < 6, `${grownMiB} MiB`);
+  assertNoComplaints(logged);
+});
+
+test("with three nodes, corosync serves about 20 requests a second for the exporter", async (t) => {
+  await using cluster = await startCluster({ nodes: 3, timers: "default" });
+  const node = cluster.node(1);
+  const { service } = await watch(node);
+  const rate = await requestsPerSecond(node, service, 15_000);
+  t.diagnostic(`${rate.toFixed(1)} requests per second`);
+  // The time can include one more read.
+  assert.ok(rate > 0 && rate < 25, String(rate));
+});
+
+async function watch(node: ClusterNode): Promise<Exporter> {
+  const exporter = await startExporter(node);
+  await exporter.shows(
+    "statistics",
+    (scrape) => scrape.value("corosync_totem_retransmits_total") !== undefined,
+  );
+  return exporter;
+}
+
+async function assertNotSpinning(
+  t: TestContext,
+  cluster: Cluster,
+): Promise<void> {
+  // On a busy host, a corosync that spins may get little CPU time. "u_str ESTAB 1 0 @cmap" has one unread request.
+  await until(
+    "no request is unread",
+    async () =>
+      !/ESTAB +[1-9]\d* +\d+ +@(cmap|votequorum)/.test(
+        await cluster.node(1).run("ss --unix"),
+      ),
+    20_000,
+  );
+  const [watched, control] = await Promise.all([
+    busyPercent(cluster.node(1)),
+    busyPercent(cluster.node(2)),
+  ]);
+  const text = `${watched.toFixed(1)}% of a core, ${control.toFixed(1)}% without the exporter`;
+  t.diagnostic(text);
+  assert.ok(watched - control < 20, text);
+}
+
+/** Of corosync's main thread. */
+async function busyPercent({ corosync }: ClusterNode): Promise<number> {
+  const usedMs = () =>
+    Number.parseInt(
+      readFileSync(`/proc/${String(corosync.pid)}/schedstat`, "utf8"),
+      10,
+    ) / 1e6;
+  const beforeMs = usedMs();
+  await sleep(MEASURED_MS);
+  return (100 * (usedMs() - beforeMs)) / MEASURED_MS;
+}
+
+type Logs = (nodeId: number) => string;
+
+function logsFromNow(cluster: Cluster): Logs {
+  const read = (node: ClusterNode) =>
+    readFileSync(node.path("/var/log/corosync/corosync.log"), "utf8");
+  const lengths = cluster.nodes.map((node) => read(node).length);
+  return (nodeId) => read(cluster.node(nodeId)).slice(lengths[nodeId - 1]);
+}
+
+/** Compares all lines but those about the ring and scheduling, which differ between any two nodes. */
+function assertNoComplaints(logged: Logs): void {
+  const messages = (nodeId: number) =>
+    (logged(nodeId).match(/\[[A-Z]+ *\] .*/g) ?? [])
+      .filter((line) => !/^\[(KNET|TOTEM|QUORUM)|not scheduled/.test(line))
+      .map((line) => line.replace(/\d+/g, "N"));
+  const usual = messages(2);
+  assert.deepEqual(
+    messages(1).filter((line) => !usual.includes(line)),
+    [],
+  );
+}
