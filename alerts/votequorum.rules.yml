@@ -405,7 +405,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A cluster node cannot reach a webhook or heartbeat URL.
-          description: "The last request from node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} to the {{ $labels.kind }} at {{ $labels.receiver }} failed."
+          description: "The last request from node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} to the {{ $labels.kind }} URL at {{ $labels.receiver }} failed."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
 
       - alert: VotequorumJournalFailing

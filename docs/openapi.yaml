@@ -211,6 +211,11 @@ components:
                             type: integer
                             minimum: 0
                           description: The configured link numbers
+                        knetPingTimeoutSeconds:
+                          type: number
+                          minimum: 0
+                          maximum: 10000000000
+                          description: The longest knet_ping_timeout of all links
                         authenticated:
                           type: boolean
                           description: Whether all nodes need the same authkey
@@ -407,7 +412,7 @@ components:
             properties:
               kind:
                 type: string
-                description: alertmanager, webhook or heartbeat
+                description: alertmanager, notify, webhook or heartbeat
               name:
                 type: string
                 description: Identifies it without any secret part of its URL

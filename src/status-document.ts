@@ -166,7 +166,12 @@ function nodeState(node: SeenNode): StatusNode["state"] {
 }
 
 function statusConfig(config: ClusterConfig): StatusConfig {
-  const { isAuthenticated = false, isReloaded, boundAddresses } = config;
+  const {
+    isAuthenticated = false,
+    isReloaded,
+    boundAddresses,
+    knetPingTimeoutSeconds,
+  } = config;
   const totem = totemSettings(config);
   return {
     version: config.configVersion ?? null,
@@ -177,7 +182,15 @@ function statusConfig(config: ClusterConfig): StatusConfig {
     })),
     quorum: config.quorum,
     totem:
-      totem === undefined ? null : { ...totem, authenticated: isAuthenticated },
+      totem === undefined
+        ? null
+        : {
+            ...totem,
+            authenticated: isAuthenticated,
+            ...(knetPingTimeoutSeconds !== undefined && {
+              knetPingTimeoutSeconds,
+            }),
+          },
     ...(boundAddresses !== undefined && { boundAddresses }),
     ...(isReloaded !== undefined && { reloaded: isReloaded }),
   };

@@ -104,6 +104,9 @@ const configSchema = v.looseObject({
     v.nullable(
       v.looseObject({
         ...totemFields,
+        knetPingTimeoutSeconds: v.exactOptional(
+          described("The longest knet_ping_timeout of all links", amount),
+        ),
         authenticated: v.exactOptional(
           described("Whether all nodes need the same authkey", v.boolean()),
         ),
@@ -155,7 +158,7 @@ const alertmanagerSchema = v.looseObject({
 });
 
 const receiverSchema = v.looseObject({
-  kind: described("alertmanager, webhook or heartbeat", v.string()),
+  kind: described("alertmanager, notify, webhook or heartbeat", v.string()),
   name: described(
     "Identifies it without any secret part of its URL",
     v.string(),

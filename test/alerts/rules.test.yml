@@ -698,5 +698,5 @@ tests:
               receiver: "https://ntfy"
             exp_annotations:
               summary: A cluster node cannot reach a webhook or heartbeat URL.
-              description: "The last request from node n1 of cluster c to the webhook at https://ntfy failed."
+              description: "The last request from node n1 of cluster c to the webhook URL at https://ntfy failed."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
