@@ -1,0 +1,102 @@
+// Receivers from flags and files. Nothing is sent.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readExporterFlags, settingsOf } from "../../src/config/config.ts";
+import { notifyUrl } from "../../src/config/notify-config.ts";
+import { folderOf } from "../http/serve.ts";
+
+const read = (...flags: readonly string[]) => readExporterFlags(flags, {});
+
+test("a service is known by its host or its prefix, and shown without secrets", async () => {
+  const services = {
+    "https://ntfy.sh/s3cret": "ntfy",
+    "https://hooks.slack.com/services/T/B/s3cret": "slack",
+    "https://discord.com/api/webhooks/1/s3cret": "discord",
+    "https://discord.com/api/webhooks/1/s3cret/slack": "slack",
+    "https://api.telegram.org/bot1:s3cret/sendMessage?chat_id=-1": "telegram",
+    "ntfy+https://:s3cret@push.example/s3cret": "ntfy",
+    "gotify+http://[::1]:8080?token=s3cret": "gotify",
+    "smtps://me@example.org:s3cret@mail.example?to=s3cret": "mail",
+  };
+  const config = await read(
+    ...Object.keys(services).map((url) => `--notify.url=${url}`),
+  );
+  assert.deepEqual(
+    config.notifiers.map(({ service }) => service),
+    Object.values(services),
+  );
+  assert.doesNotMatch(JSON.stringify(settingsOf(config)), /s3cret/);
+});
+
+test("an unknown service or an incomplete URL is refused with the prefixes, and is not quoted", async () => {
+  for (const url of [
+    "https://push.example/s3cret",
+    "https://ntfy.sh.example/s3cret",
+    "teams+https://push.example/s3cret",
+    "https://ntfy.sh",
+    "https://api.telegram.org/bot1:s3cret",
+    "https://ntfy.sh/s3cret,ntfy+http://a/b",
+    "smtp://me:s3cret@mail.example",
+    "smtp://mail.example?to=a&form=s3cret",
+    "smtp://mail.example?to=a%0Ab",
+  ]) {
+    await assert.rejects(
+      read(`--notify.url=${url}`),
+      {
+        message:
+          /^(?!.*s3cret).*ntfy\+.*gotify\+.*slack\+.*discord\+.*telegram\+.*smtp:/,
+      },
+      url,
+    );
+  }
+});
+
+test("a recipient keeps its +, and a user name is a local mailbox", () => {
+  const target = notifyUrl.parse("smtp://localhost?to=root,ops+a@example.org");
+  assert.ok(target?.service === "mail");
+  assert.deepEqual(target.to, ["root@localhost", "ops+a@example.org"]);
+});
+
+test("two files both count, and a login may have no user name", async (t) => {
+  const folder = folderOf(t, {
+    a: "alertmanagers: [{ url: 'http://am' }]\nexternal_labels: { a: 1, b: 1 }",
+    b: "notify: [{ url: 'ntfy+http://push/a', basic_auth: { username: '', password: tk } }]\nexternal_labels: { b: 2 }",
+  });
+  const config = await read(
+    ...["a", "b"].map((name) => `--alertmanager.config.file=${folder}/${name}`),
+  );
+  assert.equal(config.alertmanagers[0]?.url, "http://am");
+  assert.deepEqual(config.notifiers[0]?.client.headers, {
+    Authorization: [`Basic ${btoa(":tk")}`],
+  });
+  assert.deepEqual(config.externalLabels, { a: "1", b: "2" });
+  assert.deepEqual(config.warnings, []);
+});
+
+test("an overridden flag and a chat's URL as a webhook are named in warnings", async () => {
+  const { warnings } = await read(
+    "--log.level=warn",
+    "--log.level=info",
+    "--webhook.url=https://discord.com/api/webhooks/1/a",
+  );
+  assert.match(
+    warnings.join("\n"),
+    /^--log.level .*\n.*discord.com: .*--notify.url$/,
+  );
+});
+
+test("--web.external-url ends with a slash, and must be a plain URL", async () => {
+  const { externalUrl } = await read("--web.external-url=https://proxy/node1");
+  assert.equal(externalUrl, "https://proxy/node1/");
+  for (const url of [
+    "node1:10064",
+    "/node1",
+    "ftp://a",
+    "http://me:s3cret@a",
+    "http://a?b",
+    "http://a#b",
+  ])
+    await assert.rejects(read(`--web.external-url=${url}`), {
+      message: /^--web.external-url=(?!.*s3cret)/,
+    });
+});

@@ -1,0 +1,29 @@
+// Lookups that hang must leave threads for the name of a receiver.
+import assert from "node:assert/strict";
+import dns from "node:dns";
+import { test } from "node:test";
+import { defaultClient } from "../../src/config/http-client.ts";
+import { createClient } from "../../src/net/client.ts";
+
+test("while DNS is down, retries share one lookup, and peers take four", async (t) => {
+  const asked: string[] = [];
+  const hanging: ((error: Error) => void)[] = [];
+  t.mock.method(
+    dns,
+    "lookup",
+    (name: string, _: object, fail: (error: Error) => void) => {
+      asked.push(name);
+      hanging.push(fail);
+    },
+  );
+  const send = createClient({ client: { ...defaultClient, timeoutMs: 1 } });
+  const giveUp = (name: string, givesWay: boolean) =>
+    assert.rejects(send({ method: "GET", url: `http://${name}`, givesWay }));
+  for (const name of ["a", "b", "c", "d", "e"]) await giveUp(name, true);
+  for (const name of ["ping", "ping", "ping", "am"]) await giveUp(name, false);
+  assert.deepEqual(asked.splice(0), ["a", "b", "c", "d", "ping", "am"]);
+
+  for (const fail of hanging) fail(new Error("no answer"));
+  await giveUp("ping", false);
+  assert.deepEqual(asked, ["e", "ping"]);
+});
