@@ -5,14 +5,12 @@ import type { RecordedChange } from "../quorum/change.ts";
 /** The token is back at most so long before the new membership is reported. */
 const MEMBERSHIP_DELAY_MS = 1_000;
 
-/** @param journal in the order in which it was recorded. One journal can have events of several versions. */
-export function upgradeJournal(
-  journal: readonly RecordedChange[],
-): readonly RecordedChange[] {
+/** The result takes the events of one journal, in the order in which they were recorded, by any mix of versions. */
+export function journalUpgrade(): (change: RecordedChange) => RecordedChange {
   // Version 0.1.0 records neither the timeouts nor the token.
   let isTokenWatched = false;
   let tokenBackMs = -Infinity;
-  return journal.map((change) => {
+  return (change) => {
     const { kind, time, since, monotonicSeconds } = change;
     if (monotonicSeconds !== undefined) return change;
     if (kind === "exporter-started") isTokenWatched = false;
@@ -28,5 +26,5 @@ export function upgradeJournal(
         Math.abs(Date.parse(time) - tokenBackMs) < MEMBERSHIP_DELAY_MS);
     const isKnown = isTokenLost || (isTokenWatched && since === undefined);
     return isKnown ? { isTokenLost, ...change } : change;
-  });
+  };
 }

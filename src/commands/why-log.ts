@@ -6,7 +6,7 @@ import { readEvidence } from "../syslog/evidence.ts";
 import type { Incident } from "../why/incidents.ts";
 import { firstStart, maxOf, nodesOf } from "../why/periods.ts";
 import type { ClusterRecords, NodeId } from "../why/records.ts";
-import type { LogFact } from "../why/text.ts";
+import { type LogFact, SLOWEST_FENCING_MS } from "../why/text.ts";
 
 export interface LogFacts {
   readonly facts: readonly LogFact[];
@@ -21,7 +21,7 @@ interface LogContext {
   readonly env: Environment;
 }
 
-/** Fencing is decided some time before it takes effect, and is confirmed some time after the node has left. */
+/** Fencing is decided some time before it takes effect. */
 const MARGIN_MS = 120_000;
 
 /** The log is still searched for these, since a fence agent can shut a node down cleanly, but nothing is missing. */
@@ -43,7 +43,7 @@ export async function readLogFacts(
     fromMs: firstStart(faults) - MARGIN_MS + offsetMs,
     untilMs:
       maxOf(faults, ({ lastNoticedMs }) => lastNoticedMs) +
-      MARGIN_MS +
+      SLOWEST_FENCING_MS +
       offsetMs,
     localNodeId,
     nodes: answers.map(({ nodeId, name, addresses, status }) => ({
@@ -53,6 +53,9 @@ export async function readLogFacts(
       hostname: status?.hostname,
     })),
     affectedNodeIds: nodesOf(faults),
+    wasReset: faults
+      .flatMap(({ outages }) => outages)
+      .some(({ kind, node }) => kind === "reset" && node === localNodeId),
   };
   const { evidence, notes } = await readEvidence(query, env);
   const facts = evidence.map((each) => ({
@@ -60,7 +63,9 @@ export async function readLogFacts(
     timeMs: each.timeMs - offsetMs,
   }));
   const isClear = faults.every(
-    ({ cause, reset }) => selfExplanatory.includes(cause) && reset.length === 0,
+    ({ cause, boots }) =>
+      selfExplanatory.includes(cause) &&
+      boots.every(({ kind }) => kind === "shut-down"),
   );
   return { facts, notes: isClear && facts.length === 0 ? [] : notes };
 }

@@ -4,6 +4,7 @@ import type { Journals } from "../peers/journals.ts";
 import { paragraph } from "../help/layout.ts";
 import { dateText, durationText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents.ts";
+import { recordedSince } from "../why/merge.ts";
 import type { NameOf } from "../why/records.ts";
 import { affectsQuorum, type Question } from "../why/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text.ts";
@@ -36,13 +37,19 @@ export function reportLines(report: Report): readonly string[] {
   ];
 }
 
-function nothingRecorded({ question, nameOf }: Report): readonly string[] {
-  const { nodes, sinceMs } = question;
+function nothingRecorded({
+  question,
+  journals,
+  nameOf,
+}: Report): readonly string[] {
+  const { nodes } = question;
+  const beganMs = recordedSince(journals.cluster);
+  const since =
+    beganMs > question.sinceMs
+      ? `${dateText(beganMs)} UTC, when the journals begin`
+      : `${dateText(question.sinceMs)} UTC`;
   const about = nodes.length > 0 ? ` about ${listText(nodes.map(nameOf))}` : "";
-  return paragraph(
-    "",
-    `No incidents are recorded${about} since ${dateText(sinceMs)} UTC`,
-  );
+  return paragraph("", `No incidents are recorded${about} since ${since}`);
 }
 
 function inFull(

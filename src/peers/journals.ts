@@ -7,6 +7,7 @@ import {
   isTwoNode,
   type NodeId,
   type NodeRecord,
+  syncTimeoutMs,
 } from "../why/records.ts";
 import { askStatus, type Exporter } from "./exporter.ts";
 import type { Failure } from "./failure.ts";
@@ -74,6 +75,10 @@ export async function readJournals(
       journal,
       isTruncated,
       clockOffsetMs,
+      ...(status.monotonicSeconds !== undefined && {
+        monotonicZeroMs:
+          Date.parse(status.time) - status.monotonicSeconds * 1000,
+      }),
       view: currentView(status),
     });
     if (isDamaged) damaged.push(nodeId);
@@ -84,6 +89,9 @@ export async function readJournals(
     records,
     totem: configs.find(({ totem }) => totem)?.totem ?? undefined,
     isTwoNode: configs.some(({ quorum }) => isTwoNode(quorum)),
+    syncTimeoutMs: configs
+      .map(({ quorum }) => syncTimeoutMs(quorum))
+      .find((ms) => ms !== undefined),
     nowMs,
   };
   return { cluster, sinceMs, unread, damaged };

@@ -56,7 +56,7 @@ interface LifeState {
   readonly statsAt: Instant | undefined;
   /** Whether `corosync-cmapctl -C` has cleared the link counters, including the initial "down". */
   readonly areLinksCleared: boolean;
-  /** The last minute, oldest first. */
+  /** The last five minutes, oldest first. */
   readonly traffic: readonly Traffic[];
 }
 

@@ -7,6 +7,7 @@ import { clockText, renderPastTime, renderTime } from "./time.ts";
 const MAX_INCIDENTS = 8;
 /** A flapping network makes one incident of hundreds of faults. */
 const MAX_FAULTS = 6;
+const MAX_SUMMARIES = 2;
 
 /** @param incidents oldest first */
 export function renderIncidents(
@@ -32,16 +33,23 @@ export function renderIncidents(
 }
 
 function renderIncident(
-  { startMs, headline, faults }: ExplainedIncident,
+  { startMs, headline, affectsQuorum, faults }: ExplainedIncident,
   nowMs: number,
   isNewest: boolean,
 ): Html {
   const shown = faults.slice(0, MAX_FAULTS);
   const omitted = faults.length - shown.length;
   const steps = [...new Set(shown.flatMap(({ nextSteps }) => nextSteps))];
+  const happened = [...new Set(shown.map(({ summary }) => summary))]
+    .slice(0, MAX_SUMMARIES)
+    .join(". ");
+  // For a node that kept quorum, every failure has much the same impact.
+  const [title, subtitle] = affectsQuorum
+    ? [headline, happened]
+    : [happened, headline];
   return html`<details id="incident-${startMs}" ${isNewest && "open"}>
     <summary>
-      <b>${headline}</b> <span class="cause">${faults[0]?.summary}</span>
+      <b>${title}</b> <span class="cause">${subtitle}</span>
       <span class="quiet">${renderPastTime(startMs, nowMs)}</span>
     </summary>
     <dl>

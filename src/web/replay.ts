@@ -1,7 +1,7 @@
 // Replays the journal into periods: when quorum, the token, each node and each link were up or down. Nothing is assumed
 // about the time in which corosync was not observed.
 import type { StatusDocument } from "../api/status.ts";
-import { upgradeJournal } from "../api/upgrade-journal.ts";
+import { journalUpgrade } from "../api/upgrade-journal.ts";
 import {
   isKnownChange,
   type RecordedChange,
@@ -80,9 +80,10 @@ export async function replayJournal(
     isObserving: true,
     sinceMs: Date.parse(events[0]?.time ?? status.time),
   };
-  const journal = upgradeJournal(events.filter(isKnownChange));
-  for await (const batch of inSteps(journal, EVENTS_PER_STEP)) {
-    for (const change of batch) apply(replay, change);
+  const upgrade = journalUpgrade();
+  for await (const batch of inSteps(events, EVENTS_PER_STEP)) {
+    for (const change of batch.filter(isKnownChange))
+      apply(replay, upgrade(change));
   }
   if (status.quorum === null) {
     skip(replay, Date.parse(events.at(-1)?.time ?? status.time), window.endMs);

@@ -16,6 +16,7 @@ import {
   type NameOf,
   type NodeId,
   nodeNames,
+  syncTimeoutMs,
 } from "./records.ts";
 import {
   type ExplainedIncident,
@@ -48,7 +49,12 @@ export function explainMissing(
     (causesSeenFromOutside.includes(cause) &&
       nodes.some((node) => missing.includes(node)));
   return faultsIn(cluster)
-    .filter((fault) => fault.endMs === Infinity && isRelevant(fault))
+    .filter(
+      (fault) =>
+        fault.endMs === Infinity &&
+        fault.doubt === undefined &&
+        isRelevant(fault),
+    )
     .map((fault) => explainFault(fault, nameOf).message);
 }
 
@@ -56,8 +62,8 @@ export function explainMissing(
 export function explainReset(state: State, changes: Journal): string {
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
   // A journal has only the resets of its own host.
-  const fault = faultsIn(cluster).findLast(
-    ({ cause, reset }) => cause === "reset" || reset.length > 0,
+  const fault = faultsIn(cluster).findLast(({ outages }) =>
+    outages.some(({ kind }) => kind === "reset"),
   );
   return fault ? explainFault(fault, nameOf).message : "";
 }
@@ -79,7 +85,9 @@ function areLinksRead({ statsAt }: State, changes: Journal): boolean {
   return (
     left !== undefined &&
     statsAt !== undefined &&
-    Date.parse(left.time) <= statsAt.realtimeMs
+    // Either clock can be behind: one after a step, the other after a boot.
+    (Date.parse(left.time) <= statsAt.realtimeMs ||
+      (left.monotonicSeconds ?? Infinity) * 1000 < statsAt.monotonicMs - 1)
   );
 }
 
@@ -96,17 +104,24 @@ function ownRecords(state: State, changes: Journal, limit: number): OwnRecords {
   const { config, infos } = state;
   const nodes = config?.nodes ?? [];
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId ?? 0;
+  const { countedUntil, connectedAt } = state;
+  const now =
+    countedUntil.monotonicMs > connectedAt.monotonicMs
+      ? countedUntil
+      : connectedAt;
   const record = {
     journal: changes.slice(-limit),
     isTruncated: changes.length > limit,
     clockOffsetMs: 0,
+    monotonicZeroMs: now.realtimeMs - now.monotonicMs,
     view: currentView(state),
   };
   const cluster = {
     nodeIds: nodes.map(({ nodeId }) => nodeId),
     records: new Map([[ownId, record]]),
     totem: totemSettings(config),
-    nowMs: state.countedUntil.realtimeMs,
+    nowMs: now.realtimeMs,
+    syncTimeoutMs: syncTimeoutMs(config?.quorum ?? {}),
     isTwoNode: isTwoNode(config?.quorum ?? {}),
   };
   const self = { nodeId: ownId, name: "This node" };

@@ -2,18 +2,8 @@
 import type { Fault } from "./fault.ts";
 import type { Outage, Stall, VotesChange } from "./observations.ts";
 import type { Period, PeriodIndex } from "./periods.ts";
-import {
-  isBoot,
-  linkDelayMs,
-  type LinkFailure,
-  type Timeline,
-} from "./timeline.ts";
-import {
-  LAST_SIGN_MS,
-  QDEVICE_WAIT_MS,
-  tokenHoldMs,
-  TOLERANCE_MS,
-} from "./timers.ts";
+import { linkDelayMs, type LinkFailure, type Timeline } from "./timeline.ts";
+import { LAST_SIGN_MS, tokenHoldMs, TOLERANCE_MS } from "./timers.ts";
 
 /** The faults that were found so far. */
 export interface Known {
@@ -21,16 +11,16 @@ export interface Known {
   readonly timeline: Timeline;
 }
 
-/** The outage is the node's own record of the fault, or followed it, like fencing. */
+/** The fault that tells of an outage. */
 export function faultBehindOutage(
-  outage: Outage,
+  { node, startMs, endMs }: Outage,
   { faults }: Known,
 ): Fault | undefined {
-  const precedesReset = ({ cause, startMs }: Fault) =>
-    cause === "reset" && !isBoot(outage) && outage.startMs <= startMs;
   return faults
-    .during(outage.startMs - LAST_SIGN_MS, outage.endMs + TOLERANCE_MS)
-    .findLast((fault) => sharesNode(fault, outage) && !precedesReset(fault));
+    .of(node, startMs - LAST_SIGN_MS, endMs + LAST_SIGN_MS)
+    .find(({ outages }) =>
+      outages.some((each) => each.node === node && each.startMs === startMs),
+    );
 }
 
 /** The token stops when a fault begins, and can stop again when the nodes rejoin. */
@@ -45,8 +35,26 @@ export function faultBehindStall(
       (fault) =>
         startMs < fault.lastNoticedMs + slackMs ||
         (endMs > fault.endMs - TOLERANCE_MS && fault.endMs < Infinity) ||
-        keepsRingUnstable(fault),
+        fault.outages.some(
+          (each) => Math.abs(each.endMs - startMs) < slackMs,
+        ) ||
+        keepsRingUnstable(fault) ||
+        isRejoining(fault, startMs, timeline),
     );
+}
+
+/** Whether nodes reach each other again, but have not agreed on a membership yet. */
+function isRejoining(
+  { separations }: Fault,
+  atMs: number,
+  { linksOf }: Timeline,
+): boolean {
+  return separations.some(
+    ({ nodes, endMs, links }) =>
+      endMs > atMs &&
+      links.kind !== "up" &&
+      linksOf(nodes)(atMs + TOLERANCE_MS).kind === "up",
+  );
 }
 
 /** Nodes that partly reach each other form one membership after another. */
@@ -77,7 +85,8 @@ export function faultBehindQdeviceLoss(
   { faults, timeline }: Known,
 ): Fault | undefined {
   const { startMs } = loss;
-  const waitMs = timeline.timersAt(startMs).detectionMs + QDEVICE_WAIT_MS;
+  const waitMs =
+    timeline.timersAt(startMs).detectionMs + timeline.qdeviceWaitMs;
   return faults
     .during(startMs - LAST_SIGN_MS, startMs + TOLERANCE_MS)
     .filter((fault) => fault.cause !== "link" && sharesNode(fault, loss))
@@ -111,7 +120,7 @@ export function faultBehindQuorumChange(
   return (
     candidates.findLast(
       ({ lastNoticedMs }) =>
-        startMs < lastNoticedMs + detectionMs + QDEVICE_WAIT_MS,
+        startMs < lastNoticedMs + detectionMs + timeline.qdeviceWaitMs,
     ) ?? candidates.findLast((fault) => sharesNode(fault, change))
   );
 }

@@ -30,6 +30,13 @@ export function explainDegradation(
       nextStep: "the MTU of every interface and switch port of the ring",
     };
   }
+  if (degradations.some(({ isMulticast }) => isMulticast)) {
+    return {
+      message: `${before}, which points to multicast that is not forwarded, or to congestion, rather than a cut cable.`,
+      nextStep:
+        "multicast on the switches (IGMP snooping needs a querier), then other traffic on the ring network",
+    };
+  }
   return {
     message: `${before}, which points to congestion or a bad link rather than a cut cable.`,
     nextStep:

@@ -1,14 +1,19 @@
 // The evidence about one node that others dropped, which node-rules.ts judges.
-import type { Report } from "./clocks.ts";
-import { lastTokenBefore } from "./fault.ts";
+import { type Doubt, lastTokenBefore } from "./fault.ts";
 import { isReportedBy } from "./losses.ts";
 import type { Outage } from "./observations.ts";
-import { concerns, lengthOf } from "./periods.ts";
+import { concerns, lengthOf, nodesOf } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import { isFreeze, type Separation, type Timeline } from "./timeline.ts";
+import {
+  isFreeze,
+  type Separation,
+  type Timeline,
+  wasWatching,
+} from "./timeline.ts";
 import {
   JITTER_MS,
   LAST_SIGN_MS,
+  pauseExcessMs,
   type Timers,
   TOLERANCE_MS,
 } from "./timers.ts";
@@ -29,10 +34,11 @@ export interface Departure {
   readonly token: "lost" | "kept" | "unknown";
   /** What it recorded about itself, if that explains why it was dropped. */
   readonly outage: Outage | undefined;
+  readonly doubt: Doubt | undefined;
 }
 
 /**
- * Undefined if the node was running, so that the network is to blame.
+ * Undefined if there is evidence that the node was running, so that the network is to blame.
  * @param separations all that began at about the same time
  */
 export function findDeparture(
@@ -43,45 +49,46 @@ export function findDeparture(
   const lostByOthers = separations
     .filter(concerns(node))
     .filter(({ reports }) => reports.some(({ by }) => by !== node));
-  const drops = lostByOthers.filter((each) => !isReportedBy(each, node));
+  const [lost] = lostByOthers;
+  if (lost === undefined) return undefined;
+  // It is not known when such a node recorded what.
+  const hasStoodStill =
+    timeline.undatedPauses.of(node, lost.startMs, lost.startMs).length > 0;
+  const drops = lostByOthers.filter(
+    (each) => hasStoodStill || !isReportedBy(each, node),
+  );
   const [first] = drops;
   const lostMostOfThem = 2 * drops.length < lostByOthers.length;
   if (first === undefined || lostMostOfThem) return undefined;
 
-  const timers = timeline.timersAt(first.startMs);
-  const departure: Departure = {
+  const seen: Departure = {
     node,
     droppedMs: first.startMs,
-    timers,
+    timers: timeline.timersAt(first.startMs),
     drops,
     isOnlyOne: drops.length === separations.length,
-    token: tokenBefore(drops, timeline),
-    outage: decidingOutage(node, first, timeline),
+    token: tokenBefore(drops),
+    outage: undefined,
+    doubt: undefined,
   };
-  const wasRunning = departure.outage
-    ? sawFailureFirst(departure, departure.outage, timeline)
-    : wasStillSeen(departure, separations, timeline) ||
-      wasWatched(departure, timeline);
-  return wasRunning ? undefined : departure;
+  if (hasStoodStill) return { ...seen, doubt: "stood-still" };
+  const outage = decidingOutage(seen, first, timeline);
+  if (sawFailure(seen, outage, timeline)) return undefined;
+  if (outage) return { ...seen, outage };
+  if (wasStillSeen(seen, separations, timeline)) return undefined;
+  return shouldHaveNoticed(seen, timeline)
+    ? { ...seen, doubt: "not-noticed" }
+    : seen;
 }
 
-function tokenBefore(
-  drops: readonly Separation[],
-  timeline: Timeline,
-): Departure["token"] {
-  if (lastTokenBefore(drops, timeline) !== undefined) return "lost";
-  const hasWatched = ({ by, atMs }: Report) => {
-    const fromMs = earliestFailure(atMs, timeline.timersAt(atMs));
-    const sinceMs = timeline.watchingTokenSinceMs.get(by) ?? Infinity;
-    return (
-      sinceMs < atMs &&
-      timeline.gaps.of(by, fromMs, atMs).length === 0 &&
-      timeline.outages.of(by, fromMs, atMs).length === 0
-    );
-  };
-  return drops.some(({ reports }) => reports.some(hasWatched))
-    ? "kept"
-    : "unknown";
+function tokenBefore(drops: readonly Separation[]): Departure["token"] {
+  const recorded = drops.flatMap(({ reports }) =>
+    reports.map(({ change }) =>
+      change.kind === "node-left" ? change.isTokenLost : undefined,
+    ),
+  );
+  if (recorded.includes(true)) return "lost";
+  return recorded.includes(false) ? "kept" : "unknown";
 }
 
 /** The outages of a node that can have made the others drop it at that time. */
@@ -92,45 +99,58 @@ export function outagesAround(
   firstSignMs = atMs,
 ): readonly Outage[] {
   const fromMs = earliestFailure(firstSignMs, timeline.timersAt(atMs));
-  return (
-    timeline.outages
-      .of(node, fromMs, atMs + 2 * TOLERANCE_MS)
-      // An exporter that was stopped long before does not prove a shutdown.
-      .filter(({ kind, startMs }) => kind !== "shut-down" || startMs > fromMs)
-  );
+  return timeline.outages.of(node, fromMs, atMs + 2 * TOLERANCE_MS);
 }
 
 function earliestFailure(droppedMs: number, { detectionMs }: Timers): number {
   return droppedMs - detectionMs - TOLERANCE_MS;
 }
 
-/** What came first, unless that was only the first step of a shutdown. */
+/** The first that can explain the drop. */
 function decidingOutage(
-  node: NodeId,
+  departure: Departure,
   drop: Separation,
   timeline: Timeline,
 ): Outage | undefined {
+  const { node, drops, token } = departure;
   const { startMs, links } = drop;
   // The timeouts may be longer than assumed. Then the links, which fail sooner, tell how far to look back.
   const firstSignMs =
     links.kind === "down" && !timeline.timersAt(startMs).areKnown
       ? Math.min(links.downMs, startMs)
       : startMs;
-  const outages = outagesAround(node, startMs, timeline, firstSignMs).filter(
-    (outage) => canExplain(outage, node, drop, timeline),
+  const lastTokenMs =
+    token === "kept" ? startMs : lastTokenBefore(drops, timeline);
+  return outagesAround(
+    node,
+    startMs,
+    timeline,
+    Math.min(firstSignMs, lastTokenMs ?? Infinity),
+  ).find(
+    (outage) =>
+      outage.endMs >
+        (lastTokenMs ?? 0) - (isFreeze(outage) ? 0 : TOLERANCE_MS) &&
+      wasEndSeen(outage, departure, lastTokenMs) &&
+      canExplain(outage, drop, timeline),
   );
-  const [first] = outages;
-  if (first === undefined) return undefined;
-  const shutdown = outages.find(
-    ({ kind, startMs }) =>
-      kind === "shut-down" && startMs < first.startMs + LAST_SIGN_MS,
+}
+
+/** If the exporter had ended before, a boot does not show what happened to the node first. */
+function wasEndSeen(
+  { kind, startMs }: Outage,
+  { droppedMs, timers, token }: Departure,
+  lastTokenMs: number | undefined,
+): boolean {
+  if (kind === "rebooted")
+    return token !== "lost" && startMs > earliestFailure(droppedMs, timers);
+  if (kind !== "reset" || !timers.areKnown) return true;
+  return (
+    startMs > (lastTokenMs ?? droppedMs - timers.detectionMs) - LAST_SIGN_MS
   );
-  return shutdown ?? first;
 }
 
 function canExplain(
   outage: Outage,
-  node: NodeId,
   drop: Separation,
   timeline: Timeline,
 ): boolean {
@@ -139,29 +159,51 @@ function canExplain(
   if (wasOver && outage.startMs < drop.togetherSinceMs) return false;
   if (wasOver && isFreeze(outage) && lengthOf(outage) < tokenMs / 2 - JITTER_MS)
     return false;
-  if (outage.kind !== "paused") return true;
-  // After a pause a node rejoins as soon as it can, unless something else has failed.
-  const isBackSoon = outagesAround(node, drop.endMs, timeline).length > 0;
-  return isBackSoon || lengthOf(outage) > detectionMs + LAST_SIGN_MS;
+  // A pause that short cannot have cost the token if it began when the node was about to be dropped.
+  return (
+    outage.kind !== "paused" ||
+    outage.startMs < drop.startMs - tokenMs / 2 ||
+    lengthOf(outage) > detectionMs
+  );
 }
 
-/** With long timeouts, a node that was cut off can be reset or stopped before it has dropped anybody itself. */
-function sawFailureFirst(
-  { node, drops, isOnlyOne }: Departure,
-  outage: Outage,
-  { stalls }: Timeline,
+/** A node that is cut off can be stuck, reset or stopped before it has dropped anybody. But it sees the failure. */
+function sawFailure(
+  { node, drops, isOnlyOne, droppedMs, timers, token }: Departure,
+  outage: Outage | undefined,
+  timeline: Timeline,
 ): boolean {
-  if (isFreeze(outage)) return false;
-  const sawLinksFail = drops.every(
-    ({ links }) =>
-      links.kind === "down" &&
-      links.seenBy.includes(node) &&
-      links.downMs <= outage.startMs,
-  );
-  const sawTokenFail = stalls
-    .of(node, outage.startMs, outage.startMs)
-    .some(({ isTokenLost }) => isTokenLost);
-  return isOnlyOne && (sawLinksFail || sawTokenFail);
+  if (outage && token === "kept") return false;
+  const atMs = outage?.startMs ?? droppedMs;
+  const excessMs = outage?.kind === "paused" ? pauseExcessMs(timers) : 0;
+  const ranUntilMs = atMs + (outage ? excessMs : TOLERANCE_MS);
+  // What it saw can also have been the outage of another node.
+  const othersDownSince = (fromMs: number) =>
+    [
+      ...timeline.outages.during(fromMs, atMs),
+      ...timeline.undatedPauses.during(fromMs, atMs),
+    ].filter((other) => other !== outage);
+  const sawLinksFail = drops.every(({ links, nodes }) => {
+    if (links.kind !== "down") return false;
+    const { reports, startMs, endMs } = links.lastFailure;
+    return (
+      (outage === undefined || endMs > atMs) &&
+      reports.some((each) => each.by === node && each.atMs <= ranUntilMs) &&
+      !nodesOf(othersDownSince(startMs)).some((each) => nodes.includes(each))
+    );
+  });
+  if (sawLinksFail) return true;
+  if (outage && (isFreeze(outage) || !isOnlyOne)) return false;
+  return timeline.stalls
+    .of(node, atMs, atMs)
+    .some(
+      ({ isTokenLost, startMs }) =>
+        isTokenLost &&
+        othersDownSince(startMs).every(
+          (other) =>
+            other.startMs < startMs - LAST_SIGN_MS || other.startMs >= atMs,
+        ),
+    );
 }
 
 /** Whether a running node that dropped others did not drop this one. */
@@ -178,21 +220,17 @@ function wasStillSeen(
   );
 }
 
-/** Whether its exporter ran all the time, and recorded nothing about corosync. */
-function wasWatched(
+/** Whether its journal claims that all was well. That does not prove that it ran: its clock may have stopped with it. */
+function shouldHaveNoticed(
   { node, droppedMs, timers }: Departure,
   timeline: Timeline,
 ): boolean {
-  const { gaps } = timeline;
-  const recordsOutages = timeline.recordingOutages.has(node);
   // With longer timeouts than assumed, the failure was earlier.
   const fromMs = timers.areKnown
     ? earliestFailure(droppedMs, timers)
     : droppedMs - LONGEST_USUAL_DETECTION_MS;
-  const untilMs = droppedMs + 2 * TOLERANCE_MS;
   return (
-    recordsOutages &&
-    gaps.of(node, fromMs, untilMs).length === 0 &&
-    timeline.outages.of(node, fromMs, untilMs).length === 0
+    wasWatching(node, fromMs, droppedMs + 2 * TOLERANCE_MS, timeline) &&
+    timeline.stalls.of(node, droppedMs, droppedMs).length === 0
   );
 }

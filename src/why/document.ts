@@ -1,6 +1,6 @@
 // An incident as `why --json` prints it.
 import type { FaultDocument, IncidentDocument } from "../api/incidents.ts";
-import type { Fault } from "./fault.ts";
+import { bootedAfter, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
 import type { NameOf, NodeId } from "./records.ts";
@@ -31,8 +31,8 @@ function faultDocument(fault: Fault, labelOf: NameOf): FaultDocument {
     links: fault.links.map(linkName),
     startMs: fault.startMs,
     endMs: finiteOrNull(fault.endMs),
-    reset: labels(fault.reset, labelOf),
-    shutDown: labels(fault.shutDown, labelOf),
+    reset: labels(bootedAfter(fault, "reset"), labelOf),
+    shutDown: labels(bootedAfter(fault, "shut-down"), labelOf),
     times: fault.times,
     nodeIds: fault.nodes,
     message: explainFault(fault, labelOf).message,

@@ -1,17 +1,20 @@
 // A fault: something that happened to some nodes for one reason.
 import type { Cause } from "../api/incidents.ts";
-import type { Degradation } from "./observations.ts";
+import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
+import type { Loss } from "./losses.ts";
+import type { Degradation, Outage } from "./observations.ts";
 import {
   commonNodes,
   firstStart,
   lastEnd,
   maxOf,
   minOf,
+  nodesOf,
   type Period,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import type { Separation, Series, Timeline } from "./timeline.ts";
-import { JITTER_MS } from "./timers.ts";
+import type { Separation, Timeline } from "./timeline.ts";
+import { JITTER_MS, pauseExcessMs, type Timers } from "./timers.ts";
 
 /** It starts when it happened, which can be a minute before anybody noticed. */
 export interface Fault extends Period {
@@ -26,13 +29,28 @@ export interface Fault extends Period {
   readonly blockedMs: number;
   /** If links failed: their numbers. */
   readonly links: readonly number[];
-  /** Those of the nodes that were reset afterwards. */
-  readonly reset: readonly NodeId[];
-  /** Those of the nodes that were shut down afterwards. */
-  readonly shutDown: readonly NodeId[];
+  /** What it explains. Each outage belongs to exactly one fault. */
+  readonly separations: readonly Separation[];
+  readonly outages: readonly Outage[];
+  /** Those of the outages that are boots after the fault, while the node was still out. */
+  readonly boots: readonly Outage[];
+  readonly doubt: Doubt | undefined;
   /** What the network was like in the minute before. */
   readonly degradations: readonly Degradation[];
 }
+
+/** Why less can be said than the cause suggests. */
+export type Doubt =
+  /** Others dropped a node whose own journal shows nothing. */
+  | "not-noticed"
+  /** A node recorded an outage, and others went on with it as a member. */
+  | "not-missed"
+  /** A node was paused for an unknown part of its absence. */
+  | "stood-still"
+  /** The token was lost, and before the timeouts had run out, a node failed for another reason. */
+  | "overtaken"
+  /** Nobody saw it begin. */
+  | "found-late";
 
 /** Whether a failure of the ring network can be behind a cause. */
 export const canBeNetwork: Readonly<Record<Cause, boolean>> = {
@@ -74,14 +92,16 @@ export function createFault(cause: Cause, periods: readonly Period[]): Fault {
     times: 1,
     blockedMs: 0,
     links: [],
-    reset: [],
-    shutDown: [],
+    separations: [],
+    outages: [],
+    boots: [],
+    doubt: undefined,
     degradations: [],
   };
 }
 
 /** A fault that may have been flapping. */
-export function seriesFault(cause: Cause, series: readonly Series[]): Fault {
+export function seriesFault(cause: Cause, series: readonly Loss[]): Fault {
   return {
     ...createFault(cause, series),
     lastNoticedMs: maxOf(series, ({ reports }) =>
@@ -94,13 +114,20 @@ export function seriesFault(cause: Cause, series: readonly Series[]): Fault {
   };
 }
 
+export function separationFault(
+  cause: Cause,
+  separations: readonly Separation[],
+): Fault {
+  return { ...seriesFault(cause, separations), separations };
+}
+
 /** A fault that the others noticed only by their timeouts, dated back to when it happened. */
 export function timeoutFault(
   cause: Cause,
   separations: readonly Separation[],
   timeline: Timeline,
 ): Fault {
-  const fault = seriesFault(cause, separations);
+  const fault = separationFault(cause, separations);
   const { noticedMs } = fault;
   const { areKnown, detectionMs } = timeline.timersAt(noticedMs);
   const lastTokenMs =
@@ -132,4 +159,36 @@ export function lastTokenBefore(
         ),
     );
   return lost.length === 0 ? undefined : maxOf(lost, ({ startMs }) => startMs);
+}
+
+/** The time that agrees with the node's own record and is closest to the others' estimate, if they have one. */
+export function dateOutage(
+  { kind, startMs }: Outage,
+  estimateMs: number | undefined,
+  timers: Timers,
+): number {
+  const within = (fromMs: number, untilMs: number) =>
+    Math.round(Math.min(Math.max(estimateMs ?? startMs, fromMs), untilMs));
+  switch (kind) {
+    case "ended":
+    case "shut-down":
+      return startMs;
+    case "rebooted":
+      return estimateMs ?? startMs;
+    case "reset":
+      return within(startMs, startMs + SAVE_INTERVAL_MS);
+    case "hung":
+      // The exporter has waited for an answer.
+      return within(startMs - JITTER_MS, startMs);
+    case "paused":
+      return within(startMs, startMs + pauseExcessMs(timers));
+  }
+}
+
+/** The nodes that booted in this way after a fault. */
+export function bootedAfter(
+  { boots }: Fault,
+  kind: Outage["kind"],
+): readonly NodeId[] {
+  return nodesOf(boots.filter((boot) => boot.kind === kind));
 }

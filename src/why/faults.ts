@@ -1,36 +1,33 @@
-// Finds all faults by applying the rules: first to the nodes that were dropped, then to whatever that leaves unexplained.
-import type { Cause } from "../api/incidents.ts";
+// Finds all faults by applying the rules: to the nodes that were dropped, to the rest of each node's history, and then to
+// whatever that leaves unexplained.
 import { groupBy } from "../groups.ts";
-import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
 import { type Departure, findDeparture } from "./departure.ts";
-import { type Fault, seriesFault, timeoutFault } from "./fault.ts";
+import type { Fault } from "./fault.ts";
+import { asShutdown, withOutages } from "./history.ts";
 import { networkFaults } from "./network-rules.ts";
-import { causeOfDeparture } from "./node-rules.ts";
-import type { Outage } from "./observations.ts";
-import { groupByTime, indexPeriods, minOf, nodesOf } from "./periods.ts";
+import { departureFault } from "./node-rules.ts";
+import { groupByTime, indexPeriods, nodesOf } from "./periods.ts";
 import {
-  bootedAfterwards,
   degradedBefore,
   lostAllOthers,
   powerFailure,
   removedFromConfig,
 } from "./refining-rules.ts";
 import { remainingRules } from "./remaining-rules.ts";
+import { joinRepeated, joinSimultaneous } from "./repeats.ts";
+import { stayedApart, untilBack } from "./returns.ts";
 import type { Separation, Timeline } from "./timeline.ts";
-import {
-  JITTER_MS,
-  LAST_SIGN_MS,
-  pauseExcessMs,
-  type Timers,
-  TOLERANCE_MS,
-} from "./timers.ts";
+import { TOLERANCE_MS } from "./timers.ts";
 
 export function findFaults(timeline: Timeline): readonly Fault[] {
-  const dropped = groupByTime(timeline.separations.all, () => TOLERANCE_MS)
-    .flatMap((separations) => explainSeparations(separations, timeline))
-    .map((fault) => removedFromConfig(fault, timeline));
-  let faults = bootedAfterwards({ faults: indexPeriods(dropped), timeline });
-  for (const rule of remainingRules) {
+  const dropped = joinSimultaneous(explainSeparations(timeline), timeline).map(
+    (fault) => removedFromConfig(lostAllOthers(fault, timeline), timeline),
+  );
+  const histories = withOutages(dropped, timeline);
+  let faults = joinRepeated(joinSimultaneous(histories, timeline)).map(
+    (fault) => untilBack(fault, timeline),
+  );
+  for (const rule of [stayedApart, ...remainingRules]) {
     faults = [...faults, ...rule({ faults: indexPeriods(faults), timeline })];
   }
   return faults.map((fault) =>
@@ -38,93 +35,40 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   );
 }
 
-/** @param separations that began at about the same time */
-function explainSeparations(
-  separations: readonly Separation[],
-  timeline: Timeline,
-): readonly Fault[] {
-  const departures = nodesOf(separations).flatMap(
-    (node) => findDeparture(node, separations, timeline) ?? [],
-  );
-  const betweenRunning = separations.filter(
-    ({ nodes }) => !departures.some(({ node }) => nodes.includes(node)),
-  );
-  const ofNodes = [...groupBy(departures, causeOfDeparture)].flatMap(
-    ([cause, alike]) =>
-      simultaneous(alike).map((group) =>
-        departureFault(cause, group, timeline),
-      ),
-  );
-  return [...networkFaults(betweenRunning, timeline), ...ofNodes];
+function explainSeparations(timeline: Timeline): readonly Fault[] {
+  const departures: Departure[] = [];
+  const ofNetwork = breakups(timeline).flatMap((separations) => {
+    const found = nodesOf(separations).flatMap(
+      (node) => findDeparture(node, separations, timeline) ?? [],
+    );
+    departures.push(...found);
+    const betweenRunning = separations.filter(
+      ({ nodes }) => !found.some(({ node }) => nodes.includes(node)),
+    );
+    return networkFaults(betweenRunning, timeline);
+  });
+  // The sides of a split can drop a node at different times, for the same outage.
+  const distinct = groupBy(departures, (each) => each.outage ?? each);
+  return [
+    ...ofNetwork,
+    ...[...distinct.values()].map(([first]) =>
+      asShutdown(departureFault(first, timeline), timeline),
+    ),
+  ];
 }
 
-/** With long timeouts, nodes that failed half a minute apart are dropped together. */
-function simultaneous(
-  departures: readonly Departure[],
-): readonly (readonly Departure[])[] {
-  const dated = departures.map((departure) => ({
-    departure,
-    startMs: departure.outage?.startMs ?? departure.droppedMs,
-  }));
-  return groupByTime(dated, () => LAST_SIGN_MS).map((group) =>
-    group.map(({ departure }) => departure),
-  );
-}
-
-function departureFault(
-  cause: Cause,
-  departures: readonly Departure[],
-  timeline: Timeline,
-): Fault {
-  const drops = departures.flatMap((departure) => departure.drops);
-  const fault = departures.some((departure) => hasTimedOut(cause, departure))
-    ? timeoutFault(cause, drops, timeline)
-    : seriesFault(cause, drops);
-  const startMs = minOf(departures, ({ outage, timers }) =>
-    outage ? dateOutage(outage, fault.startMs, timers) : fault.startMs,
-  );
-  const nodes = departures.map(({ node }) => node).sort((a, b) => a - b);
-  const waitedMs = Math.min(fault.blockedMs, fault.noticedMs - startMs);
-  // No timeout runs out faster, so a shorter time comes from differing clocks.
-  const blockedMs =
-    waitedMs < timeline.timersAt(startMs).tokenMs ? 0 : waitedMs;
-  return lostAllOthers(
-    { ...fault, nodes, startMs, blockedMs },
-    drops,
-    timeline,
-  );
-}
-
-/** Whether the others are known to have waited for their timeouts. */
-function hasTimedOut(
-  cause: Cause,
-  { outage, drops, token }: Departure,
-): boolean {
-  if (token === "lost") return true;
-  if (outage) return cause !== "stopped" && cause !== "shut-down";
-  return drops.some(({ links }) => links.kind === "down");
-}
-
-/** The time closest to the others' estimate that agrees with the node's own record. */
-function dateOutage(
-  { kind, startMs }: Outage,
-  estimateMs: number,
-  timers: Timers,
-): number {
-  const within = (fromMs: number, untilMs: number) =>
-    Math.round(Math.min(Math.max(estimateMs, fromMs), untilMs));
-  switch (kind) {
-    case "ended":
-      return startMs;
-    case "shut-down":
-      // The exporter is stopped after corosync.
-      return Math.min(startMs, estimateMs);
-    case "reset":
-      return within(startMs, startMs + SAVE_INTERVAL_MS);
-    case "hung":
-      // The exporter has waited for an answer.
-      return within(startMs - JITTER_MS, startMs);
-    case "paused":
-      return within(startMs, startMs + pauseExcessMs(timers));
-  }
+/** Separations that began at about the same time. Two nodes that part again begin the next group. */
+function breakups({
+  separations,
+}: Timeline): readonly (readonly Separation[])[] {
+  return groupByTime(separations.all, () => TOLERANCE_MS).flatMap((close) => {
+    const groups: [Separation, ...Separation[]][] = [];
+    for (const separation of close) {
+      const group = groups.at(-1);
+      if (group && separation.previousStartMs < group[0].startMs)
+        group.push(separation);
+      else groups.push([separation]);
+    }
+    return groups;
+  });
 }

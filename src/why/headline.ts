@@ -87,5 +87,7 @@ function blockedFor({ blockedMs, faults }: Incident): string {
 }
 
 function forText(ms: number, qualifier = ""): string {
+  // Events that were read together have the same time, however far apart they were.
+  if (ms < 1) return "";
   return ms === Infinity ? ONGOING : ` for ${qualifier}${durationText(ms)}`;
 }

@@ -12,7 +12,7 @@ import {
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import { isFreeze, type Timeline } from "./timeline.ts";
-import { JITTER_MS, QDEVICE_WAIT_MS, TOLERANCE_MS } from "./timers.ts";
+import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
 /** Two nodes each had quorum without the other. */
 export interface SplitBrain extends Period {
@@ -29,9 +29,8 @@ export function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
   // With two_node both sides keep quorum by design. Otherwise one of them may just not have been told yet.
   const isLongEnough = ({ startMs, endMs }: Period) =>
     timeline.isTwoNode ||
-    Math.min(endMs, timeline.nowMs) - startMs >= QDEVICE_WAIT_MS;
+    Math.min(endMs, timeline.nowMs) - startMs >= timeline.qdeviceWaitMs;
   return timeline.separations.all
-    .flatMap(({ episodes }) => episodes)
     .filter(
       (loss) =>
         isLongEnough(loss) &&
@@ -76,15 +75,13 @@ export function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
       const { nodes, endMs } = loss;
       const stillApart = nodes
         .flatMap((node) => timeline.separations.of(node, endMs, endMs))
-        .filter(({ episodes }) =>
-          episodes.some(
-            (each) => each.startMs < endMs && each.endMs > endMs + JITTER_MS,
-          ),
+        .filter(
+          (each) => each.startMs < endMs && each.endMs > endMs + JITTER_MS,
         );
       const from = nodesOf(stillApart).filter(
         (node) =>
           hadQuorum(node, loss.startMs, loss.startMs + JITTER_MS, timeline) &&
-          !hadQuorum(node, endMs, endMs + QDEVICE_WAIT_MS, timeline),
+          !hadQuorum(node, endMs, endMs + timeline.qdeviceWaitMs, timeline),
       );
       return from.length === 0 ? [] : { nodes, from, startMs: endMs, endMs };
     });

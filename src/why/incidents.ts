@@ -176,11 +176,13 @@ function wasQuorumKept(
   if (blackouts.length > 0) return false;
   if (quorumLosses.length === 0) {
     // In a rolling restart, it is another node each time.
-    return faults.every(({ noticedMs }) =>
-      timeline.answering.some((node) =>
-        hadQuorum(node, noticedMs, noticedMs + JITTER_MS, timeline),
-      ),
-    );
+    return faults
+      .flatMap(({ noticedMs, lastNoticedMs }) => [noticedMs, lastNoticedMs])
+      .every((atMs) =>
+        timeline.answering.some((node) =>
+          hadQuorum(node, atMs, atMs + JITTER_MS, timeline),
+        ),
+      );
   }
   const fromMs = firstStart(quorumLosses);
   const untilMs = maxOf(quorumLosses, ({ startMs }) => startMs) + LAST_SIGN_MS;

@@ -1,12 +1,12 @@
 // Pairs the events that begin and end a loss: of contact or a link between two nodes, of quorum, or of a device's vote.
 // Either event can be missing, because the first value after a restart is not a change.
-import type { Report } from "./clocks.ts";
+import type { Entry } from "./stretches.ts";
 import { getOrAdd, maxOf, type Period } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 
 export interface Loss extends Period {
   /** Of its beginning. Empty if it was already so when the node started. */
-  readonly reports: readonly Report[];
+  readonly reports: readonly Entry[];
 }
 
 /** All losses of one node, or of one pair. */
@@ -19,15 +19,19 @@ export interface LossHistory {
 /** Takes events in the order of their time. `peer` is the other node of a loss between two. */
 export interface LossTracker {
   readonly histories: () => readonly LossHistory[];
-  readonly begin: (report: Report, peer?: NodeId) => void;
-  readonly end: (report: Report, peer?: NodeId) => void;
+  readonly begin: (report: Entry, peer?: NodeId) => void;
+  readonly end: (report: Entry, peer?: NodeId) => void;
+  /** Takes a loss that began at some earlier time. */
+  readonly find: (report: Entry, peer?: NodeId) => void;
+  /** The beginning of a loss that has not ended. */
+  readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
   /** Takes a state that a node sees without having seen it change. */
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
 }
 
 interface OpenLoss extends Loss {
   endMs: number;
-  readonly reports: Report[];
+  readonly reports: Entry[];
 }
 
 interface OpenHistory extends LossHistory {
@@ -96,6 +100,11 @@ export function trackLosses(
         reports: [report],
       });
     },
+    find({ by, atMs }, peer) {
+      const { nodes, losses } = historyOf(by, peer);
+      if (losses.at(-1)?.endMs === Infinity) return;
+      losses.push({ nodes, startMs: atMs, endMs: Infinity, reports: [] });
+    },
     end({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
@@ -105,6 +114,10 @@ export function trackLosses(
       );
       if (last && (last.endMs === Infinity || hasWatched)) last.endMs = atMs;
       else addSinceStart({ nodes, losses }, by, atMs);
+    },
+    lostSince(node, peer) {
+      const last = historyOf(node, peer).losses.at(-1);
+      return last?.endMs === Infinity ? last.startMs : undefined;
     },
     settle(isLost, node, peer) {
       const { nodes, losses } = historyOf(node, peer);

@@ -1,16 +1,14 @@
-// Why running nodes lost each other. Each rule is a row of the second table in docs/why.md, and the first that applies wins.
+// Why running nodes lost each other. The first rule that applies wins.
 import { groupBy } from "../groups.ts";
 import { type Fault, timeoutFault } from "./fault.ts";
 import { isReported } from "./losses.ts";
-import { concerns, nodesOf } from "./periods.ts";
+import { concerns, nodesOf, type Period } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Separation, Timeline } from "./timeline.ts";
 import { TOLERANCE_MS } from "./timers.ts";
 
 interface Breakup {
   readonly separations: readonly Separation[];
-  /** Nodes that still reached each other, the largest group first. */
-  readonly sides: readonly (readonly NodeId[])[];
   readonly timeline: Timeline;
 }
 
@@ -25,13 +23,21 @@ export function networkFaults(
   timeline: Timeline,
 ): readonly Fault[] {
   if (separations.length === 0) return [];
-  const breakup = { separations, sides: findSides(separations), timeline };
+  const breakup = { separations, timeline };
   return (
     packetLoss(breakup) ??
     brokenPath(breakup) ??
     cutOffFromQdeviceToo(breakup) ??
-    allApart(breakup) ??
-    smallerSidesCutOff(breakup)
+    blameSides(separations).map(({ cause, nodes }) => ({
+      ...timeoutFault(
+        cause,
+        separations.filter((each) =>
+          nodes.some((node) => each.nodes.includes(node)),
+        ),
+        timeline,
+      ),
+      nodes,
+    }))
   );
 }
 
@@ -43,7 +49,7 @@ function packetLoss({ separations, timeline }: Breakup): Verdict {
 function brokenPath({ separations, timeline }: Breakup): Verdict {
   if (!separations.some(hadLinkUp)) return undefined;
   const broken = separations.filter((each) => !hadLinkUp(each));
-  return [timeoutFault("path", broken, timeline)];
+  return [{ ...timeoutFault("path", broken, timeline), separations }];
 }
 
 /** Between two nodes, the quorum device is the third party that shows whose network failed. */
@@ -65,28 +71,29 @@ function cutOffFromQdeviceToo({ separations, timeline }: Breakup): Verdict {
   return isSameFailure ? [{ ...fault, nodes: loss.nodes }] : undefined;
 }
 
-function allApart({ separations, sides, timeline }: Breakup): Verdict {
-  if (sides.some((side) => side.length > 1)) return undefined;
-  return [timeoutFault("apart", separations, timeline)];
-}
-
-function smallerSidesCutOff({
-  separations,
-  sides,
-  timeline,
-}: Breakup): readonly Fault[] {
-  return sides.slice(1).map((nodes) => {
-    const cause = nodes.length > 1 ? "split" : "isolated";
-    return { ...timeoutFault(cause, separations, timeline), nodes };
-  });
+/** All but the largest group were cut off. If no two nodes stayed together, the side is unknown. */
+export function blameSides(
+  pairs: readonly Period[],
+): readonly Pick<Fault, "cause" | "nodes">[] {
+  const sides = findSides(pairs);
+  if (sides.every((side) => side.length === 1))
+    return [{ cause: "apart", nodes: nodesOf(pairs) }];
+  return sides
+    .slice(1)
+    .map((nodes) => ({
+      cause: nodes.length > 1 ? "split" : "isolated",
+      nodes,
+    }));
 }
 
 function hadLinkUp({ links }: Separation): boolean {
   return links.kind === "up";
 }
 
-/** Nodes that lost the same others still reached each other. */
-function findSides(separations: readonly Separation[]): Breakup["sides"] {
+/** Nodes that lost the same others still reached each other. The largest group is first. */
+function findSides(
+  separations: readonly Period[],
+): readonly (readonly NodeId[])[] {
   const lostBy = (node: NodeId) =>
     nodesOf(separations.filter(concerns(node)))
       .filter((each) => each !== node)

@@ -1,12 +1,54 @@
-// Why the others dropped a node. Each rule is a row of the first table in docs/why.md, and the first that applies wins.
+// Why the others dropped a node. The first rule that applies wins.
 import type { Cause } from "../api/incidents.ts";
 import type { Departure } from "./departure.ts";
-import { LINK_READ_MS } from "./timeline.ts";
+import {
+  dateOutage,
+  type Fault,
+  separationFault,
+  timeoutFault,
+} from "./fault.ts";
+import type { Outage } from "./observations.ts";
+import { LINK_READ_MS, type Timeline } from "./timeline.ts";
 import { tokenHoldMs, TOLERANCE_MS } from "./timers.ts";
 
 type Verdict = Cause | undefined;
 
-export function causeOfDeparture(departure: Departure): Cause {
+export function departureFault(
+  departure: Departure,
+  timeline: Timeline,
+): Fault {
+  const { node, drops, outage, timers, doubt } = departure;
+  const cause = doubt === undefined ? causeOfDeparture(departure) : "vanished";
+  const fault = hasTimedOut(cause, departure)
+    ? timeoutFault(cause, drops, timeline)
+    : separationFault(cause, drops);
+  const startMs = outage
+    ? dateOutage(outage, fault.startMs, timers)
+    : fault.startMs;
+  const waitedMs = Math.min(fault.blockedMs, fault.noticedMs - startMs);
+  // No timeout runs out faster, so a shorter time comes from differing clocks.
+  const blockedMs = waitedMs < timers.tokenMs ? 0 : waitedMs;
+  return {
+    ...fault,
+    nodes: [node],
+    startMs,
+    blockedMs,
+    outages: outage ? [outage] : [],
+    doubt,
+  };
+}
+
+/** Whether the others are known to have waited for their timeouts. */
+function hasTimedOut(
+  cause: Cause,
+  { outage, drops, token }: Departure,
+): boolean {
+  if (token !== "unknown") return token === "lost";
+  if (outage) return cause !== "stopped" && cause !== "shut-down";
+  return drops.some(({ links }) => links.kind === "down");
+}
+
+function causeOfDeparture(departure: Departure): Cause {
   return (
     hostShutDown(departure) ??
     hostReset(departure) ??
@@ -22,7 +64,9 @@ export function causeOfDeparture(departure: Departure): Cause {
 }
 
 function hostShutDown({ outage }: Departure): Verdict {
-  return outage?.kind === "shut-down" ? "shut-down" : undefined;
+  return outage?.kind === "shut-down" || outage?.kind === "rebooted"
+    ? "shut-down"
+    : undefined;
 }
 
 function hostReset({ outage }: Departure): Verdict {
@@ -40,36 +84,50 @@ function nodePaused({ outage }: Departure): Verdict {
 /** corosync announces a clean stop, so the others drop it before any timeout has run out. */
 function corosyncStopped(departure: Departure): Verdict {
   const { outage, token } = departure;
-  if (outage?.kind !== "ended" || token === "lost") return undefined;
+  if (
+    outage?.kind !== "ended" ||
+    token === "lost" ||
+    outage.hasCrashed === true
+  )
+    return undefined;
   const delay = dropDelay(departure, outage.startMs);
   const isClean =
     wereLinksUp(departure) ||
-    (delay === "none" && !wereLinksDown(departure, outage.startMs));
+    (delay === "none" &&
+      (token === "kept" || !wereLinksDown(departure, outage.startMs)));
   return isClean ? "stopped" : undefined;
 }
 
 function corosyncCrashed(departure: Departure): Verdict {
   const { outage, isOnlyOne, droppedMs, token } = departure;
   // While the ring is broken for another reason, the announcement of a clean stop reaches nobody.
-  if (outage?.kind !== "ended" || !isOnlyOne) return undefined;
+  if (outage?.kind !== "ended" || !isOnlyOne || outage.hasCrashed === false)
+    return undefined;
   if (wasRingBrokenBefore(departure, outage.startMs)) return undefined;
-  const hasTimedOut =
+  const isLate =
     token === "lost" ||
     dropDelay(departure, outage.startMs) === "timeouts" ||
     wereLinksDown(departure, droppedMs + LINK_READ_MS);
-  return hasTimedOut ? "crashed" : undefined;
+  return isLate ? "crashed" : undefined;
 }
 
 function corosyncExited({ outage }: Departure): Verdict {
-  return outage?.kind === "ended" ? "ended" : undefined;
+  return outage?.kind === "ended" ? causeOfExit(outage) : undefined;
+}
+
+/** By the node's own record alone. */
+export function causeOfExit({ hasCrashed }: Outage): Cause {
+  if (hasCrashed === undefined) return "ended";
+  return hasCrashed ? "crashed" : "stopped";
 }
 
 function seemsStopped({ drops, token }: Departure): Verdict {
   const wentDownLater = drops.every(({ links }) => links.kind === "down-later");
-  const hasNoLinks = drops.every(({ links }) => links.kind === "unknown");
-  const isClean = hasNoLinks
-    ? token === "kept"
-    : wentDownLater && token !== "lost";
+  // A node that fails to receive messages also leaves without a token loss, but its links stay up.
+  const isClean =
+    token === "kept"
+      ? drops.every(({ links }) => links.kind !== "up")
+      : wentDownLater && token === "unknown";
   return isClean ? "seems-stopped" : undefined;
 }
 

@@ -2,20 +2,21 @@
 import type { DegradationSign } from "../ring/degradation.ts";
 import type { DegradedLink } from "../quorum/change.ts";
 import type { Failure } from "../quorum/corosync-event.ts";
-import type { Entry } from "./clocks.ts";
+import { type Entry, isMonotonic } from "./stretches.ts";
 import { type LossHistory, type LossTracker, trackLosses } from "./losses.ts";
+import type { MergedJournals } from "./merge.ts";
 import { getOrAdd, lengthOf, type Period } from "./periods.ts";
 import type { ClusterRecords, CurrentView, NodeId } from "./records.ts";
-import {
-  JITTER_MS,
-  type Timers,
-  type TimersAt,
-  TOLERANCE_MS,
-} from "./timers.ts";
+import { JITTER_MS, type TimersAt, TOLERANCE_MS } from "./timers.ts";
 
 /** A time in which corosync did not run, by the node's own record. */
 export interface Outage extends Period {
-  readonly kind: "shut-down" | "reset" | "ended" | "hung" | "paused";
+  readonly node: NodeId;
+  /** `rebooted`: the exporter was stopped while corosync still ran, so it has not seen how that boot ended. */
+  readonly kind:
+    "shut-down" | "rebooted" | "reset" | "ended" | "hung" | "paused";
+  /** Of an exit, if the node knows. */
+  readonly hasCrashed?: boolean;
 }
 
 /** A time in which a node saw no token. */
@@ -35,6 +36,7 @@ export interface Degradation extends Period {
   readonly by: NodeId;
   readonly signs: readonly DegradationSign[];
   readonly retransmits: number;
+  readonly isMulticast: boolean;
   readonly links: readonly DegradedLink[];
 }
 
@@ -59,9 +61,13 @@ interface NodeReading {
   /** Of corosync and of the exporter. */
   readonly starts: number[];
   /** Set while corosync does not answer. */
-  silence?: Open<Period>;
+  silence?: Open<Period> & { hasCrashed?: boolean };
+  /** Set from the start of the exporter until it has reached corosync. */
+  waitingSinceMs?: number;
   /** Set while the token is lost. */
   stall?: Open<Stall>;
+  /** When another node last saw it join, and which. */
+  welcome?: Entry;
   /** The latest hang or pause. */
   freeze?: Outage;
 }
@@ -77,13 +83,16 @@ interface Reading {
   readonly qdevice: LossTracker;
   readonly link: (link: number) => LossTracker;
   readonly node: (node: NodeId) => NodeReading;
+  readonly nodeIds: readonly NodeId[];
   readonly timersAt: TimersAt;
 }
 
+/** What a node records after a pause can be dated so long before its end. */
+const PAUSE_ORDER_MS = 500;
+
 export function observe(
-  entries: readonly Entry[],
-  { records }: ClusterRecords,
-  timersAt: TimersAt,
+  { entries, standstills, timersAt }: MergedJournals,
+  { records, nodeIds }: ClusterRecords,
 ): Observations {
   const nodes = new Map<NodeId, NodeReading>();
   const links = new Map<number, LossTracker>();
@@ -100,10 +109,30 @@ export function observe(
     qdevice: track(),
     link: (link) => getOrAdd(links, link, track),
     node,
+    nodeIds,
     timersAt,
   };
-  for (const entry of entries) readEntry(reading, entry);
+  // A pause is read just before its end, so that it is known for whatever the node records when it runs again.
+  const pauses = [
+    ...standstills.filter(({ isDated }) => isDated),
+    ...recordedPauses(entries),
+  ].sort((a, b) => b.endMs - a.endMs);
+  for (const entry of entries) {
+    for (
+      let pause = pauses.at(-1);
+      pause && pause.endMs - PAUSE_ORDER_MS <= entry.atMs;
+      pause = pauses.at(-1)
+    ) {
+      addPause(reading, pause);
+      pauses.pop();
+    }
+    readEntry(reading, entry);
+  }
+  for (const pause of pauses) addPause(reading, pause);
   for (const [id, { view, isTruncated }] of records) {
+    const { waitingSinceMs: startMs } = node(id);
+    if (startMs !== undefined)
+      reading.gaps.push({ nodes: [id], startMs, endMs: Infinity });
     if (view) readView(reading, id, view);
     const first = isTruncated && entries.find(({ by }) => by === id);
     if (first)
@@ -130,10 +159,12 @@ function readEntry(reading: Reading, entry: Entry): void {
   const node = reading.node(by);
   switch (change.kind) {
     case "node-left":
-      if (isOldNews(entry, node, reading.timersAt(atMs))) break;
-      reading.contact.begin(entry, change.nodeId);
+      if (isOldNews(reading, entry, change.nodeId))
+        reading.contact.find(entry, change.nodeId);
+      else reading.contact.begin(entry, change.nodeId);
       break;
     case "node-joined":
+      if (sinceMs === undefined) reading.node(change.nodeId).welcome = entry;
       reading.contact.end(entry, change.nodeId);
       break;
     case "link-down":
@@ -164,27 +195,29 @@ function readEntry(reading: Reading, entry: Entry): void {
       beginSilence(reading, entry, change);
       break;
     case "corosync-back":
+      if (node.silence && change.hadCrashed !== undefined)
+        node.silence.hasCrashed = change.hadCrashed;
       endSilence(node, atMs);
       break;
-    case "corosync-paused":
-      addPause(reading, entry, change.seconds);
-      break;
     case "host-booted":
-      reading.outages.push({
-        ...endingAt(entry, sinceMs ?? atMs),
-        kind: change.wasStopped ? "shut-down" : "reset",
-      });
+      addBoot(reading, entry, change.wasStopped);
       restart(node, entry);
       break;
     case "exporter-started":
       reading.gaps.push(endingAt(entry, sinceMs ?? 0));
+      if (isMonotonic(entry)) node.waitingSinceMs ??= atMs;
       restart(node, entry);
       break;
     case "observation-started":
       node.starts.push(atMs);
       reading.quorum.settle(!change.quorate, by);
-      for (const member of change.members)
-        reading.contact.settle(false, by, member);
+      reading.gaps.push(endingAt(entry, sinceMs ?? atMs));
+      delete node.waitingSinceMs;
+      for (const peer of reading.nodeIds) {
+        if (!change.members.includes(peer)) reading.contact.find(entry, peer);
+        else if (!isStale(reading, by, peer))
+          reading.contact.settle(false, by, peer);
+      }
       break;
     case "token-late":
       reading.stalls.push(nearMisses(entry, change.gapSeconds, change.count));
@@ -207,12 +240,14 @@ function readEntry(reading: Reading, entry: Entry): void {
       reading.degradations.push({
         ...endingAt(entry, atMs),
         by,
+        isMulticast: reading.timersAt(atMs).isMulticast,
         signs: change.signs,
         retransmits: change.retransmits,
         links: change.links,
       });
       break;
     case "total-votes-changed": // Follows from the members and the quorum device.
+    case "corosync-paused": // See recordedPauses().
     case "totem-configured": // See timers.ts.
       break;
     default:
@@ -222,18 +257,33 @@ function readEntry(reading: Reading, entry: Entry): void {
 
 /** A node that was frozen or unobserved learns late that others left, or that they dropped it. */
 function isOldNews(
-  { atMs, sinceMs }: Entry,
-  { freeze }: NodeReading,
-  { tokenMs, detectionMs }: Timers,
+  reading: Reading,
+  { by, atMs, sinceMs }: Entry,
+  peer: NodeId,
 ): boolean {
+  const { freeze } = reading.node(by);
   if (sinceMs !== undefined) return true;
   if (freeze === undefined) return false;
+  const { tokenMs, detectionMs } = reading.timersAt(atMs);
   const frozenMs = lengthOf(freeze);
   const lateMs =
     frozenMs > tokenMs
       ? detectionMs + Math.min(frozenMs, 2 * TOLERANCE_MS)
       : frozenMs;
-  return atMs < freeze.endMs + lateMs;
+  const apartMs =
+    frozenMs > tokenMs ? reading.contact.lostSince(by, peer) : undefined;
+  return (apartMs ?? atMs) < freeze.endMs + lateMs;
+}
+
+/** A corosync that was frozen lists its old members until it has noticed that they are gone. */
+function isStale(reading: Reading, by: NodeId, peer: NodeId): boolean {
+  const { freeze } = reading.node(by);
+  const apartMs = reading.contact.lostSince(by, peer);
+  return (
+    freeze !== undefined &&
+    apartMs !== undefined &&
+    apartMs < freeze.endMs + reading.timersAt(apartMs).detectionMs
+  );
 }
 
 function beginSilence(
@@ -242,7 +292,10 @@ function beginSilence(
   { call, code }: Failure,
 ): void {
   const node = reading.node(by);
-  if (node.silence) return;
+  // It has exited while it hung.
+  if (node.silence && node.silence === node.freeze && code !== "TIMEOUT")
+    node.silence.endMs = atMs;
+  else if (node.silence) return;
   const period = { nodes: [by], startMs: atMs, endMs: Infinity };
   endStall(node, atMs);
   if (call === "votequorum_initialize" || code === "CS_ERR_ACCESS") {
@@ -253,6 +306,7 @@ function beginSilence(
   }
   const outage: Open<Outage> = {
     ...period,
+    node: by,
     kind: code === "TIMEOUT" ? "hung" : "ended",
   };
   node.silence = outage;
@@ -267,12 +321,57 @@ function endSilence(node: NodeReading, atMs: number): void {
   delete node.silence;
 }
 
-function addPause(reading: Reading, entry: Entry, seconds: number): void {
-  const node = reading.node(entry.by);
-  const pause: Outage = {
-    ...endingAt(entry, entry.atMs - seconds * 1000),
-    kind: "paused",
-  };
+function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
+  const { by, atMs, sinceMs = atMs } = entry;
+  const node = reading.node(by);
+  const period = endingAt(
+    entry,
+    wasStopped ? sinceMs : Math.max(sinceMs, lastSeenByOthers(reading, by)),
+  );
+  const wasDown = node.silence !== undefined && node.silence !== node.freeze;
+  delete node.freeze;
+  const stop = wasDown ? "shut-down" : "rebooted";
+  reading.outages.push({
+    ...period,
+    node: by,
+    kind: wasStopped ? stop : "reset",
+  });
+}
+
+/** A node that joined and failed again before it recorded a boot has outlived its own last sign of life. */
+function lastSeenByOthers(reading: Reading, node: NodeId): number {
+  const { welcome } = reading.node(node);
+  if (welcome === undefined) return 0;
+  const hasFailedAgain =
+    reading.contact.lostSince(welcome.by, node) !== undefined ||
+    reading.node(welcome.by).stall !== undefined ||
+    reading
+      .timersAt(welcome.atMs)
+      .links.some(
+        (link) =>
+          (reading.link(link).lostSince(welcome.by, node) ?? 0) > welcome.atMs,
+      );
+  return hasFailedAgain ? welcome.atMs : 0;
+}
+
+function recordedPauses(
+  entries: readonly Entry[],
+): readonly Omit<Outage, "kind">[] {
+  const pauses: Omit<Outage, "kind">[] = [];
+  for (const entry of entries) {
+    const { change, by, atMs } = entry;
+    if (change.kind === "corosync-paused")
+      pauses.push({
+        ...endingAt(entry, atMs - change.seconds * 1000),
+        node: by,
+      });
+  }
+  return pauses;
+}
+
+function addPause(reading: Reading, period: Omit<Outage, "kind">): void {
+  const node = reading.node(period.node);
+  const pause: Outage = { ...period, kind: "paused" };
   // corosync also reports a hang as a pause. But the exporter saw that one, so the host was running.
   const isHang =
     node.freeze?.kind === "hung" &&
@@ -301,7 +400,6 @@ function nearMisses(
 function restart(node: NodeReading, { atMs, sinceMs }: Entry): void {
   node.starts.push(atMs);
   endStall(node, sinceMs ?? atMs);
-  delete node.freeze;
 }
 
 function endStall(node: NodeReading, atMs: number): void {

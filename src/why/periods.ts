@@ -31,16 +31,29 @@ export function indexPeriods<Item extends Period>(
 ): PeriodIndex<Item> {
   const all = sortByStart(periods);
   const byNode = new Map<NodeId, Search<Item>>();
+  let ofAll: Search<Item> | undefined;
+  let lists: ReadonlyMap<NodeId, readonly Item[]> | undefined;
   return {
     all,
-    during: createSearch(all),
+    during: (fromMs, untilMs) => (ofAll ??= createSearch(all))(fromMs, untilMs),
     of(node, fromMs, untilMs) {
       const search = getOrAdd(byNode, node, () =>
-        createSearch(all.filter(concerns(node))),
+        createSearch((lists ??= listByNode(all)).get(node) ?? []),
       );
       return search(fromMs, untilMs);
     },
   };
+}
+
+function listByNode<Item extends Period>(
+  periods: readonly Item[],
+): ReadonlyMap<NodeId, readonly Item[]> {
+  const lists = new Map<NodeId, Item[]>();
+  for (const period of periods) {
+    for (const node of period.nodes)
+      getOrAdd(lists, node, () => []).push(period);
+  }
+  return lists;
 }
 
 interface Chained<Item> {
@@ -167,4 +180,24 @@ export function firstStart(periods: readonly Period[]): number {
 
 export function lastEnd(periods: readonly Period[]): number {
   return maxOf(periods, ({ endMs }) => endMs);
+}
+
+/** The parts of a period that none of the others covers. */
+export function without(
+  { nodes, startMs, endMs }: Period,
+  others: readonly Period[],
+): readonly Period[] {
+  const parts: Period[] = [];
+  let fromMs = startMs;
+  for (const other of sortByStart(others)) {
+    parts.push({
+      nodes,
+      startMs: fromMs,
+      endMs: Math.min(endMs, other.startMs),
+    });
+    fromMs = Math.max(fromMs, other.endMs);
+  }
+  return [...parts, { nodes, startMs: fromMs, endMs }].filter(
+    (part) => part.startMs < part.endMs,
+  );
 }

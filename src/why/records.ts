@@ -1,6 +1,7 @@
 // The input of `why`: what the exporters of a cluster have recorded, and what they see now.
 import type { CmapValues, TotemSettings } from "../cmap/cluster-config.ts";
 import type { RecordedChange } from "../quorum/change.ts";
+import { displayName } from "../quorum/names.ts";
 
 export type NodeId = number;
 
@@ -12,9 +13,11 @@ export interface ClusterRecords {
   readonly nodeIds: readonly NodeId[];
   /** Only of the nodes whose exporter answers. */
   readonly records: ReadonlyMap<NodeId, NodeRecord>;
-  /** The current settings, used if no journal has any. Version 0.1.0 reports none. */
+  /** The current settings, used if no journal has any. */
   readonly totem: TotemSettings | undefined;
   readonly isTwoNode: boolean;
+  /** How long corosync waits for the quorum device, if that is configured. */
+  readonly syncTimeoutMs?: number | undefined;
   /** When the journals were read, by the cluster's clock. */
   readonly nowMs: number;
 }
@@ -25,6 +28,8 @@ export interface NodeRecord {
   readonly isTruncated: boolean;
   /** How far its clock is ahead of the cluster's. */
   readonly clockOffsetMs: number;
+  /** When its CLOCK_MONOTONIC was 0, by its own clock as it is set now. */
+  readonly monotonicZeroMs?: number;
   readonly view: CurrentView | undefined;
 }
 
@@ -57,10 +62,15 @@ export function nodeNames(
     }
   }
   for (const { nodeId, name } of configured) names.set(nodeId, name);
-  return (nodeId) => names.get(nodeId) ?? String(nodeId);
+  return (nodeId) => names.get(nodeId) ?? displayName(undefined, nodeId);
 }
 
 /** @param quorum votequorum's keys in cmap. corosync ignores the option with a third node or a quorum device. */
 export function isTwoNode(quorum: CmapValues): boolean {
   return quorum["runtime.votequorum.two_node"] === 1;
+}
+
+export function syncTimeoutMs(quorum: CmapValues): number | undefined {
+  const timeoutMs = Number(quorum["quorum.device.sync_timeout"]);
+  return timeoutMs > 0 ? timeoutMs : undefined;
 }

@@ -1,21 +1,16 @@
-// What the circumstances add to a fault. Each rule is a row of the last table in docs/why.md.
+// What the circumstances add to a fault.
 import type { Cause } from "../api/incidents.ts";
-import { groupBy } from "../groups.ts";
-import { faultBehindOutage, type Known } from "./consequences.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
 import { minOf, nodesOf } from "./periods.ts";
-import { isBoot, type Separation, type Timeline } from "./timeline.ts";
+import type { Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
 /** If the only node that can report lost all others, it may be the one that failed. */
-export function lostAllOthers(
-  fault: Fault,
-  separations: readonly Separation[],
-  { nodeIds }: Timeline,
-): Fault {
-  const { cause, nodes } = fault;
+export function lostAllOthers(fault: Fault, { nodeIds }: Timeline): Fault {
+  const { cause, nodes, separations } = fault;
   const areAllOthers = nodes.length > 1 && nodes.length === nodeIds.length - 1;
-  if (cause !== "vanished" || !areAllOthers) return fault;
+  if (cause !== "vanished" || fault.doubt !== undefined || !areAllOthers)
+    return fault;
   return {
     ...fault,
     cause: "alone",
@@ -45,30 +40,14 @@ export function removedFromConfig(
 
 /** Unless the cluster was already blocked: then watchdogs reset several nodes at once too. */
 export function powerFailure(fault: Fault, { stalls }: Timeline): Fault {
-  const { cause, nodes, startMs } = fault;
+  const { cause, nodes, outages } = fault;
   if (cause !== "reset" || nodes.length < 2) return fault;
-  const wereBlocked = nodes.every((node) =>
+  const wereBlocked = outages.every(({ node, startMs }) =>
     stalls
       .of(node, startMs - JITTER_MS, startMs)
       .some(({ isTokenLost }) => isTokenLost),
   );
   return wereBlocked ? fault : { ...fault, cause: "power-failure" };
-}
-
-export function bootedAfterwards(known: Known): readonly Fault[] {
-  const boots = groupBy(known.timeline.outages.all.filter(isBoot), (boot) =>
-    faultBehindOutage(boot, known),
-  );
-  return known.faults.all.map((fault) => {
-    const own = boots.get(fault);
-    if (!own || fault.cause === "reset" || fault.cause === "shut-down")
-      return fault;
-    return {
-      ...fault,
-      reset: nodesOf(own.filter(({ kind }) => kind === "reset")),
-      shutDown: nodesOf(own.filter(({ kind }) => kind === "shut-down")),
-    };
-  });
 }
 
 /** A cut cable gives no warning; congestion and a wrong MTU do. */

@@ -1,93 +1,44 @@
-// Faults for which no node was dropped. Each rule is a row of the third table in docs/why.md.
+// Faults for which no node was dropped.
 import type { Group } from "../groups.ts";
 import {
   faultBehindExpectedVotes,
   faultBehindLinkFailure,
-  faultBehindOutage,
   faultBehindQdeviceLoss,
   faultBehindQuorumChange,
   faultBehindStall,
   type Known,
 } from "./consequences.ts";
-import { outagesAround } from "./departure.ts";
 import { createFault, type Fault, seriesFault } from "./fault.ts";
 import { isReported } from "./losses.ts";
-import type { Outage, Stall } from "./observations.ts";
+import type { Stall, VotesChange } from "./observations.ts";
 import {
   concerns,
   firstStart,
   groupByTime,
   lastEnd,
-  lengthOf,
   maxOf,
   nodesOf,
   type Period,
+  type PeriodIndex,
+  lengthOf,
+  without,
 } from "./periods.ts";
-import type { LinkFailure, Timeline } from "./timeline.ts";
-import { LAST_SIGN_MS, pauseExcessMs, TOLERANCE_MS } from "./timers.ts";
+import { type LinkFailure, type Timeline, unwatched } from "./timeline.ts";
+import { JITTER_MS, linkUpMs, LAST_SIGN_MS, TOLERANCE_MS } from "./timers.ts";
 
 type Rule = (known: Known) => readonly Fault[];
 
 /** Causes before their consequences: each rule reports only what the earlier ones have not explained. */
 export const remainingRules: readonly Rule[] = [
-  unnoticedReset,
-  unnoticedShutdown,
-  unnoticedHang,
-  unnoticedExit,
-  unnoticedPause,
   ringInterrupted,
   tokenStalled,
   linkFailed,
+  linkStayedDown,
   qdeviceNotVoting,
+  qdeviceStayedAway,
   expectedVotesChanged,
   quorumLostUnexplained,
 ];
-
-function unnoticedReset(known: Known): readonly Fault[] {
-  return unexplainedOutages("reset", known).map((group) =>
-    createFault("reset", group),
-  );
-}
-
-function unnoticedShutdown(known: Known): readonly Fault[] {
-  return unexplainedOutages("shut-down", known).map((group) =>
-    createFault("shut-down", group),
-  );
-}
-
-function unnoticedHang(known: Known): readonly Fault[] {
-  return unexplainedOutages("hung", known).map((group) =>
-    createFault("hung", group),
-  );
-}
-
-/** A running node that had contact would have noticed a clean stop. */
-function unnoticedExit(known: Known): readonly Fault[] {
-  return unexplainedOutages("ended", known).map((exits) =>
-    createFault(hasWitness(exits, known.timeline) ? "crashed" : "ended", exits),
-  );
-}
-
-function unnoticedPause(known: Known): readonly Fault[] {
-  return unexplainedOutages("paused", known).map((pauses) => {
-    const [{ startMs }] = pauses;
-    const timers = known.timeline.timersAt(startMs);
-    // The others know better when the token stopped.
-    const [stall] = known.timeline.stalls.during(
-      startMs,
-      startMs + pauseExcessMs(timers),
-    );
-    const certainMs = maxOf(pauses, lengthOf) - pauseExcessMs(timers);
-    const blockedMs = timers.areKnown
-      ? Math.min(certainMs, timers.detectionMs)
-      : 0;
-    return {
-      ...createFault("paused", pauses),
-      startMs: Math.max(startMs, stall?.startMs ?? startMs),
-      blockedMs: Math.max(0, blockedMs),
-    };
-  });
-}
 
 function ringInterrupted(known: Known): readonly Fault[] {
   return unexplainedStalls(known).flatMap<Fault>((stalls) => {
@@ -108,6 +59,7 @@ function ringInterrupted(known: Known): readonly Fault[] {
     return {
       ...fault,
       cause: "interrupted",
+      doubt: doubtAbout(stalls, known.timeline),
       endMs: lastEnd(stalls),
       times: countStalls(stalls),
     };
@@ -117,6 +69,7 @@ function ringInterrupted(known: Known): readonly Fault[] {
 function tokenStalled(known: Known): readonly Fault[] {
   return unexplainedStalls(known).map((stalls) => ({
     ...createFault("stalled", stalls),
+    doubt: doubtAbout(stalls, known.timeline),
     times: countStalls(stalls),
   }));
 }
@@ -133,10 +86,78 @@ function qdeviceNotVoting(known: Known): readonly Fault[] {
   );
 }
 
+function linkStayedDown(known: Known): readonly Fault[] {
+  const { linkFailures, timersAt } = known.timeline;
+  const failures = linkFailures.all
+    .filter(
+      ({ startMs, episodes }) =>
+        episodes.length === 1 && timersAt(startMs).links.length > 1,
+    )
+    .flatMap((failure) =>
+      outlasting(failure, linkUpMs(timersAt(failure.startMs)), known),
+    );
+  return groupByTime(failures, () => LAST_SIGN_MS).map((group) => ({
+    ...linkFault(group),
+    times: 1,
+    lastNoticedMs: firstStart(group),
+  }));
+}
+
+function qdeviceStayedAway(known: Known): readonly Fault[] {
+  const { qdeviceLosses, qdeviceWaitMs } = known.timeline;
+  const losses = qdeviceLosses.all
+    .filter(isReported)
+    .flatMap((loss) => outlasting(loss, qdeviceWaitMs, known));
+  return groupByTime(losses, () => LAST_SIGN_MS).map((group) =>
+    createFault("qdevice", group),
+  );
+}
+
+/** What failed together with a node is a fault of its own from the time at which the node is back without it. */
+function outlasting<Item extends Period>(
+  loss: Item,
+  recoveryMs: number,
+  { faults, timeline }: Known,
+): readonly Item[] {
+  const { nodes, startMs } = loss;
+  const endMs = Math.min(loss.endMs, timeline.nowMs);
+  const explained = nodes.flatMap((node) => [
+    ...faults.of(node, startMs, endMs),
+    ...unwatched(node, startMs, endMs, timeline),
+  ]);
+  const rest = without({ nodes, startMs, endMs }, explained).find(
+    (part) => lengthOf(part) > recoveryMs,
+  );
+  return rest ? [{ ...loss, startMs: rest.startMs }] : [];
+}
+
 function expectedVotesChanged(known: Known): readonly Fault[] {
-  const { all } = known.timeline.expectedVotes;
+  const all = known.timeline.expectedVotes.all.filter(
+    (change) => !isRegistration(change, known.timeline),
+  );
   return unexplained(all, faultBehindExpectedVotes, known).map((changes) =>
     createFault("expected", changes),
+  );
+}
+
+/** Expected votes rise by themselves when a node or the quorum device reports in. */
+function isRegistration(
+  { nodes, startMs, isDecrease }: VotesChange,
+  { contactLosses, qdeviceLosses, quorumLosses }: Timeline,
+): boolean {
+  const around = (index: PeriodIndex<Period>) =>
+    nodes.flatMap((node) =>
+      index.of(node, startMs - JITTER_MS, startMs + JITTER_MS),
+    );
+  return (
+    !isDecrease &&
+    [contactLosses, qdeviceLosses]
+      .flatMap(around)
+      .some(({ endMs }) => endMs < startMs + JITTER_MS) &&
+    around(quorumLosses).every(
+      (loss) =>
+        loss.startMs < startMs - JITTER_MS || loss.endMs < startMs + JITTER_MS,
+    )
   );
 }
 
@@ -157,41 +178,25 @@ function unexplained<Item extends Period>(
   return groupByTime(remaining, () => LAST_SIGN_MS);
 }
 
-function unexplainedOutages(
-  kind: Outage["kind"],
-  known: Known,
-): readonly Group<Outage>[] {
-  const outages = known.timeline.outages.all.filter(
-    (each) => each.kind === kind,
-  );
-  return unexplained(outages, faultBehindOutage, known);
-}
-
 function unexplainedStalls(known: Known): readonly Group<Stall>[] {
   return unexplained(known.timeline.stalls.all, faultBehindStall, known);
+}
+
+function doubtAbout(
+  stalls: Group<Stall>,
+  { separations }: Timeline,
+): Fault["doubt"] {
+  const [{ startMs }] = stalls;
+  const hasNodeLeft = separations
+    .during(startMs, lastEnd(stalls) + JITTER_MS)
+    .some((each) => each.startMs > startMs);
+  return hasNodeLeft ? "overtaken" : undefined;
 }
 
 /** By the node that saw most of them. */
 function countStalls(stalls: Group<Stall>): number {
   return maxOf(nodesOf(stalls), (node) =>
     stalls.filter(concerns(node)).reduce((sum, { times }) => sum + times, 0),
-  );
-}
-
-function hasWitness(exits: Group<Outage>, timeline: Timeline): boolean {
-  const [{ nodes, startMs }] = exits;
-  const separations = nodes.flatMap((node) =>
-    timeline.separations.of(
-      node,
-      startMs - TOLERANCE_MS,
-      startMs + 2 * TOLERANCE_MS,
-    ),
-  );
-  return timeline.answering.some(
-    (node) =>
-      ![...exits, ...separations].some(concerns(node)) &&
-      timeline.gaps.of(node, startMs, startMs).length === 0 &&
-      outagesAround(node, startMs, timeline).length === 0,
   );
 }
 

@@ -24,14 +24,16 @@ export function selectIncidents(
     );
 }
 
-/** The one to explain in full: the latest of a node, or else the latest that affected quorum. */
+/** The one to explain in full. What is not over comes first; then the latest of a node, or the latest that affected quorum. */
 export function mainIncident(
   selected: readonly Incident[],
   { nodes }: Question,
 ): Incident | undefined {
+  const ongoing = selected.filter(({ endMs }) => endMs === Infinity);
+  const candidates = ongoing.length > 0 ? ongoing : selected;
   const serious =
-    nodes.length === 0 ? selected.findLast(affectsQuorum) : undefined;
-  return serious ?? selected.at(-1);
+    nodes.length === 0 ? candidates.findLast(affectsQuorum) : undefined;
+  return serious ?? candidates.at(-1);
 }
 
 export function affectsQuorum({ impact, blockedMs }: Incident): boolean {

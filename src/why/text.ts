@@ -3,18 +3,25 @@ import type { Cause } from "../api/incidents.ts";
 import { groupBy } from "../groups.ts";
 import { listText } from "../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
-import { canBeNetwork, type Fault } from "./fault.ts";
+import { bootedAfter, canBeNetwork, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
 import type { NameOf, NodeId } from "./records.ts";
+import { affectsQuorum } from "./selection.ts";
 import { LAST_SIGN_MS } from "./timers.ts";
-import { FENCING_HISTORY, type Subject, wordings } from "./wording.ts";
+import {
+  doubtWordings,
+  FENCING_HISTORY,
+  type Subject,
+  wordings,
+} from "./wording.ts";
 
 export interface ExplainedIncident {
   readonly startMs: number;
   /** Infinity while it is ongoing. */
   readonly endMs: number;
   readonly headline: string;
+  readonly affectsQuorum: boolean;
   readonly faults: readonly ExplainedFault[];
 }
 
@@ -45,6 +52,8 @@ export interface LogFact {
 
 /** How long a fence agent usually takes to confirm a reset. */
 const FENCING_MS = 30_000;
+/** Proxmox VE acknowledges it only when the locks of the node have expired. */
+export const SLOWEST_FENCING_MS = 180_000;
 
 export function explainIncident(
   incident: Incident,
@@ -57,6 +66,7 @@ export function explainIncident(
     startMs,
     endMs,
     headline: headline(incident, nameOf),
+    affectsQuorum: affectsQuorum(incident),
     faults: faults.map((fault) => {
       // Somebody can also fence a node that failed long before.
       const own = factsOf.get(fault)?.map((fact) => ({
@@ -88,7 +98,11 @@ function faultOfFact(
         fault.nodes.includes(nodeId) &&
         timeMs > fault.startMs - LAST_SIGN_MS &&
         timeMs <
-          Math.max(fault.endMs + LAST_SIGN_MS, loggedByMs(fault, incident)),
+          Math.max(
+            fault.endMs + LAST_SIGN_MS,
+            loggedByMs(fault, incident),
+            kind === "fenced" ? fault.noticedMs + SLOWEST_FENCING_MS : 0,
+          ),
     );
 }
 
@@ -97,13 +111,16 @@ export function explainFault(
   nameOf: NameOf,
   facts: readonly LogFact[] = [],
 ): ExplainedFault {
-  const { cause, nodes, startMs, endMs, times } = fault;
+  const { cause, nodes, startMs, endMs, times, doubt } = fault;
   const subject = (who: readonly NodeId[]): Subject => ({
     nodes: listText(who.map(nameOf)),
     was: who.length > 1 ? "were" : "was",
     links: listText(fault.links.map(linkName)),
   });
-  const wording = wordings[cause](subject(nodes));
+  const wording =
+    doubt === undefined
+      ? wordings[cause](subject(nodes))
+      : doubtWordings[doubt](subject(nodes), cause);
   const factsAbout = (node: NodeId) =>
     facts.filter(({ nodeId }) => nodeId === node);
 
@@ -128,10 +145,17 @@ export function explainFault(
   }
   sentences.push(...new Set(facts.map(({ message }) => message)));
 
-  const reset = fault.reset.filter((node) => !factsAbout(node).some(isFencing));
+  const reset = bootedAfter(fault, "reset").filter(
+    (node) => !factsAbout(node).some(isFencing),
+  );
   if (reset.length > 0 && cause === "stopped") {
     // Nobody fences a node for leaving cleanly.
     sentences.push(`Then ${wordings.reset(subject(reset)).summary}.`);
+  } else if (reset.length > 0 && cause === "vanished") {
+    sentences.push(
+      `Later ${subject(reset).nodes} booted without having been shut down.`,
+    );
+    nextSteps.push(...wordings.reset(subject(reset)).nextSteps);
   } else if (reset.length > 0) {
     const { nodes, was } = subject(reset);
     sentences.push(
@@ -139,8 +163,12 @@ export function explainFault(
     );
     nextSteps.push(`${FENCING_HISTORY} for who fenced ${nodes}`);
   }
-  if (fault.shutDown.length > 0) {
-    const { nodes, was } = subject(fault.shutDown);
+  const rebooted = bootedAfter(fault, "rebooted");
+  if (rebooted.length > 0)
+    sentences.push(`Later ${subject(rebooted).nodes} booted.`);
+  const shutDown = bootedAfter(fault, "shut-down");
+  if (shutDown.length > 0) {
+    const { nodes, was } = subject(shutDown);
     sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
   }
   return {

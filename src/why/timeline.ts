@@ -1,7 +1,8 @@
 // All that the journals show, indexed by node and time. The rules read nothing else.
 import type { Group } from "../groups.ts";
 import type { ChangeKind } from "../quorum/change.ts";
-import { type Entry, mergeJournals } from "./clocks.ts";
+import { mergeJournals } from "./merge.ts";
+import type { Entry } from "./stretches.ts";
 import { allLosses, isReported, isReportedBy, type Loss } from "./losses.ts";
 import {
   type Degradation,
@@ -12,6 +13,7 @@ import {
   type VotesChange,
 } from "./observations.ts";
 import {
+  countStarted,
   getOrAdd,
   indexPeriods,
   lastEnd,
@@ -20,7 +22,13 @@ import {
   sortByStart,
 } from "./periods.ts";
 import type { ClusterRecords, NodeId } from "./records.ts";
-import { JITTER_MS, readTimers, type Timers, type TimersAt } from "./timers.ts";
+import {
+  FLAP_MS,
+  JITTER_MS,
+  qdeviceWaitMs,
+  type Timers,
+  type TimersAt,
+} from "./timers.ts";
 
 export interface Timeline {
   readonly nodeIds: readonly NodeId[];
@@ -28,8 +36,9 @@ export interface Timeline {
   readonly answering: readonly NodeId[];
   /** Those of them whose exporter records boots and pauses. */
   readonly recordingOutages: ReadonlySet<NodeId>;
-  /** Since when the exporter of a node records lost tokens. */
-  readonly watchingTokenSinceMs: ReadonlyMap<NodeId, number>;
+  /** Those whose exporter records when it has reached corosync. */
+  readonly recordingStarts: ReadonlySet<NodeId>;
+  readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
   readonly nowMs: number;
   readonly timersAt: TimersAt;
@@ -39,6 +48,12 @@ export interface Timeline {
   readonly degradations: PeriodIndex<Degradation>;
   readonly expectedVotes: PeriodIndex<VotesChange>;
   readonly separations: PeriodIndex<Separation>;
+  /** Also those that nobody saw begin. */
+  readonly contactLosses: PeriodIndex<Loss>;
+  /** A node's losses of contact that ended after a time, in that order. */
+  readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<Loss>;
+  /** Absences in some part of which the node's clock stood still. */
+  readonly undatedPauses: PeriodIndex<Period>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
   readonly quorumLosses: PeriodIndex<Loss>;
   readonly qdeviceLosses: PeriodIndex<Loss>;
@@ -52,10 +67,11 @@ export interface Series extends Loss {
 }
 
 /** Two nodes were not members of the same partition. */
-export interface Separation extends Series {
+export interface Separation extends Loss {
   /** When it began. */
   readonly links: LinkState;
-  /** When the previous separation of the two ended; 0 without one. */
+  /** When the previous separation of the two began and ended; 0 without one. */
+  readonly previousStartMs: number;
   readonly togetherSinceMs: number;
 }
 
@@ -73,27 +89,25 @@ export type LinkState =
       readonly kind: "down" | "down-later";
       /** When the last one was first read as down. */
       readonly downMs: number;
-      /** The nodes that saw the last one fail. */
-      readonly seenBy: readonly NodeId[];
+      readonly lastFailure: Loss;
     };
 
-/** What begins again so soon after its end is flapping. */
-const FLAP_MS = 20_000;
 /** Exporters read the links within this time after a node has left. */
 export const LINK_READ_MS = 700;
 
 export function buildTimeline(cluster: ClusterRecords): Timeline {
-  const entries = mergeJournals(cluster);
-  const timersAt = readTimers(entries, cluster);
-  const observed = observe(entries, cluster, timersAt);
+  const merged = mergeJournals(cluster);
+  const { entries, standstills, timersAt } = merged;
+  const observed = observe(merged, cluster);
+  const contactLosses = indexPeriods(allLosses(observed.contactLosses));
   const outages = indexPeriods(observed.outages);
   const linksOf = indexLinks(observed.linkLosses, timersAt);
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
-    // The first release records neither these nor its own start.
-    recordingOutages: new Set(firstTimes("exporter-started", entries).keys()),
-    watchingTokenSinceMs: firstTimes("totem-configured", entries),
+    recordingOutages: recording("exporter-started", entries),
+    recordingStarts: recording("observation-started", entries),
+    qdeviceWaitMs: qdeviceWaitMs(cluster),
     isTwoNode: cluster.isTwoNode,
     nowMs: cluster.nowMs,
     timersAt,
@@ -105,6 +119,9 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     degradations: indexPeriods(observed.degradations),
     expectedVotes: indexPeriods(observed.expectedVotes),
     separations: indexPeriods(findSeparations(observed, linksOf)),
+    contactLosses,
+    reunionsOf: indexReunions(contactLosses),
+    undatedPauses: indexPeriods(standstills.filter(({ isDated }) => !isDated)),
     linkFailures: indexPeriods(findLinkFailures(observed)),
     quorumLosses: indexPeriods(allLosses(observed.quorumLosses)),
     qdeviceLosses: indexPeriods(allLosses(observed.qdeviceLosses)),
@@ -112,14 +129,29 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   };
 }
 
-function firstTimes(
+function recording(
   kind: ChangeKind,
   entries: readonly Entry[],
-): ReadonlyMap<NodeId, number> {
-  const newestFirst = entries
-    .filter(({ change }) => change.kind === kind)
-    .reverse();
-  return new Map(newestFirst.map(({ by, atMs }) => [by, atMs]));
+): ReadonlySet<NodeId> {
+  return new Set(
+    entries.filter(({ change }) => change.kind === kind).map(({ by }) => by),
+  );
+}
+
+function indexReunions(losses: PeriodIndex<Loss>): Timeline["reunionsOf"] {
+  const byNode = new Map<NodeId, readonly { startMs: number; loss: Loss }[]>();
+  return function* (node, afterMs) {
+    const reunions = getOrAdd(byNode, node, () =>
+      sortByStart(
+        losses
+          .of(node, -Infinity, Infinity)
+          .map((loss) => ({ startMs: loss.endMs, loss })),
+      ),
+    );
+    let index = countStarted(reunions, afterMs);
+    for (let next = reunions[index]; next; next = reunions[++index])
+      yield next.loss;
+  };
 }
 
 function indexLinks(
@@ -150,17 +182,17 @@ function findSeparations(
 ): readonly Separation[] {
   return contactLosses.flatMap(({ nodes, losses }) => {
     const linksAt = linksOf(nodes);
-    return joinFlaps(losses).map(
-      ({ startMs, endMs, reports, episodes }, index, all) => ({
+    return losses
+      .filter(isReported)
+      .map(({ startMs, endMs, reports }, index, all) => ({
         nodes,
         startMs,
         endMs,
         reports,
-        episodes,
+        previousStartMs: all[index - 1]?.startMs ?? 0,
         links: linksAt(startMs),
         togetherSinceMs: all[index - 1]?.endMs ?? 0,
-      }),
-    );
+      }));
   });
 }
 
@@ -235,7 +267,7 @@ function linkState(
   return {
     kind: upMs > atMs ? "down-later" : "down",
     downMs: report ? last.startMs : Math.max(last.startMs, atMs),
-    seenBy: last.reports.map(({ by }) => by),
+    lastFailure: last,
   };
 }
 
@@ -261,5 +293,31 @@ export function isFreeze({ kind }: Outage): boolean {
 }
 
 export function isBoot({ kind }: Outage): boolean {
-  return kind === "reset" || kind === "shut-down";
+  return kind === "reset" || kind === "shut-down" || kind === "rebooted";
+}
+
+/** The times in which corosync did not run on a node, or its journal does not show whether it did. */
+export function unwatched(
+  node: NodeId,
+  fromMs: number,
+  untilMs: number,
+  { outages, gaps }: Timeline,
+): readonly Period[] {
+  return [
+    ...outages.of(node, fromMs, untilMs),
+    ...gaps.of(node, fromMs, untilMs),
+  ];
+}
+
+/** Whether a node's journal claims that the exporter and corosync ran all that time. */
+export function wasWatching(
+  node: NodeId,
+  fromMs: number,
+  untilMs: number,
+  timeline: Timeline,
+): boolean {
+  return (
+    timeline.recordingOutages.has(node) &&
+    unwatched(node, fromMs, untilMs, timeline).length === 0
+  );
 }

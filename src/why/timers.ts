@@ -1,7 +1,7 @@
 // How long things take: by the cluster's own timers as they were at the time, and by how exporters observe.
 import type { TotemSettings } from "../cmap/cluster-config.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
-import type { Entry } from "./clocks.ts";
+import type { Entry } from "./stretches.ts";
 import { countStarted } from "./periods.ts";
 import type { ClusterRecords } from "./records.ts";
 
@@ -11,8 +11,10 @@ export const JITTER_MS = 3_000;
 export const TOLERANCE_MS = JITTER_MS + 5_000;
 /** The same for the last signs of life before a reset. */
 export const LAST_SIGN_MS = TOLERANCE_MS + SAVE_INTERVAL_MS;
-/** A node keeps its old quorum state while it waits for the quorum device: by default up to 30 s. */
-export const QDEVICE_WAIT_MS = 30_000 + TOLERANCE_MS;
+/** What begins again so soon after its end is flapping. */
+export const FLAP_MS = 20_000;
+/** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
+const SYNC_TIMEOUT_MS = 30_000;
 
 export interface Timers {
   /** False if no exporter reports them. Then these are corosync's defaults. */
@@ -22,6 +24,7 @@ export interface Timers {
   readonly detectionMs: number;
   /** The links whose state can be read. Only knet has that for each peer. */
   readonly links: readonly number[];
+  readonly isMulticast: boolean;
 }
 
 export type TimersAt = (atMs: number) => Timers;
@@ -36,10 +39,28 @@ export function readTimers(
     if (change.kind !== "totem-configured") continue;
     recorded.push({ startMs: atMs, timers: timersOf(change) });
   }
+  recorded.sort((a, b) => a.startMs - b.startMs);
   const oldest =
     recorded[0]?.timers ??
     (cluster.totem ? timersOf(cluster.totem) : defaultTimers(entries, cluster));
   return (atMs) => recorded[countStarted(recorded, atMs) - 1]?.timers ?? oldest;
+}
+
+/** How long a node can keep its old quorum state while it waits for the quorum device. */
+export function qdeviceWaitMs({
+  syncTimeoutMs = SYNC_TIMEOUT_MS,
+}: ClusterRecords): number {
+  return syncTimeoutMs + TOLERANCE_MS;
+}
+
+/** How long a working link can take to be read as up: knet waits for a few pings. */
+export function linkUpMs({ tokenMs }: Timers): number {
+  return tokenMs + TOLERANCE_MS;
+}
+
+/** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
+export function rejoinMs({ detectionMs }: Timers): number {
+  return detectionMs + TOLERANCE_MS;
 }
 
 /** By how much corosync can overstate a pause: the period of the timer that measures it. */
@@ -59,6 +80,7 @@ function timersOf(totem: TotemSettings): Timers {
     tokenMs,
     detectionMs: tokenMs + Math.round(totem.consensusTimeoutSeconds * 1000),
     links: totem.transport === "knet" ? totem.links : [],
+    isMulticast: totem.transport === "udp",
   };
 }
 
@@ -76,5 +98,11 @@ function defaultTimers(
   }
   const tokenMs = 3000 + 650 * Math.max(0, nodeIds.length - 2);
   const detectionMs = tokenMs + 1.2 * tokenMs;
-  return { areKnown: false, tokenMs, detectionMs, links: [...links] };
+  return {
+    areKnown: false,
+    tokenMs,
+    detectionMs,
+    links: [...links],
+    isMulticast: false,
+  };
 }

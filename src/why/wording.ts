@@ -1,5 +1,6 @@
 // The words for each cause. They say no more than the journals show, and then what to check.
 import type { Cause } from "../api/incidents.ts";
+import type { Doubt } from "./fault.ts";
 
 export interface Wording {
   /** What is certain, without a full stop. */
@@ -49,9 +50,10 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
     }),
     paused: ({ nodes }) => ({
       summary: `${nodes} got no CPU time`,
-      detail: ": the virtual machine was paused, or the host was overloaded",
+      detail: ": a paused virtual machine, an overloaded host, or a stuck disk",
       nextSteps: [
         `the hypervisor's log for a backup, snapshot or migration of ${nodes}`,
+        `"journalctl -k" on ${nodes} for disk errors and hung tasks`,
       ],
     }),
     reset: ({ nodes }) => ({
@@ -124,7 +126,7 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
     "packet-loss": ({ nodes }) => ({
       summary: `${nodes} lost contact although the links stayed up`,
       detail: ": packet loss, a wrong MTU, or overload",
-      nextSteps: [`"corosync-cmapctl -m stats", MTU and load on ${nodes}`],
+      nextSteps: [`"corosync-cfgtool -s", MTU and load on ${nodes}`],
     }),
     interrupted: ({ nodes }) => ({
       summary: `The ring connection of ${nodes} was interrupted without any node leaving`,
@@ -157,3 +159,50 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
       nextSteps: [`"journalctl -u corosync" on ${nodes}`],
     }),
   };
+
+/** They replace the words for the cause. */
+export const doubtWordings: Readonly<
+  Record<Doubt, (subject: Subject, cause: Cause) => Wording>
+> = {
+  "not-noticed": ({ nodes, was }) => ({
+    summary: `${nodes} ${was} dropped, but recorded nothing`,
+    detail:
+      ". The journals contradict each other: a virtual machine was paused with its clock, a clock was wrong, or the network failed in part",
+    nextSteps: [
+      `the hypervisor's log, and "journalctl -u corosync" on ${nodes}`,
+    ],
+  }),
+  "not-missed": ({ nodes, was }) => ({
+    summary: `${nodes} recorded an outage, but ${was} not dropped`,
+    detail:
+      ". The journals contradict each other: a clock was wrong, or a journal was restored or copied",
+    nextSteps: [
+      `"journalctl --list-boots" and "journalctl -u corosync" on ${nodes}`,
+    ],
+  }),
+  "stood-still": (subject) => ({
+    summary: wordings.vanished(subject).summary,
+    detail:
+      ". The clock there stood still for a part of that time, as in a paused virtual machine; the network may have failed too",
+    nextSteps: [`the hypervisor's log, then the network of ${subject.nodes}`],
+  }),
+  overtaken: (subject, cause) => ({
+    ...wordings[cause](subject),
+    summary: "The token stopped circulating",
+  }),
+  "found-late": (subject, cause) =>
+    cause === "vanished"
+      ? {
+          ...wordings.vanished(subject),
+          summary: `${subject.nodes} ${subject.was} found missing`,
+        }
+      : {
+          summary: `corosync ran on ${subject.nodes}, but did not reach ${cause === "apart" ? "the other side" : "the other nodes"}`,
+          detail:
+            ": the ring network had failed by then, or corosync.conf or the authkey differ",
+          nextSteps: [
+            ...wordings[cause](subject).nextSteps,
+            `"votequorum-exporter doctor" on ${subject.nodes}`,
+          ],
+        },
+};

@@ -241,3 +241,11 @@ test("other incidents list all their faults", async () => {
     /Other incidents .* n2 left as if .* Contact with n3 was lost/,
   );
 });
+
+test("nothing is claimed about the time before the first exporter started", async () => {
+  const { prose } = await why([current([[7140, "exporter-started"]])]);
+  assert.match(
+    prose,
+    /^No incidents are recorded since 2026-01-31 13:59:00 UTC, when the journals begin/,
+  );
+});

@@ -11,6 +11,7 @@ import {
   hung,
   type Lines,
   type Nodes,
+  stall,
   timeOf,
   totemOf,
 } from "./journals.ts";
@@ -180,13 +181,17 @@ test("some links of a node stayed up: a single path is broken", () => {
   );
 });
 
-test("an exporter that ran and recorded no end of corosync: the path, even if only one side noticed", () => {
+test("a node that saw its link fail was running, even if it has dropped nobody: the path", () => {
   const started = (...gap: readonly string[]): Lines => [
     [10, "exporter-started"],
     ...gap.map((since) => [120, "exporter-started", { since }] as const),
   ];
   const n1 = [...absence(100, "n2"), ...leaves("n3")];
-  const found = causes({ n1, n2: started(), n3: started() });
+  const found = causes({
+    n1,
+    n2: [...started(), [98, "link-down", { nodeName: "n1", link: 0 }]],
+    n3: [...started(), ...stall(93, 160)],
+  });
   assert.deepEqual(found, ["path: n1 n2"]);
   // Nobody watched n2 and n3 then.
   const silent = causes({
@@ -342,7 +347,11 @@ test("without links to read, as with udpu, nodes that lost each other had no pac
 });
 
 test("of two sides that lost each other, the quorum device votes for one", () => {
-  const n2: Lines = [...absence(100, "n1"), [103, "qdevice-vote-lost"]];
+  const n2: Lines = [
+    ...absence(100, "n1"),
+    [103, "qdevice-vote-lost"],
+    [161, "qdevice-vote-gained"],
+  ];
   const found = causes({ n1: absence(100, "n2"), n2 });
   assert.deepEqual(found, ["apart: n1 n2"]);
 });
@@ -393,7 +402,11 @@ test("corosync that is stopped while another node still joins has not crashed", 
     [111.4, "corosync-lost", ended],
     [117, "corosync-back"],
   ];
-  assert.deepEqual(causes({ n1, n2, n3 }), ["stopped: n1 n2 n3"]);
+  assert.deepEqual(causes({ n1, n2, n3 }), [
+    "stopped: n1",
+    "stopped: n2",
+    "stopped: n3",
+  ]);
   assert.deepEqual(causes({ n1: null, n2, n3 }).slice(-1), ["ended: n3"]);
 });
 

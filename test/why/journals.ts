@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { parseEvent } from "../../src/api/events.ts";
 import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
 import { type ChangeKind, isKnownChange } from "../../src/quorum/change.ts";
+import { bootedAfter } from "../../src/why/fault.ts";
 import type { Incident } from "../../src/why/incidents.ts";
 import type {
   ClusterRecords,
@@ -93,7 +94,9 @@ export const shortName: NameOf = (nodeId) => `n${nodeId}`;
 export function faultLines(incidents: readonly Incident[]): readonly string[] {
   return incidents
     .flatMap(({ faults }) => faults)
-    .map(({ cause, nodes, reset, times }) => {
+    .map((fault) => {
+      const { cause, nodes, times } = fault;
+      const reset = bootedAfter(fault, "reset");
       const repeated = times > 1 ? ` ${times}x` : "";
       const then =
         reset.length > 0 ? `, reset: ${reset.map(shortName).join(" ")}` : "";

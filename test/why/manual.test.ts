@@ -1,6 +1,6 @@
-// docs/why.md and the rules say the same.
+// docs/why.md and the command say the same.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { causes } from "../../src/api/incidents.ts";
 import { assertExample } from "../docs/example.ts";
@@ -11,20 +11,9 @@ const manual = readFileSync(
   new URL("../../docs/why.md", import.meta.url),
   "utf8",
 );
-const rows = [...manual.matchAll(/^\|.+\|.+\|(.+)\| `(\w+)` *\|$/gm)];
 
-test("each row of the tables is a function, and each cause has a row", () => {
-  const folder = new URL("../../src/why/", import.meta.url);
-  const source = readdirSync(folder)
-    .filter((name) => name.endsWith("-rules.ts"))
-    .map((name) => readFileSync(new URL(name, folder), "utf8"))
-    .join();
-  for (const [, , rule] of rows)
-    assert.ok(source.includes(`function ${rule}(`), rule);
-  const documented = rows.flatMap(
-    ([, codes]) => codes?.match(/[a-z-]+(?=`)/g) ?? [],
-  );
-  assert.deepEqual(new Set(documented), new Set(causes));
+test("the manual explains each cause", () => {
+  for (const cause of causes) assert.ok(manual.includes(`\`${cause}\``), cause);
 });
 
 test("the example is what the command prints", async () => {

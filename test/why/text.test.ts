@@ -219,3 +219,16 @@ test("a node that was stopped cleanly and reset later is not said to be fenced",
     "corosync on n3 was stopped cleanly. Then n3 went down without a clean shutdown.",
   );
 });
+
+test("the wait for the quorum device is as long as it is configured", () => {
+  const cluster = clusterOf(
+    { n1: gone("n2"), n2: merged(gone("n1"), losesVote(155)) },
+    totemOf(3),
+  );
+  const impacts = (syncTimeoutMs: number) =>
+    findIncidents({ ...cluster, syncTimeoutMs }).map(
+      ({ impact }) => impact.kind,
+    );
+  assert.deepEqual(impacts(60_000), ["quorum-lost"]);
+  assert.equal(impacts(30_000)[0], "split-brain");
+});

@@ -33,7 +33,7 @@ const timedOut = merged(started, stall(100, 166), drops(166, "n2"));
 
 test("the timers of the time apply, not today's", () => {
   const lowered: Lines = [[900, "totem-configured", { ...totemOf(1, "udpu") }]];
-  const n1 = merged(started, drops(166, "n2"), lowered);
+  const n1 = merged(timedOut, lowered);
   assert.deepEqual(
     causes({ n1, n2: merged(started, reset(95, 118)) }, totemOf(1)),
     ["reset: n2"],

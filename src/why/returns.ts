@@ -1,0 +1,178 @@
+// When nodes are back, and what keeps them out when their fault no longer does.
+import { keepsRingUnstable, type Known } from "./consequences.ts";
+import { canBeNetwork, createFault, type Fault } from "./fault.ts";
+import type { Loss } from "./losses.ts";
+import { blameSides } from "./network-rules.ts";
+import {
+  concerns,
+  groupByTime,
+  lastEnd,
+  maxOf,
+  minOf,
+  nodesOf,
+  type Period,
+  without,
+} from "./periods.ts";
+import type { NodeId } from "./records.ts";
+import { isBoot, type Timeline, unwatched } from "./timeline.ts";
+import { JITTER_MS, linkUpMs, rejoinMs, TOLERANCE_MS } from "./timers.ts";
+
+/** A node is back when it is a member with quorum. */
+export function untilBack(fault: Fault, timeline: Timeline): Fault {
+  if (keepsRingUnstable(fault)) return fault;
+  return {
+    ...fault,
+    endMs: maxOf(fault.nodes, (node) => backAt(node, fault, timeline)),
+  };
+}
+
+function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
+  const outages = fault.outages.filter(concerns(node));
+  const droppedMs = maxOf(
+    fault.separations.filter(concerns(node)),
+    ({ startMs }) => startMs,
+  );
+  const fromMs = Math.max(
+    fault.startMs,
+    droppedMs,
+    maxOf(outages, ({ startMs }) => startMs),
+  );
+  const resumedMs = lastEnd(outages);
+  // A node that nobody has dropped has nobody to rejoin.
+  const isDropped =
+    outages.length === 0 ||
+    droppedMs >= fromMs - TOLERANCE_MS ||
+    isShutOut(node, resumedMs, timeline);
+  let backMs = isDropped ? Infinity : quorateFrom(node, resumedMs, timeline);
+  for (const loss of timeline.reunionsOf(node, fromMs)) {
+    if (loss.endMs >= backMs) break;
+    backMs = Math.min(backMs, quorateTogetherFrom(loss, node, timeline));
+  }
+  return backMs;
+}
+
+/** Whether others have quorum without the node. */
+function isShutOut(node: NodeId, atMs: number, timeline: Timeline): boolean {
+  return nodesOf(timeline.contactLosses.of(node, atMs, atMs)).some(
+    (other) => other !== node && quorateFrom(other, atMs, timeline) === atMs,
+  );
+}
+
+/** When two nodes had quorum after they met again. Infinity if they parted before. */
+function quorateTogetherFrom(
+  { nodes, endMs }: Loss,
+  node: NodeId,
+  timeline: Timeline,
+): number {
+  const quorateMs = minOf(nodes, (each) => quorateFrom(each, endMs, timeline));
+  const haveParted =
+    quorateMs > endMs + JITTER_MS &&
+    (timeline.outages
+      .of(node, quorateMs - JITTER_MS, quorateMs)
+      .some((outage) => outage.endMs > quorateMs) ||
+      timeline.contactLosses
+        .of(node, quorateMs, quorateMs)
+        .some(
+          (loss) =>
+            loss.endMs > quorateMs &&
+            nodes.every((each) => loss.nodes.includes(each)),
+        ));
+  return haveParted ? Infinity : quorateMs;
+}
+
+/** The first time from `fromMs` on at which a node's journal shows that it ran with quorum. */
+function quorateFrom(node: NodeId, fromMs: number, timeline: Timeline): number {
+  if (!timeline.answering.includes(node)) return Infinity;
+  let atMs = fromMs;
+  for (;;) {
+    const untilMs = lastEnd([
+      ...unwatched(node, atMs, atMs, timeline),
+      // Quorum follows a moment after the members.
+      ...timeline.quorumLosses.of(node, atMs, atMs + JITTER_MS),
+    ]);
+    if (untilMs <= atMs) return atMs;
+    atMs = untilMs;
+  }
+}
+
+/** Nodes that stay apart for longer than any known fault explains. What keeps them apart began while nobody could see it. */
+export function stayedApart(known: Known): readonly Fault[] {
+  const { timeline } = known;
+  const told = new Set(
+    known.faults.all
+      .filter(({ cause }) => canBeNetwork[cause] || cause === "removed")
+      .flatMap(({ separations }) => separations.map(({ reports }) => reports)),
+  );
+  const running = timeline.contactLosses.all
+    .filter(({ reports }) => !told.has(reports))
+    .flatMap((loss) => whileBothRan(loss, known));
+  const ofNetwork = groupByTime(running, () => TOLERANCE_MS).flatMap((pairs) =>
+    blameSides(pairs).map(({ cause, nodes }) => ({
+      ...createFault(cause, pairs),
+      nodes,
+    })),
+  );
+  return [...ofNetwork, ...missingNow(known)].map((fault) =>
+    untilBack({ ...fault, doubt: "found-late" }, timeline),
+  );
+}
+
+function whileBothRan(
+  loss: Loss,
+  { faults, timeline }: Known,
+): readonly Period[] {
+  const { nodes, startMs, endMs } = loss;
+  const { nowMs, timersAt, linksOf } = timeline;
+  const timers = timersAt(startMs);
+  const lasts = (period: Period, ms: number) =>
+    Math.min(period.endMs, nowMs) - period.startMs > ms;
+  if (!lasts(loss, linkUpMs(timers)) || !timers.areKnown) return [];
+  const fromMs = startMs - rejoinMs(timers);
+  // That an exporter has started does not show that corosync has.
+  const isRecorded = (node: NodeId) =>
+    timeline.recordingStarts.has(node) ||
+    (timeline.recordingOutages.has(node) &&
+      timeline.gaps.of(node, fromMs, endMs).length === 0 &&
+      !timeline.outages.of(node, fromMs, endMs).some(isBoot));
+  if (!nodes.every(isRecorded)) return [];
+  const explained = nodes.flatMap((node) => [
+    ...unwatched(node, startMs, endMs, timeline),
+    ...faults
+      .of(node, startMs, endMs)
+      .filter(({ cause }) => canBeNetwork[cause]),
+  ]);
+  const haveLinksFailed = (part: Period) =>
+    lasts(part, linkUpMs(timers)) &&
+    linksOf(nodes)(part.startMs + linkUpMs(timers)).kind === "down";
+  // While totem is busy with a membership change, it lets nobody in.
+  const stalls = timeline.stalls.during(startMs, endMs);
+  const hasWaitedInVain = (part: Period) =>
+    without(part, stalls).some((idle) => lasts(idle, rejoinMs(timers)));
+  return without(loss, explained)
+    .filter(timers.links.length > 0 ? haveLinksFailed : hasWaitedInVain)
+    .slice(0, 1);
+}
+
+/** Nodes without a journal that nobody saw leave. */
+function missingNow({ faults, timeline }: Known): readonly Fault[] {
+  const { nodeIds, answering, contactLosses, nowMs } = timeline;
+  const isOut = (node: NodeId) =>
+    faults.of(node, nowMs, nowMs).some(({ cause }) => cause === "alone");
+  return nodeIds
+    .filter(
+      (node) =>
+        !answering.includes(node) && faults.of(node, nowMs, nowMs).length === 0,
+    )
+    .flatMap((node) => {
+      const losses = contactLosses.of(node, Infinity, Infinity);
+      const missedBy = nodesOf(losses);
+      const isSeen = answering.some(
+        (other) =>
+          !missedBy.includes(other) &&
+          unwatched(other, nowMs, nowMs, timeline).length === 0,
+      );
+      const last = losses.at(-1);
+      if (last === undefined || isSeen || missedBy.some(isOut)) return [];
+      return { ...createFault("vanished", [last]), nodes: [node] };
+    });
+}

@@ -1,0 +1,167 @@
+// Compares the clocks of the past: all members of a new ring record it at the same moment.
+import { getOrAdd } from "./periods.ts";
+import {
+  type Draft,
+  moveEntry,
+  moveStretch,
+  type Stretch,
+} from "./stretches.ts";
+
+/** Between two comparisons, a clock lost time. All of `entries` are dated by the later one. */
+export interface Slip {
+  /** From the earlier comparison until before the later one. */
+  readonly entries: readonly Draft[];
+  readonly untilMs: number;
+  /** Negative if it gained time. */
+  readonly lostMs: number;
+  /** Whether one of the comparisons only assumes that the wall clock was right, at that end of the stretch. */
+  readonly assumes: "nothing" | "beginning" | "end";
+  readonly stretch: Stretch;
+}
+
+/** A stretch that is corrected from its end towards its beginning. */
+interface Cursor {
+  readonly stretch: Stretch;
+  /** The entries from here on are done. */
+  index: number;
+  /** What has to be added to the times before. */
+  moveMs: number;
+  /** The time of the comparison that was used last. */
+  atMs: number;
+}
+
+interface Sighting {
+  readonly cursor: Cursor;
+  readonly index: number;
+  readonly entry: Draft;
+}
+
+/** A busy host records a ring up to so much later than the others. */
+const AGREEMENT_MS = 2_000;
+
+/** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
+export function alignByRings(
+  stretches: readonly Stretch[],
+  nowMs: number,
+): readonly Slip[] {
+  const cursors = stretches.map((stretch) => ({
+    stretch,
+    index: stretch.entries.length,
+    moveMs: 0,
+    atMs: nowMs,
+  }));
+  const slips: Slip[] = [];
+  for (const ring of sharedRings(cursors)) {
+    const sightings = ring.filter(({ cursor, index }) => index < cursor.index);
+    const formedMs = agreedTime(sightings);
+    for (const sighting of sightings) {
+      const slip = align(sighting, formedMs);
+      if (slip) slips.push(slip);
+    }
+  }
+  for (const cursor of cursors) {
+    const entries = advance(cursor, 0);
+    const { first, isPlaced } = cursor.stretch;
+    const lostMs = first.atMs - first.wallMs;
+    if (isPlaced && lostMs > AGREEMENT_MS)
+      slips.push({
+        entries,
+        untilMs: cursor.atMs,
+        lostMs,
+        assumes: "beginning",
+        stretch: cursor.stretch,
+      });
+  }
+  return slips;
+}
+
+function align(sighting: Sighting, formedMs: number): Slip | undefined {
+  const { cursor, index, entry } = sighting;
+  const { stretch } = cursor;
+  const wasPlaced = stretch.isPlaced;
+  if (!wasPlaced) {
+    // If a clock that was right is set forward later, it may have stood still.
+    const stepMs =
+      stretch.wallEndMs - stretch.endMs + entry.atMs - entry.wallMs;
+    const isSetForward = stepMs > AGREEMENT_MS && agree(entry.wallMs, formedMs);
+    const targetMs = isSetForward ? entry.wallMs + stepMs : formedMs;
+    if (!agree(entry.atMs, targetMs))
+      moveStretch(stretch, targetMs - entry.atMs);
+    stretch.isPlaced = true;
+  }
+  const lostMs = timeOf(sighting) - formedMs;
+  const untilMs = wasPlaced ? cursor.atMs : stretch.endMs;
+  const entries = advance(cursor, index);
+  cursor.atMs = formedMs;
+  if (agree(lostMs, 0)) return undefined;
+  cursor.moveMs -= lostMs;
+  return {
+    entries,
+    untilMs,
+    lostMs,
+    stretch,
+    assumes: wasPlaced ? "nothing" : "end",
+  };
+}
+
+function agree(aMs: number, bMs: number): boolean {
+  return Math.abs(aMs - bMs) <= AGREEMENT_MS;
+}
+
+function advance(cursor: Cursor, index: number): readonly Draft[] {
+  const entries = cursor.stretch.entries.slice(index, cursor.index);
+  for (const entry of entries) moveEntry(entry, cursor.moveMs);
+  cursor.index = index;
+  return entries;
+}
+
+/** Newest first. */
+function sharedRings(
+  cursors: readonly Cursor[],
+): readonly (readonly Sighting[])[] {
+  const rings = new Map<string, Sighting[]>();
+  for (const cursor of cursors) {
+    let previousId: string | undefined;
+    cursor.stretch.entries.forEach((entry, index) => {
+      const { change } = entry;
+      if (change.kind !== "node-joined" && change.kind !== "node-left") return;
+      if (change.ringId === undefined || change.ringId === previousId) return;
+      previousId = change.ringId;
+      getOrAdd(rings, change.ringId, () => []).push({ cursor, index, entry });
+    });
+  }
+  // IDs are used again if all nodes lose the file in which corosync keeps them.
+  const isUnique = (ring: readonly Sighting[]) =>
+    ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
+  return [...rings]
+    .filter(([, ring]) => ring.length > 1 && isUnique(ring))
+    .map(([id, ring]) => ({
+      ring,
+      sequence: parseInt(id.slice(id.indexOf(".") + 1), 16),
+    }))
+    .sort((a, b) => b.sequence - a.sequence)
+    .map(({ ring }) => ring);
+}
+
+/**
+ * The time that most clocks support, as they were read then or counted back from now. Among equals it is the earliest
+ * of the latter, because a clock that stood still makes everything before seem late.
+ */
+function agreedTime(sightings: readonly Sighting[]): number {
+  const placed = sightings.filter(({ cursor }) => cursor.stretch.isPlaced);
+  const counted = (placed.length > 0 ? placed : sightings)
+    .map(timeOf)
+    .sort((a, b) => a - b);
+  const readings = [...counted, ...sightings.map(({ entry }) => entry.wallMs)];
+  let best = { atMs: 0, support: 0 };
+  for (const atMs of [...counted, ...placed.map(({ entry }) => entry.wallMs)]) {
+    const support = readings.filter((ms) => agree(ms, atMs)).length;
+    if (support > best.support) best = { atMs, support };
+    if (2 * support > readings.length) break;
+  }
+  return best.atMs;
+}
+
+function timeOf({ cursor, entry }: Sighting): number {
+  return entry.atMs + cursor.moveMs;
+}

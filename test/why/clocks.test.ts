@@ -1,0 +1,168 @@
+// It never lies, whatever a clock did. Journals are written in true time, and then read from the clocks of n2.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { findIncidents } from "../../src/why/incidents.ts";
+import type { NodeRecord } from "../../src/why/records.ts";
+import {
+  clusterOf,
+  ended,
+  type Lines,
+  merged,
+  recorded,
+  stall,
+  START_MS,
+  totemOf,
+} from "./journals.ts";
+
+/** By true time, in seconds. */
+interface Clocks {
+  readonly wall: (at: number) => number;
+  /** Missing in older versions. */
+  readonly monotonic?: (at: number) => number;
+}
+
+const NOW = 1000;
+const right = (at: number) => at;
+
+function recordOf(lines: Lines, { wall, monotonic }: Clocks): NodeRecord {
+  const read = lines.map(
+    ([at, kind, { since, ringId, ...fields } = {}]): Lines[number] => {
+      const isBoot = kind === "host-booted";
+      return [
+        wall(at),
+        kind,
+        {
+          ...fields,
+          ...(typeof since === "number" && {
+            since: isBoot ? wall(since) : wall(at) - at + since,
+          }),
+          ...(monotonic && { monotonicSeconds: monotonic(at) }),
+          ...(monotonic && ringId !== undefined && { ringId }),
+          ...(monotonic &&
+            isBoot && { sinceMonotonicSeconds: monotonic(Number(since)) }),
+        },
+      ];
+    },
+  );
+  return {
+    journal: recorded(read),
+    isTruncated: false,
+    clockOffsetMs: (wall(NOW) - NOW) * 1000,
+    ...(monotonic && {
+      monotonicZeroMs: START_MS + (wall(NOW) - monotonic(NOW)) * 1000,
+    }),
+    view: undefined,
+  };
+}
+
+function told(n1: Lines, n2: Lines, clocks: Clocks): readonly string[] {
+  const records = new Map([
+    [1, recordOf(n1, { wall: right, monotonic: right })],
+    [2, recordOf(n2, clocks)],
+  ]);
+  const cluster = {
+    ...clusterOf({ n1: null, n2: null }, totemOf(3, "udpu")),
+    records,
+    nowMs: START_MS + NOW * 1000,
+  };
+  const seconds = (ms: number) => Math.round((ms - START_MS) / 1000);
+  return findIncidents(cluster)
+    .flatMap(({ faults }) => faults)
+    .map(
+      ({ cause, startMs, endMs }) =>
+        `${cause} ${seconds(startMs)}-${seconds(endMs)}`,
+    );
+}
+
+const meets = (at: number, nodeName: string): Lines => [
+  [at, "node-joined", { nodeName, ringId: `1.${at}` }],
+];
+const begins = (peer: string): Lines => [
+  [5, "observation-started", { quorate: true, members: [] }],
+  ...meets(10, peer),
+];
+const misses = (peer: string, from: number, until: number) =>
+  merged(
+    stall(from, from + 7),
+    [[from + 7, "node-left", { nodeName: peer, isTokenLost: true }]],
+    meets(until, peer),
+  );
+
+const seen = merged(begins("n2"), misses("n2", 100, 160));
+const reset = merged(
+  begins("n1"),
+  [[155, "host-booted", { since: 95, wasStopped: false }]],
+  meets(160, "n1"),
+);
+
+test("steps of a clock at any time change no answer", () => {
+  const n1 = merged(seen, misses("n2", 300, 340), misses("n2", 500, 560));
+  const n2 = merged(
+    reset,
+    misses("n1", 300, 340),
+    [
+      [500, "corosync-lost", ended],
+      [558, "corosync-back"],
+    ],
+    meets(560, "n1"),
+  );
+  const step = fc.record({
+    from: fc.nat(600),
+    by: fc.constantFrom(-18_000, -90, -5, 40, 60, 7200),
+  });
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 4 }), (steps) => {
+      const wall = (at: number) =>
+        steps.reduce((sum, { from, by }) => sum + (at >= from ? by : 0), at);
+      const monotonic = (at: number) => (at < 150 ? at : at - 150);
+      assert.deepEqual(told(n1, n2, { wall, monotonic }), [
+        "reset 100-160",
+        "apart 300-340",
+        "crashed 500-560",
+      ]);
+    }),
+    { seed: 1, numRuns: 300 },
+  );
+});
+
+test("a boot with the hardware clock behind is put in its place, also in the journal of an older version", () => {
+  const wall = (at: number) => (at > 150 && at < 200 ? at - 18_000 : at);
+  assert.deepEqual(told(seen, reset, { wall }), ["reset 100-160"]);
+});
+
+/** It stands still from 100 s to 158 s. */
+const stopping = (at: number) => (at < 100 ? at : at - 58);
+const corrected = (at: number) => (at < 200 ? stopping(at) : at);
+
+test("a clock that fell behind by as long as the node was missed shows a pause, whether or not it was corrected", () => {
+  for (const wall of [stopping, corrected]) {
+    assert.deepEqual(told(seen, begins("n1"), { wall, monotonic: stopping }), [
+      "paused 100-160",
+    ]);
+  }
+});
+
+test("the pause is still found after the next boot", () => {
+  const n2 = merged(
+    begins("n1"),
+    [[355, "host-booted", { since: 295, wasStopped: false }]],
+    meets(360, "n1"),
+  );
+  const monotonic = (at: number) => (at < 350 ? stopping(at) : at - 350);
+  assert.deepEqual(
+    told(merged(seen, misses("n2", 300, 360)), n2, {
+      wall: corrected,
+      monotonic,
+    }),
+    ["paused 100-160", "reset 300-360"],
+  );
+});
+
+test("a pause for a part of an absence leaves its cause open", () => {
+  const n1 = merged(begins("n2"), misses("n2", 100, 400));
+  const n2 = merged(begins("n1"), misses("n1", 158, 400));
+  assert.deepEqual(told(n1, n2, { wall: stopping, monotonic: stopping }), [
+    "vanished 100-400",
+  ]);
+});

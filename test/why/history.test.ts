@@ -1,0 +1,196 @@
+// It never lies and misses nothing when faults follow each other: each is told once, in order.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findIncidents } from "../../src/why/incidents.ts";
+import { mainIncident } from "../../src/why/selection.ts";
+import {
+  absence,
+  before,
+  clusterOf,
+  cutOff,
+  ended,
+  faultLines,
+  hung,
+  type Lines,
+  merged,
+  type Nodes,
+  stall,
+  START_MS,
+  totemOf,
+} from "./journals.ts";
+
+const incidentsOf = (nodes: Nodes, totem = totemOf(3)) =>
+  findIncidents(clusterOf(nodes, totem));
+const faultsOf = (nodes: Nodes) =>
+  incidentsOf(nodes).flatMap(({ faults }) => faults);
+/** By what n3 recorded, and what the other two did. */
+const told = (n3: Lines, seen: Lines) =>
+  faultLines(incidentsOf({ n1: seen, n2: seen, n3 }));
+
+const left = absence(100, "n3");
+const gone = before(150, left);
+const out = before(150, cutOff(100, "n1", "n2"));
+const watching: Lines = [
+  [0, "exporter-started"],
+  [1, "observation-started", { quorate: true, members: [1, 2, 3] }],
+];
+const boot = (since: number, seconds: number, wasStopped = false): Lines => [
+  [seconds, "host-booted", { since, wasStopped }],
+  [seconds, "exporter-started", { since }],
+];
+const startsAlone = (seconds: number): Lines => [
+  [seconds, "observation-started", { quorate: false, members: [3] }],
+];
+
+test("a stop soon after a reset is not a second reset", () => {
+  const n3 = merged(boot(92, 150), [[168, "corosync-lost", ended]]);
+  assert.deepEqual(told(n3, merged(left, absence(168, "n3", "up"))), [
+    "reset: n3",
+    "stopped: n3",
+  ]);
+});
+
+test("an exit of a node that is cut off is told, with its cause if the node knows it", () => {
+  for (const [known, cause] of [
+    [{}, "ended"],
+    [{ hadCrashed: true }, "crashed"],
+    [{ hadCrashed: false }, "stopped"],
+  ] as const) {
+    const n3 = merged(out, [
+      [130, "corosync-lost", ended],
+      [145, "corosync-back", known],
+    ]);
+    assert.deepEqual(told(n3, gone), ["isolated: n3", `${cause}: n3`]);
+  }
+});
+
+test("a corosync that is killed while it hangs did both", () => {
+  assert.deepEqual(
+    told(
+      [
+        [96, "corosync-lost", hung],
+        [130, "corosync-lost", ended],
+      ],
+      gone,
+    ),
+    ["hung: n3", "ended: n3"],
+  );
+});
+
+test("each boot of a node that stays out is told", () => {
+  assert.deepEqual(told(merged(out, boot(110, 130), boot(140, 170)), gone), [
+    "isolated: n3, reset: n3",
+    "reset: n3",
+  ]);
+});
+
+test("a node that saw its links fail before it froze was cut off first", () => {
+  const n3 = merged(before(99, out), [
+    [130, "corosync-paused", { seconds: 31 }],
+  ]);
+  assert.deepEqual(told(n3, left), ["isolated: n3", "paused: n3"]);
+});
+
+test("a node is not said to have gone down while others still saw it", () => {
+  const [fault, another] = faultsOf({ n1: left, n2: left, n3: boot(10, 150) });
+  assert.equal(fault?.cause, "vanished");
+  assert.equal(fault.startMs, START_MS + 93_400);
+  assert.equal(another, undefined);
+});
+
+test("an exporter that was stopped while corosync ran proves no clean shutdown", () => {
+  const [fault] = faultsOf({
+    n1: gone,
+    n2: gone,
+    n3: merged(out, boot(110, 150, true)),
+  });
+  assert.deepEqual(
+    fault?.boots.map(({ kind }) => kind),
+    ["rebooted"],
+  );
+});
+
+test("a node is back when it has quorum, not when it has booted or met another", () => {
+  const lines = (peer: string) =>
+    merged(boot(90, 150), [
+      [160, "node-joined", { nodeName: peer }],
+      [400, "quorum-gained"],
+    ]);
+  assert.equal(
+    faultsOf({ n1: lines("n2"), n2: lines("n1") })[0]?.endMs,
+    START_MS + 400_000,
+  );
+});
+
+test("a node that boots and does not reach the others has a second fault", () => {
+  assert.deepEqual(
+    told(
+      merged(watching, boot(92, 150), startsAlone(151)),
+      merged(watching, gone),
+    ),
+    ["reset: n3", "isolated: n3"],
+  );
+});
+
+test("a node that nobody saw leave is told while it is missing", () => {
+  const seen: Lines = [
+    [100, "observation-started", { quorate: true, members: [1, 2] }],
+  ];
+  assert.deepEqual(faultLines(incidentsOf({ n1: seen, n2: seen, n3: null })), [
+    "vanished: n3",
+  ]);
+});
+
+test("a link that does not come back with its node is a fault of its own", () => {
+  const seen = merged(left, [[98, "link-down", { nodeName: "n3", link: 1 }]]);
+  assert.deepEqual(
+    faultLines(
+      incidentsOf(
+        { n1: seen, n2: seen, n3: boot(92, 150) },
+        totemOf(3, "knet", [0, 1]),
+      ),
+    ),
+    ["reset: n3", "link: n3"],
+  );
+});
+
+test("journals that contradict each other decide nothing", () => {
+  const doubts = (n3: Lines, seen: Lines) =>
+    faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, doubt }) => [
+      cause,
+      doubt,
+    ]);
+  assert.deepEqual(doubts(watching, merged(watching, left)), [
+    ["vanished", "not-noticed"],
+  ]);
+  assert.deepEqual(doubts(merged(watching, boot(100, 400)), watching), [
+    ["vanished", "not-missed"],
+  ]);
+});
+
+test("a stall with which a node left is not said to have been without one", () => {
+  const n1 = merged(stall(100, 166), [[166, "node-left", { nodeName: "n2" }]]);
+  const [incident] = incidentsOf(
+    { n1, n2: [[125, "corosync-lost", ended]] },
+    totemOf(30, "udpu"),
+  );
+  assert.equal(incident?.faults[0].doubt, "overtaken");
+});
+
+test("a quorum device that registers has not been configured anew", () => {
+  const n1: Lines = [
+    [100, "expected-votes-changed", { from: 2, to: 3 }],
+    [101, "qdevice-vote-gained"],
+  ];
+  assert.deepEqual(faultsOf({ n1, n2: n1 }), []);
+});
+
+test("what is not over comes before an earlier loss of quorum", () => {
+  const seen = merged(left, before(950, absence(900, "n3", "up")));
+  const n3 = merged(cutOff(100, "n1", "n2"), [[900, "corosync-lost", ended]]);
+  const main = mainIncident(incidentsOf({ n1: seen, n2: seen, n3 }), {
+    sinceMs: 0,
+    nodes: [],
+  });
+  assert.equal(main?.faults[0].cause, "stopped");
+});

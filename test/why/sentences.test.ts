@@ -1,0 +1,165 @@
+// Each sentence once. The other tests compare codes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Cause, causes } from "../../src/api/incidents.ts";
+import { createFault, type Fault } from "../../src/why/fault.ts";
+import { headline } from "../../src/why/headline.ts";
+import type { Impact, Incident } from "../../src/why/incidents.ts";
+import type { Outage } from "../../src/why/observations.ts";
+import { explainFault } from "../../src/why/text.ts";
+import { shortName } from "./journals.ts";
+
+const period = { nodes: [3], startMs: 0, endMs: 1 };
+const message = (cause: Cause, more: Partial<Fault> = {}) =>
+  explainFault(
+    { ...createFault(cause, [period]), links: [1], ...more },
+    shortName,
+  ).message;
+
+/** What each must say, and the possibilities that it must leave open. */
+const sentences: Readonly<Record<Cause, RegExp>> = {
+  "shut-down": /^n3 was shut down or rebooted cleanly/,
+  stopped: /^corosync on n3 was stopped cleanly/,
+  crashed: /^corosync on n3 crashed or was killed/,
+  ended: /^corosync on n3 exited: either .*stopped, or .*crashed/,
+  hung: /^corosync on n3 hung while the host kept running/,
+  paused: /^n3 got no CPU time: .*virtual machine.*overloaded.*disk/,
+  reset: /^n3 went down without a clean shutdown: power.*crash.*fencing/,
+  "power-failure": /at the same time .*probably a power failure/,
+  "seems-stopped": /^n3 left as if corosync had been stopped/,
+  "seems-hung":
+    /^n3 left although the links were up: .*stopped.*hangs.*packets/,
+  vanished: /^Contact with n3 was lost: network.*power.*crash.*pause/,
+  removed: /^n3 left, and expected votes fell.*removed.*allow_downscale/,
+  alone: /^n3 lost contact with all other nodes\. Either/,
+  isolated: /^n3 was cut off from the ring network/,
+  split: /^The ring network split: n3/,
+  apart: /could not reach each other.*unknown on which side/,
+  path: /^The network path between n3.* was broken/,
+  "packet-loss": /links stayed up: packet loss.*MTU.*overload/,
+  interrupted:
+    /of n3 was interrupted without any node leaving: .*network.*host/,
+  stalled:
+    /^The token stopped circulating without any node leaving: .*network.*host/,
+  link: /^n3 lost link 1; no node left/,
+  qdevice: /^The quorum device stopped voting for n3/,
+  expected: /^Expected votes were changed on n3/,
+  quorum: /^n3 lost quorum for an unknown reason/,
+};
+
+test("each cause says what is known, and what is not", () => {
+  for (const cause of causes) assert.match(message(cause), sentences[cause]);
+});
+
+test("a doubt is said", () => {
+  for (const [cause, doubt, expected] of [
+    [
+      "vanished",
+      "not-noticed",
+      /^n3 was dropped, but recorded nothing\. The journals contradict/,
+    ],
+    [
+      "vanished",
+      "not-missed",
+      /^n3 recorded an outage, but was not dropped\. The journals contradict/,
+    ],
+    ["vanished", "stood-still", /stood still for a part of that time/],
+    ["vanished", "found-late", /^n3 was found missing/],
+    [
+      "isolated",
+      "found-late",
+      /^corosync ran on n3, but did not reach .*network.*authkey/,
+    ],
+    ["stalled", "overtaken", /^The token stopped circulating: /],
+  ] as const)
+    assert.match(message(cause, { doubt }), expected);
+});
+
+test("a later boot says no more than is known about it", () => {
+  const after = (cause: Cause, kind: Outage["kind"]) =>
+    message(cause, { boots: [{ ...period, node: 3, kind }] });
+  assert.match(
+    after("isolated", "reset"),
+    /Then n3 was reset: probably fenced/,
+  );
+  assert.match(
+    after("vanished", "reset"),
+    /Later n3 booted without having been shut down\.$/,
+  );
+  assert.match(
+    after("isolated", "shut-down"),
+    /Then n3 was shut down cleanly\.$/,
+  );
+  assert.match(after("isolated", "rebooted"), /Later n3 booted\.$/);
+});
+
+test("retransmits over multicast are not blamed on congestion alone", () => {
+  const degradation = {
+    ...period,
+    by: 3,
+    signs: ["retransmits"],
+    retransmits: 99,
+    links: [],
+    isMulticast: true,
+  } as const;
+  assert.match(
+    message("packet-loss", { degradations: [degradation] }),
+    /multicast that is not forwarded/,
+  );
+});
+
+test("a headline gives a true duration, or none", () => {
+  const said = (impact: Impact, more: Partial<Incident> = {}) =>
+    headline(
+      {
+        startMs: 0,
+        endMs: 1,
+        faults: [createFault("isolated", [period])],
+        impact,
+        quorumLost: [3],
+        lostMs: 9000,
+        isKept: false,
+        blockedMs: 0,
+        ...more,
+      },
+      shortName,
+    );
+  const lost = {
+    kind: "quorum-lost",
+    isEverywhere: false,
+    wasNoneLeft: false,
+    isEndObserved: true,
+  } as const;
+  assert.equal(said(lost, { lostMs: 0 }), "n3 lost quorum");
+  assert.equal(
+    said({ ...lost, isEndObserved: false, wasNoneLeft: true }),
+    "n3 lost quorum for up to 9 s, so no node had it",
+  );
+  assert.equal(
+    said(
+      { ...lost, isEverywhere: true },
+      { quorumLost: [1, 3], blockedMs: 7000 },
+    ),
+    "All nodes lost quorum for up to 9 s; the cluster was also blocked for 7 s",
+  );
+  assert.match(
+    said({ kind: "split-brain", nodes: [1, 3], lengthMs: 5, reset: [3] }),
+    /had quorum until the reset of n3$/,
+  );
+  assert.match(
+    said({ kind: "all-down", isOngoing: false }),
+    /^All nodes were down/,
+  );
+  assert.equal(
+    said({ kind: "quorum-kept" }, { endMs: Infinity }),
+    "Quorum was kept (not everything is back yet)",
+  );
+  assert.match(
+    said({ kind: "unknown", down: [3] }),
+    /^corosync was down on n3; .* unknown$/,
+  );
+  assert.equal(
+    said({ kind: "unknown", down: [] }),
+    "No node recorded a loss of quorum",
+  );
+});
