@@ -3,4 +3,4 @@ import { test } from "node:test";
 import { assertHistories, assertRules } from "./property.ts";
 
 test("in any history nobody is left untold, no all-clear is false, everything ends, and planned work is silent", () =>
-  assertHistories(assertRules, 60));
+  assertHistories(assertRules, 40));

@@ -398,6 +398,30 @@ test("the text is current when it is sent, and does not list nodes that are back
   assert.doesNotMatch(text(), /node[23]/);
 });
 
+test("an alert links to the runbook that its node serves", async () => {
+  using node = await Simulation.start();
+  await node.setMembers(ALONE);
+  assert.equal(
+    node.alertmanager.pages[0]?.annotations["local_runbook_url"],
+    "http://node1:10064/runbooks/CorosyncQuorumLost",
+  );
+});
+
+test("a start without quorum is left to Prometheus' rule, and is no missed loss, even across a restart of the exporter", async () => {
+  using node = await Simulation.start();
+  await node.stopCorosync();
+  await node.setMembers(ALONE);
+  await node.startCorosync();
+  await node.pass(3 * MINUTE);
+  node.killExporter();
+  await node.startExporter();
+  await node.pass(3 * MINUTE);
+  await node.setMembers(ALL);
+  await node.pass(MINUTE);
+  assert.equal(node.alertmanager.outcome(), "0 pages, ended");
+  assert.equal(node.pager.missed(), 0);
+});
+
 test("a cluster without a name is called like its first node, or by an external label", async () => {
   using nameless = await Simulation.start({ clusterName: "" });
   await nameless.setMembers(ALONE);

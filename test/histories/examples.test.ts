@@ -1,0 +1,142 @@
+// Histories that a short random run may not contain, and the proof that the judge objects to wrong notifications.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { FaultKind, History } from "./history.ts";
+import { judge, type Violation } from "./judge.ts";
+import { play } from "./play.ts";
+import { assertRules } from "./property.ts";
+import type { Word } from "./recording.ts";
+
+/** Nodes are counted from 1, and times are in seconds. */
+type Row = readonly [
+  kind: FaultKind,
+  targets: readonly number[],
+  from: number,
+  until: number,
+];
+
+const RECEIVERS = [1, 2];
+
+function historyOf(nodes: number, ...rows: readonly Row[]): History {
+  const faults = rows.map(([kind, targets, from, until], index) => ({
+    kind,
+    targets: targets.map((each) => each - 1),
+    afterSeconds: from - (rows[index - 1]?.[2] ?? 0),
+    forSeconds: until - from,
+    pausesSeconds: [],
+  }));
+  return { nodes, mode: "majority", faults };
+}
+
+const flapping = historyOf(
+  3,
+  ...[1, 2, 3, 4, 5, 6].map((n): Row => ["cut", [3], n * 100, n * 100 + 20]),
+);
+
+const examples: Readonly<Record<string, History>> = {
+  "a node that boots without quorum pages, and its reset does not resolve meanwhile":
+    historyOf(3, ["reset", [1], 10, 20], ["reset", [2, 3], 10, 4_000]),
+  "a fenced node that returns cut off sends the page that it could not send before":
+    historyOf(
+      3,
+      ["refuses", RECEIVERS, 5, 60],
+      ["cut", [3], 10, 400],
+      ["reset", [3], 30, 90],
+    ),
+  "a corosync that crashes or hangs on all nodes pages": historyOf(
+    3,
+    ["crash corosync", [1, 2], 10, 300],
+    ["freeze corosync", [3], 10, 300],
+  ),
+  "a rejected page is sent again": historyOf(
+    3,
+    ["answers 404", RECEIVERS, 5, 30],
+    ["cut", [3], 10, 300],
+  ),
+  "nothing resolves while the token is lost": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["cut", [3], 59, 90],
+  ),
+  "an end that could not be delivered waits while the node is broken again":
+    historyOf(
+      3,
+      ["cut", [3], 10, 30],
+      ["refuses", RECEIVERS, 40, 130],
+      ["crash corosync", [3], 110, 200],
+    ),
+  "a node that stays behind takes over the page": historyOf(
+    7,
+    ["split", [5, 6], 10, 60],
+    ["split", [7], 10, 400],
+  ),
+  "a node that flaps slowly is at most three incidents": flapping,
+  "an alert resolves if the clock is corrected just after quorum is back":
+    historyOf(
+      3,
+      ["cut", [3], 10, 60],
+      ["reset", [3], 30, 60],
+      ["clock ahead", [3], 40, 66],
+    ),
+  "an alert resolves if the clock is corrected after its end was sent":
+    historyOf(3, ["clock ahead", [3], 5, 200], ["cut", [3], 10, 60]),
+  "a clock step and a restart of the exporter do not shorten the time for a reboot":
+    historyOf(
+      3,
+      ["reboot", [1], 5, 230],
+      ["clock ahead", [2], 20, 250],
+      ["stop exporter", [2], 80, 100],
+    ),
+  "an outdated journal does not pass off a new loss as reported": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["disk full", [3], 25, 500],
+    ["kill exporter", [3], 120, 150],
+    ["cut", [3], 130, 400],
+  ),
+  "an outdated journal keeps an end that is still to be sent": historyOf(
+    3,
+    ["cut", [3], 10, 30],
+    ["refuses", RECEIVERS, 40, 200],
+    ["disk full", [3], 120, 300],
+    ["kill exporter", [3], 150, 160],
+  ),
+};
+
+for (const [title, history] of Object.entries(examples))
+  test(title, () => assertRules(history));
+
+const longCut = historyOf(3, ["cut", [3], 100, 400]);
+const forgeries: Readonly<
+  Record<Violation["rule"], readonly [History, (word: Word) => readonly Word[]]>
+> = {
+  "nobody is left untold": [
+    longCut,
+    (word) => [{ ...word, isCritical: false }],
+  ],
+  "no false all-clear": [longCut, (word) => [word, { ...word, isOpen: false }]],
+  "what comes back stays one incident": [flapping, (word) => [word, word]],
+  "everything ends": [longCut, (word) => (word.isOpen ? [word] : [])],
+  "the next loss pages again": [
+    longCut,
+    (word) => (word.ms < 500_000 ? [word] : []),
+  ],
+  "planned work is silent": [
+    historyOf(3, ["reboot", [3], 10, 700]),
+    (word) => [{ ...word, ms: word.ms - 60_000 }],
+  ],
+};
+
+for (const [rule, [history, forge]] of Object.entries(forgeries)) {
+  test(`the judge notices a breach of "${rule}"`, async () => {
+    const recording = await play(history);
+    const receivers = recording.receivers.map((told) => ({
+      ...told,
+      words: told.words.flatMap(forge),
+    }));
+    assert.deepEqual(judge(recording), []);
+    assert.ok(
+      judge({ ...recording, receivers }).some((each) => each.rule === rule),
+    );
+  });
+}
