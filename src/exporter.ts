@@ -1,4 +1,5 @@
 // Connects the parts: corosync's events update the store; pager, journal and log subscribe to its changes.
+import type { StatusDocument } from "./api/status.ts";
 import type { Config } from "./config/config.ts";
 import { watchCorosync } from "./corosync/watch.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
@@ -10,6 +11,7 @@ import { parseSavedState, savedParts } from "./journal/saved-state.ts";
 import { type Log, logChange } from "./log.ts";
 import { createMetrics } from "./metrics/metrics.ts";
 import { createClient } from "./net/client.ts";
+import type { AskPeer } from "./notify/messenger.ts";
 import { createPager } from "./notify/pager.ts";
 import type { SavedPager } from "./notify/saved.ts";
 import type { Instant } from "./instant.ts";
@@ -45,6 +47,8 @@ export interface ExporterDeps {
   readonly now: () => Instant;
   /** The source of corosync's events. The demo plays a recording instead. */
   readonly watchCorosync?: typeof watchCorosync;
+  /** Default: over the network. The peers of a recording do not exist. */
+  readonly askPeer?: AskPeer;
 }
 
 export interface RunningExporter {
@@ -61,6 +65,10 @@ export async function startExporter(
 ): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
+  // Only where it is needed, because it takes memory.
+  const peers = config.notifiers?.length
+    ? await import("./peers/reports.ts")
+    : undefined;
   const store = createStore(
     initialState(now(), { freshForMs, bootId: deps.bootId }),
   );
@@ -73,6 +81,7 @@ export async function startExporter(
     createClient,
     generatorUrl: () => linkTo(config, deps.hostname, server?.isTls()),
     onChange: saveNow,
+    askPeer: deps.askPeer ?? peers?.peerReports({ status, log }),
   });
   const metrics = createMetrics({
     ...store,
@@ -116,21 +125,8 @@ export async function startExporter(
       corosync.pump();
       return metrics.render();
     },
-    status: () =>
-      statusDocument(
-        {
-          version: build.version,
-          hostname: deps.hostname,
-          state: store.state(),
-          isRestored: store.isRestored(),
-          history: journal.history(),
-          alertmanagers: pager.alertmanagers(),
-          receivers: pager.receivers(),
-          listeners: server?.listeners() ?? [],
-          problems: [...(server?.problems() ?? []), ...journal.problems()],
-        },
-        now(),
-      ),
+    status,
+    reports: pager.reports,
     isReady: () => store.state().polledAt !== undefined,
     state: store.state,
     history: journal.events,
@@ -147,6 +143,22 @@ export async function startExporter(
     },
   );
 
+  function status(): StatusDocument {
+    return statusDocument(
+      {
+        version: build.version,
+        hostname: deps.hostname,
+        state: store.state(),
+        isRestored: store.isRestored(),
+        history: journal.history(),
+        alertmanagers: pager.alertmanagers(),
+        receivers: pager.receivers(),
+        listeners: server?.listeners() ?? [],
+        problems: [...(server?.problems() ?? []), ...journal.problems()],
+      },
+      now(),
+    );
+  }
   function saved(): Saved {
     return {
       state: save(store.state(), now(), isStopping),

@@ -1,5 +1,6 @@
 // The routes of the exporter.
 import type { Express } from "express";
+import type { Report } from "../api/messages.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
 import { listChanges, streamChanges } from "./changes.ts";
 import { addPages, type PageDeps } from "./pages.ts";
@@ -9,6 +10,8 @@ export interface RouteDeps extends PageDeps {
   /** In Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
+  /** Part of the status, from which a peer also learns that it has reached the right node. */
+  readonly reports?: () => readonly Report[];
 }
 
 export function addRoutes(
@@ -27,7 +30,7 @@ export function addRoutes(
     response.set("Content-Type", METRICS_TYPE).end(metrics);
   });
   app.get("/api/v1/status", (_request, response) => {
-    response.json(deps.status());
+    response.json({ ...deps.status(), messages: deps.reports?.() });
   });
   app.get("/api/v1/events", listChanges(deps));
   app.get("/api/v1/events/stream", streamChanges(deps, web));

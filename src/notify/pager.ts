@@ -4,9 +4,13 @@ import type { Labels } from "../alerting/alert.ts";
 import { markAccepted, noAlerts, updatePaging } from "../alerting/paging.ts";
 import { savePaging } from "../alerting/saved.ts";
 import { nodeLabels, testText } from "../alerting/text.ts";
+import type { Report } from "../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../api/status.ts";
 import type { TestResult } from "../api/test-alert.ts";
 import type { ReceiversConfig } from "../config/alertmanager-config.ts";
+import type { SavedMessages } from "../messages/saved.ts";
+import { viewOf } from "../messages/view.ts";
+import { followWarnings, noWarnings } from "../messages/warnings.ts";
 import type { Change, RecordedChange } from "../quorum/change.ts";
 import { current } from "../quorum/current.ts";
 import type { Severity } from "../health/finding.ts";
@@ -14,12 +18,14 @@ import type { State } from "../quorum/state.ts";
 import { errorText } from "../text.ts";
 import { startAlertmanager } from "./alertmanager.ts";
 import { startHeartbeat } from "./heartbeat.ts";
+import { type MessengerDeps, startMessenger } from "./messenger.ts";
 import { emptyOutbox } from "./outbox.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
 import { startWebhook } from "./webhook.ts";
 
-export interface PagerDeps extends ReceiverDeps {
+export interface PagerDeps
+  extends ReceiverDeps, Pick<MessengerDeps, "askPeer"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
 }
@@ -35,11 +41,13 @@ export interface Pager {
     history: readonly RecordedChange[],
   ) => void;
   /** The state for the journal, as plain JSON. */
-  readonly saved: () => SavedPager;
+  readonly saved: () => SavedPager & SavedMessages;
   /** Call before the first `update`, with whatever the journal holds. */
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
-  /** Alertmanagers, webhooks and heartbeats. */
+  /** For peers: what each `--notify.url` has been told. */
+  readonly reports: () => readonly Report[];
+  /** Of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
@@ -57,6 +65,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   const { externalLabels } = config;
   const { now, onChange } = deps;
   let paging = noAlerts;
+  let warnings = noWarnings;
   let latestState: State | undefined;
 
   // The configuration file overrides a flag with the same URL, because it can have a password.
@@ -69,7 +78,28 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   const heartbeats = config.heartbeats.map((each) =>
     startHeartbeat(each, { ...deps, quorum }),
   );
-  const receivers = [...alertmanagers, ...webhooks, ...heartbeats];
+  const messengers = (config.notifiers ?? []).map((each) =>
+    startMessenger(each, deps),
+  );
+  const receivers = [
+    ...alertmanagers,
+    ...webhooks,
+    ...messengers,
+    ...heartbeats,
+  ];
+
+  function updateMessengers(changes: readonly Change[], state: State): void {
+    const view = viewOf({
+      alerts: paging.alerts,
+      changes,
+      state,
+      quorum: quorum(),
+      externalLabels,
+    });
+    if (view === undefined) return;
+    warnings = followWarnings(warnings, state, view.quorum, now());
+    for (const each of messengers) each.update(view, warnings.present);
+  }
 
   function onAccepted(key: string, labels: Labels): void {
     const before = paging;
@@ -112,6 +142,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
       const hasChanged = updated.paging.alerts !== paging.alerts;
       paging = updated.paging;
       for (const each of webhooks) each.update(paging.alerts, updated.resolved);
+      if (messengers.length > 0) updateMessengers(changes, state);
       if (!hasChanged) return;
       for (const each of alertmanagers) each.update(paging.alerts);
       onChange();
@@ -121,13 +152,20 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
       webhooks: Object.fromEntries(
         webhooks.map(({ id, saved }) => [id, saved()]),
       ),
+      ...(messengers.length > 0 && {
+        messages: Object.fromEntries(
+          messengers.map(({ id, saved }) => [id(), saved()]),
+        ),
+      }),
     }),
     restore(saved, options) {
       const restored = restorePager(saved, options, now());
       paging = restored.paging;
       for (const each of webhooks)
         each.restore(restored.outboxes.get(each.id) ?? emptyOutbox);
+      for (const each of messengers) each.restore(saved);
     },
+    reports: () => messengers.map((each) => each.report()),
     alertmanagers: () => alertmanagers.map((each) => each.details()),
     receivers: () => receivers.map((each) => each.status()),
     missed: () => paging.missed,

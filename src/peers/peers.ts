@@ -28,13 +28,20 @@ export type NodeAnswer = NamedNode &
       }
   );
 
+/** The exporter whose peers are wanted. It has no target if it is this process. */
+export type Asker = Pick<FirstExporter, "status" | "isLocal" | "access"> &
+  Partial<Pick<FirstExporter, "target">>;
+
 /** Asks all nodes of corosync's node list concurrently. Never rejects. */
 export async function askNodes(
   first: FirstExporter,
 ): Promise<readonly NodeAnswer[]> {
   const answers = await Promise.all(
     namedNodes(first.status).map(async (node): Promise<NodeAnswer> => {
-      const { value: exporter, failure } = await reachNode(first, node);
+      const { value: exporter, failure } =
+        node.nodeId === ownNodeId(first.status)
+          ? { value: first }
+          : await reachPeer(first, node);
       return failure
         ? { ...node, exporter: null, status: null, failure }
         : { ...node, exporter, status: exporter.status, failure: null };
@@ -48,11 +55,10 @@ export async function askNodes(
 }
 
 /** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
-async function reachNode(
-  first: FirstExporter,
+export async function reachPeer(
+  first: Asker,
   node: NamedNode,
 ): Promise<Answer<Exporter>> {
-  if (node.nodeId === ownNodeId(first.status)) return { value: first };
   const peers = addressesOf(first, node);
   const tryAt = (base: Address) =>
     peers.map((peer) => reachAddress(first, node, base, peer));
@@ -78,7 +84,7 @@ async function reachNode(
 
 /** Those under `peers` in the client file, or else its ring addresses and its name. */
 function addressesOf(
-  { access, status }: FirstExporter,
+  { access, status }: Asker,
   node: NamedNode,
 ): readonly PeerAddress[] {
   const nodes = namedNodes(status);
@@ -97,12 +103,8 @@ function addressesOf(
 }
 
 /** Peers are probably set up like the first exporter, or else still use the default port. The most likely comes first. */
-function baseAddresses({
-  isLocal,
-  target,
-  status,
-}: FirstExporter): readonly Address[] {
-  const reached = target.kind === "port" ? target.address : LOCALHOST;
+function baseAddresses({ isLocal, target, status }: Asker): readonly Address[] {
+  const reached = target?.kind === "port" ? target.address : LOCALHOST;
   if (!isLocal) return [reached];
   const isLoopback = ({ host }: StatusListener) =>
     /^(?:127\.[\d.]+|::1)$/.test(host ?? "");
@@ -117,7 +119,7 @@ function baseAddresses({
 }
 
 async function reachAddress(
-  first: FirstExporter,
+  first: Asker,
   node: NamedNode,
   base: Address,
   peer: PeerAddress,

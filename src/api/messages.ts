@@ -1,0 +1,83 @@
+// What an exporter tells its peers about the messages of `--notify.url`. The journal keeps it in the same form.
+import * as v from "valibot";
+import { count, described, type Parsed } from "./schema.ts";
+
+/** Several times the nodes of the largest cluster. */
+export const MAX_SUBJECTS = 256;
+
+/** Each is sent independently of the others. */
+export const topics = ["outage", "fault", "all-clear", "warning"] as const;
+export type Topic = (typeof topics)[number];
+
+/** If nodes saw the same problem differently, the earlier kind describes it. */
+export const problemKinds = [
+  "vanished",
+  "absent",
+  "no-quorum",
+  "not-answering",
+  "reset",
+  "stuck",
+  "qdevice",
+] as const;
+export type ProblemKind = (typeof problemKinds)[number];
+
+const shortText = v.pipe(v.string(), v.maxLength(512));
+
+/** In memory, it is on the monotonic clock instead. */
+const time = described(
+  "Relative to this answer, so that clocks need not agree.",
+  v.pipe(v.number(), v.minValue(-1e13), v.maxValue(0)),
+);
+
+const problemSchema = v.object({
+  subject: described("`node/ID`, `membership` or `qdevice`.", shortText),
+  name: shortText,
+  kind: v.picklist(problemKinds),
+  phase: v.picklist(["firing", "unclear", "recovering", "over"]),
+  phaseSinceMs: time,
+  lastSeenMs: time,
+  /** When it last began. null once it has recovered. */
+  beganMs: v.nullable(time),
+  count: described("How often it began.", count),
+  lastedMs: described(
+    "In total, until it last recovered. null if that was not observed.",
+    v.nullable(v.pipe(v.number(), v.minValue(0))),
+  ),
+  wasReset: v.boolean(),
+  wasAnnounced: v.boolean(),
+});
+
+const sentSchema = v.object({
+  subject: described("That of a problem, or `warning/CODE`.", shortText),
+  topic: v.picklist(topics),
+  atMs: time,
+  serial: described("The number of the message in its incident.", count),
+});
+
+export const messageLogSchema = v.object({
+  problems: described(
+    "What this node has seen, until an all-clear is delivered.",
+    v.pipe(v.array(problemSchema), v.maxLength(MAX_SUBJECTS)),
+  ),
+  sent: described(
+    "The last message about each subject that any node is known to have delivered.",
+    v.pipe(v.array(sentSchema), v.maxLength(MAX_SUBJECTS)),
+  ),
+});
+
+const reportSchema = v.object({
+  receiver: described("The same on all nodes with the same URL.", v.string()),
+  sending: described(
+    "The topics of the messages that this node is about to send.",
+    v.array(v.string()),
+  ),
+  ...messageLogSchema.entries,
+});
+
+/** One for each receiver. */
+export const reportsSchema = v.array(reportSchema);
+
+export type Problem = Parsed<typeof problemSchema>;
+export type Sent = Parsed<typeof sentSchema>;
+export type MessageLog = Parsed<typeof messageLogSchema>;
+export type Report = Parsed<typeof reportSchema>;
