@@ -15,13 +15,15 @@ export interface Ntfy {
   readonly service: Service;
   /** Of its topic. */
   readonly url: string;
+  /** Resolves when a subscriber gets a message of the highest priority. */
+  readonly nextUrgent: () => Promise<void>;
   /** Oldest first. They survive a restart. */
   readonly messages: () => Promise<readonly StoredMessage[]>;
 }
 
 /** Debian 12 has no package of it. NTFY can name the program, such as conda-forge's build. */
-export async function startNtfy({ hub, hubAddressIn }: Cluster): Promise<Ntfy> {
-  const address = `${hubAddressIn("management")}:2586`;
+export async function startNtfy({ hub, hubAddress }: Cluster): Promise<Ntfy> {
+  const address = `${hubAddress}:2586`;
   const url = `http://${address}/lab`;
   const service = createService(
     hub,
@@ -38,6 +40,13 @@ export async function startNtfy({ hub, hubAddressIn }: Cluster): Promise<Ntfy> {
   return {
     service,
     url,
+    async nextUrgent() {
+      const { body } = await fetch(`${url}/raw?priority=5`);
+      // Empty lines keep the connection alive.
+      for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? [])
+        if (text.trim() !== "") return;
+      throw new Error("ntfy has ended the subscription");
+    },
     async messages() {
       const text = await (await fetch(`${url}/json?poll=1`)).text();
       const lines = text.split("\n").filter(Boolean);

@@ -4,13 +4,15 @@ import { toJsonSchemaDefs } from "@valibot/to-json-schema";
 import * as v from "valibot";
 import { parseDocument } from "yaml";
 import { eventSchemas } from "../src/api/events.ts";
+import { reportsSchema } from "../src/api/messages.ts";
+import { described } from "../src/api/schema.ts";
 import { quorumSchema, statusSchema } from "../src/api/status.ts";
 import { changeKinds } from "../src/quorum/change.ts";
 
 export function openapiDocument(): string {
   const schemas = toJsonSchemaDefs(
     {
-      Status: statusSchema,
+      Status: v.looseObject({ ...statusSchema.entries, messages: v.optional(described("For the other exporters: what each `--notify.url` has been told.", reportsSchema)) }),
       Quorum: quorumSchema,
       Kind: v.picklist(changeKinds),
       Event: v.union(Object.values(eventSchemas)),

@@ -120,7 +120,7 @@ function allClear(situation: Situation): DueMessage | undefined {
     !lasting.some((problem) => problem.subject === subject);
   // A node that still counts on the announcement would be silent about the next failure.
   const isEarly = known.some(({ phase }) => phase === "recovering");
-  if (isEarly || !log.problems.some(isOver)) return undefined;
+  if (isEarly || !view.isSteady || !log.problems.some(isOver)) return undefined;
   const over = known.filter(isOver);
   return {
     text: allClearText(over, lasting, view),

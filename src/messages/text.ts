@@ -8,7 +8,7 @@ import { type Group, groupBy } from "../groups.ts";
 import { type Finding, findingText } from "../health/finding.ts";
 import { meaningOf } from "../health/table.ts";
 import { hasFlag } from "../quorum/flags.ts";
-import { durationText, listText, printable } from "../text.ts";
+import { durationText, listNames, listText, printable } from "../text.ts";
 import type { View } from "./view.ts";
 
 export interface Text {
@@ -66,7 +66,7 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
   qdevice: {
     now: { one: "is not voting" },
     past: { one: "did not vote" },
-    again: { one: "no longer needs attention" },
+    again: { one: "votes again" },
   },
 };
 
@@ -78,16 +78,19 @@ export function problemText(
 ): Text {
   const { kind, phase } = first;
   const problems = perSubject(alike);
+  const isShortened = problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
+  const affected = isShortened ? [`Affected: ${listNames(problems)}.`] : [];
   if (phase !== "firing") {
     const failing = { one: "keeps failing", many: "keep failing" };
     const title = headline(problems, failing, view);
-    return textOf(view, title, [...history(problems, view), WHY]);
+    return textOf(view, title, [...affected, ...history(problems, view), WHY]);
   }
   const title =
     kind === "no-quorum" && isEveryNode(problems, view)
       ? "no node has quorum"
       : headline(problems, wordings[kind].now, view);
   return textOf(view, title, [
+    ...affected,
     details(first, problems, view).join(" "),
     kind === "qdevice" ? DOCTOR : WHY,
   ]);
@@ -216,8 +219,7 @@ function history(problems: readonly Problem[], view: View): readonly string[] {
       ...(wasReset && kind !== "reset" ? [conjugate(RESET, group)] : []),
       ...(isRemoved(first, view) ? ["left the configuration"] : []),
     ];
-    const names = listText(group.map(({ name }) => name));
-    const sentence = `${names} ${listText(clauses)}.`;
+    const sentence = `${listNames(group)} ${listText(clauses)}.`;
     return isNode(first)
       ? sentence
       : sentence.charAt(0).toUpperCase() + sentence.slice(1);
@@ -297,7 +299,8 @@ function isNode({ kind }: Problem): boolean {
   return kind !== "stuck" && kind !== "qdevice";
 }
 
-function isRemoved(problem: Problem, { nodes }: View): boolean {
+function isRemoved(problem: Problem, { nodes, quorum }: View): boolean {
+  if (problem.kind === "qdevice") return quorum?.qdevice.isRegistered === false;
   return (
     isNode(problem) && !nodes.some(({ subject }) => subject === problem.subject)
   );

@@ -6,6 +6,7 @@ import {
   isOpen,
   type Labels,
 } from "../alerting/alert.ts";
+import type { Outage } from "../alerting/outage.ts";
 import { nodeLabels } from "../alerting/text.ts";
 import type { Problem, ProblemKind } from "../api/messages.ts";
 import { outages } from "../health/outages.ts";
@@ -16,6 +17,7 @@ import type { State } from "../quorum/state.ts";
 
 export interface Sources {
   readonly alerts: readonly Alert[];
+  readonly outage: Outage;
   /** Since the previous view. */
   readonly changes: readonly Change[];
   readonly state: State;
@@ -32,6 +34,8 @@ export interface View {
   readonly quorum: Current | undefined;
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
+  /** Whether there is not even a first sign of the next failure. */
+  readonly isSteady: boolean;
   readonly sightings: readonly Sighting[];
 }
 
@@ -70,6 +74,7 @@ export function viewOf(sources: Sources): View | undefined {
     nodes: listed.map(({ nodeId }) => nodeOf(nodeId)),
     quorum,
     isWorking: quorum !== undefined && outages(quorum).length === 0,
+    isSteady: sources.outage.condition === "gone",
   };
   const sightings = alerts
     .filter(isOpen)
@@ -130,7 +135,7 @@ function sightingsOf(
 function outageOf(
   alert: Alert,
   { self, nodes, quorum }: Surroundings,
-  { state }: Sources,
+  { state, outage }: Sources,
 ): readonly Sighting[] {
   if (quorum === undefined) return firing(alert, "not-answering", [self]);
   if (!quorum.quorate) {
@@ -139,7 +144,8 @@ function outageOf(
       state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
     return firing(alert, "no-quorum", partition);
   }
-  return quorum.blockedSince ? firing(alert, "stuck", [MEMBERSHIP]) : [];
+  const isStuck = quorum.blockedSince !== undefined || outage.isLasting;
+  return isStuck ? firing(alert, "stuck", [MEMBERSHIP]) : [];
 }
 
 function firing(
