@@ -11,6 +11,8 @@ const WAIT_IN_LINE_MS = 500;
 const ANSWER_MS = 3_000;
 /** The other side of a partition may never answer, and a node without quorum may be fenced in seconds. */
 const URGENT_ANSWER_MS = 1_000;
+/** One dead exporter must not delay the message. Those further back can afford to wait for a slow answer. */
+const URGENT_POSITIONS = 2;
 const ASK_AGAIN_MS = 200;
 const GIVE_WAY_MS = 1_000;
 /** The route to the receiver may be dead on this node only. */
@@ -46,13 +48,15 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     const position = peers.filter((peer) => isAhead(peer, view)).length;
     const delayMs =
       (topic === "outage" ? 0 : GROUP_WAIT_MS) + position * WAIT_IN_LINE_MS;
+    const isUrgent = topic === "outage" && position < URGENT_POSITIONS;
+    const timeoutMs = isUrgent ? URGENT_ANSWER_MS : ANSWER_MS;
     await sleep(delayMs);
 
     const deadlineMs = nowMs() + LONGEST_WAIT_MS;
     let rivals: readonly ViewedNode[] = peers;
     while (isDue(topic) && nowMs() < deadlineMs) {
       claims.set(topic, Infinity);
-      rivals = await whoIsSending(topic, rivals, view);
+      rivals = await whoIsSending(topic, rivals, timeoutMs);
       if (rivals.length === 0) return;
       const mustGiveWay = rivals.some(({ nodeId }) => nodeId < self.nodeId);
       if (mustGiveWay) {
@@ -66,14 +70,10 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
   async function whoIsSending(
     topic: Topic,
     peers: readonly ViewedNode[],
-    view: View,
+    timeoutMs: number,
   ): Promise<readonly ViewedNode[]> {
     const answers = await Promise.all(
-      peers.map((peer) => {
-        const isUrgent = topic === "outage" && !isAhead(peer, view);
-        const timeoutMs = isUrgent ? URGENT_ANSWER_MS : ANSWER_MS;
-        return Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
-      }),
+peers.map(({ nodeId }) => Promise.race([ask(nodeId), sleep(timeoutMs)])),
     );
     return peers.filter((_, index) => answers[index]?.includes(topic));
   }
