@@ -12,7 +12,15 @@ import { changeKinds } from "../src/quorum/change.ts";
 export function openapiDocument(): string {
   const schemas = toJsonSchemaDefs(
     {
-      Status: v.looseObject({ ...statusSchema.entries, messages: v.optional(described("For the other exporters: what each `--notify.url` has been told.", reportsSchema)) }),
+      Status: v.looseObject({
+        ...statusSchema.entries,
+        messages: v.optional(
+          described(
+            "For the other exporters: what each `--notify.url` has been told.",
+            reportsSchema,
+          ),
+        ),
+      }),
       Quorum: quorumSchema,
       Kind: v.picklist(changeKinds),
       Event: v.union(Object.values(eventSchemas)),

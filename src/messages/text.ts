@@ -78,7 +78,8 @@ export function problemText(
 ): Text {
   const { kind, phase } = first;
   const problems = perSubject(alike);
-  const isShortened = problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
+  const isShortened =
+    problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
   const affected = isShortened ? [`Affected: ${listNames(problems)}.`] : [];
   if (phase !== "firing") {
     const failing = { one: "keeps failing", many: "keep failing" };

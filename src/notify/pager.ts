@@ -91,7 +91,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   function updateMessengers(changes: readonly Change[], state: State): void {
     const view = viewOf({
       alerts: paging.alerts,
-outage: paging.outage,
+      outage: paging.outage,
       changes,
       state,
       quorum: quorum(),

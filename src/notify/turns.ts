@@ -73,7 +73,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     timeoutMs: number,
   ): Promise<readonly ViewedNode[]> {
     const answers = await Promise.all(
-peers.map(({ nodeId }) => Promise.race([ask(nodeId), sleep(timeoutMs)])),
+      peers.map(({ nodeId }) => Promise.race([ask(nodeId), sleep(timeoutMs)])),
     );
     return peers.filter((_, index) => answers[index]?.includes(topic));
   }

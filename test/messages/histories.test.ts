@@ -16,6 +16,10 @@ for (const route of routes) {
         ({ ms, sender, title, body }) =>
           `${ms / 1_000} s from node${sender}: ${title} ${JSON.stringify(body)}`,
       );
-      assert.fail([...violations, ...messages, describeRecording(played.recording)].join("\n"));
+      assert.fail(
+        [...violations, ...messages, describeRecording(played.recording)].join(
+          "\n",
+        ),
+      );
     }, 15));
 }

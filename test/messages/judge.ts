@@ -10,8 +10,12 @@ const QDEVICE = "CorosyncQdeviceNotVoting";
 const lossOf = (nodeId: number) => `node${nodeId} CorosyncQuorumLost`;
 const absenceOf = (nodeId: number) => `node${nodeId} CorosyncNodeLost`;
 
-export function judgeMessages({ recording, messages }: Played): readonly string[] {
-  const nodeIds = recording.moments[0]?.nodes.map((_, index) => index + 1) ?? [];
+export function judgeMessages({
+  recording,
+  messages,
+}: Played): readonly string[] {
+  const nodeIds =
+    recording.moments[0]?.nodes.map((_, index) => index + 1) ?? [];
   const words = messages.flatMap((message) => wordsOf(message, nodeIds));
   const receivers = [{ name: PHONE, kind: "webhook", words } as const];
   return [
@@ -23,9 +27,13 @@ export function judgeMessages({ recording, messages }: Played): readonly string[
   ];
 }
 
-function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[] {
+function wordsOf(
+  message: Received,
+  nodeIds: readonly number[],
+): readonly Word[] {
   const { ms, sender, title, body, priority } = message;
-  const isOpen = !/ back$| again$/.test(title) || title.includes("not come back");
+  const isOpen =
+    !/ back$| again$/.test(title) || title.includes("not come back");
   const isCritical = priority === URGENT;
   const word = { ms, sender, isOpen, isCritical, text: title, peers: [] };
   const isAboutAll = /all \d+ nodes|both nodes|no node has/.test(title);
@@ -33,12 +41,16 @@ function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[]
   const text = [
     title,
     ...lines.filter((line) =>
-      isOpen ? line.startsWith("Affected") : !/^(Still missing|Not over)/.test(line),
+      isOpen
+        ? line.startsWith("Affected")
+        : !/^(Still missing|Not over)/.test(line),
     ),
   ].join("\n");
   const isAllOver = !isOpen && !/^(Still missing|Not over)/m.test(body);
   const ofNodes = nodeIds
-    .filter((nodeId) => isAboutAll || isAllOver || text.includes(`node${nodeId}`))
+    .filter(
+      (nodeId) => isAboutAll || isAllOver || text.includes(`node${nodeId}`),
+    )
     .flatMap((nodeId) =>
       [
         ...(isCritical || !isOpen ? [lossOf(nodeId)] : []),
@@ -47,16 +59,24 @@ function wordsOf(message: Received, nodeIds: readonly number[]): readonly Word[]
     );
   return [
     ...ofNodes,
-    ...(isAllOver || text.includes("membership") ? [{ ...word, id: STUCK }] : []),
+    ...(isAllOver || text.includes("membership")
+      ? [{ ...word, id: STUCK }]
+      : []),
     ...(text.includes("quorum device") ? [{ ...word, id: QDEVICE }] : []),
   ];
 }
 
-function untold(recording: Recording, words: readonly Word[], nodeId: number): readonly string[] {
+function untold(
+  recording: Recording,
+  words: readonly Word[],
+  nodeId: number,
+): readonly string[] {
   const isOpenAt = (ms: number, id: string) =>
     words.findLast((word) => word.id === id && word.ms <= ms)?.isOpen === true;
   const worksAt = (ms: number) =>
-    during(recording, ms, ms).some(({ nodes }) => nodes.some(({ corosync }) => corosync === "works"));
+    during(recording, ms, ms).some(({ nodes }) =>
+      nodes.some(({ corosync }) => corosync === "works"),
+    );
   const owed = periods(recording, (moment) => {
     const { corosync, exporter, isUnplugged } = factsOf(moment, nodeId);
     return (
@@ -68,9 +88,11 @@ function untold(recording: Recording, words: readonly Word[], nodeId: number): r
   });
   return owed
     .flatMap(({ fromMs, untilMs }) =>
-      [fromMs + TOLD_WITHIN_MS, ...words.map(({ ms }) => ms), untilMs - 1].filter(
-        (ms) => ms >= fromMs + TOLD_WITHIN_MS && ms < untilMs,
-      ),
+      [
+        fromMs + TOLD_WITHIN_MS,
+        ...words.map(({ ms }) => ms),
+        untilMs - 1,
+      ].filter((ms) => ms >= fromMs + TOLD_WITHIN_MS && ms < untilMs),
     )
     .filter(
       (ms) =>
@@ -79,5 +101,8 @@ function untold(recording: Recording, words: readonly Word[], nodeId: number): r
         !(isOpenAt(ms, absenceOf(nodeId)) && worksAt(ms)),
     )
     .slice(0, 1)
-    .map((ms) => `nobody is left untold: nothing is open about node${nodeId} at ${ms / 1_000} s`);
+    .map(
+      (ms) =>
+        `nobody is left untold: nothing is open about node${nodeId} at ${ms / 1_000} s`,
+    );
 }

@@ -39,7 +39,10 @@ const config = {
   externalLabels: {},
 };
 
-export async function playMessages(history: History, route: Route): Promise<Played> {
+export async function playMessages(
+  history: History,
+  route: Route,
+): Promise<Played> {
   const messages: Received[] = [];
   const setup: Setup = (world) => ({
     receivers: [
@@ -48,7 +51,13 @@ export async function playMessages(history: History, route: Route): Promise<Play
         answer({ headers, body = "" }, sender) {
           const title = String(headers?.["Title"]);
           const priority = Number(headers?.["Priority"]);
-          messages.push({ ms: world.clock.nowMs(), sender, title, body, priority });
+          messages.push({
+            ms: world.clock.nowMs(),
+            sender,
+            title,
+            body,
+            priority,
+          });
           return {};
         },
       },
@@ -64,7 +73,10 @@ export async function playMessages(history: History, route: Route): Promise<Play
           exporter.store.apply(exporter.client("poll", deps.now()));
         setTimeout(poll, POLL_INTERVAL_MS);
       }
-      setTimeout(poll, POLL_INTERVAL_MS - (world.clock.nowMs() % POLL_INTERVAL_MS));
+      setTimeout(
+        poll,
+        POLL_INTERVAL_MS - (world.clock.nowMs() % POLL_INTERVAL_MS),
+      );
       return pager;
     },
   });
@@ -77,7 +89,8 @@ async function ask(
   from: number,
   to: number,
 ): Promise<readonly Report[]> {
-  const travel = () => new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
+  const travel = () =>
+    new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
   await travel();
   const isReached = route === "ring" ? canReach(from, to) : route !== "nowhere";
   const reports = isReached ? exporterOf(to)?.pager.reports() : undefined;
