@@ -68,9 +68,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   let warnings = noWarnings;
   let latestState: State | undefined;
 
-  // The configuration file overrides a flag with the same URL, because it can have a password.
-  const byUrl = new Map(config.alertmanagers.map((each) => [each.url, each]));
-  const alertmanagers = [...byUrl.values()].map((each) =>
+  const alertmanagers = config.alertmanagers.map((each) =>
     startAlertmanager(each, { ...deps, onAccepted }),
   );
   const webhooks = config.webhooks.map((each) => startWebhook(each, deps));

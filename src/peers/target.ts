@@ -104,7 +104,8 @@ async function sendToPort(
   what: TargetRequest,
 ): Promise<TargetResponse> {
   const { address, access } = target;
-  const request = { ...what, ...locate(address, what.path) };
+  // While DNS is down, the names of peers must not be looked up ahead of a receiver's.
+  const request = { ...what, ...locate(address, what.path), givesWay: true };
   if (address.scheme === "https") return sendWithLogin(target, request);
   // Plain HTTP starts without any secret, because the port can turn out to expect TLS.
   const { client } = access.file;

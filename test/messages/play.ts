@@ -1,19 +1,17 @@
 // Sets up a real cluster and a real ntfy for a row, and judges what ntfy has stored.
-import { hashSync } from "bcryptjs";
-import { createAuthority } from "../../lab/certificates.ts";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import {
   type Exporter,
-  type ExporterOptions,
   startExporter,
 } from "../../lab/exporter.ts";
 import { startNtfy } from "../../lab/ntfy.ts";
+import type { StatusDocument } from "../../src/api/status.ts";
 import type { Outcome } from "../incidents/judge.ts";
 import { playSteps } from "../incidents/steps.ts";
 import { buildRelease } from "../packaging/release.ts";
 import type { MessageIncident } from "./rows.ts";
+import { secure, SECURED_FLAG } from "./secure.ts";
 
-const FOLDER = "/etc/votequorum-exporter";
 /** 0.2.0 */
 const RELEASE = "5f84993";
 const URGENT_WITHIN_MS = 2_000;
@@ -50,7 +48,11 @@ export async function playWithNtfy(
   const titles = messages.map(
     ({ priority, title }) => `${priority} ${title}\n`,
   );
-  const delaysMs = lossesMs.map((lossMs) => urgentMs - lossMs);
+  // On a busy host, corosync-quorumtool shows a loss much later than corosync's callback.
+  const response = await exporters.at(-1)?.get("/api/v1/status");
+  const { counters } = (await response?.json()) as StatusDocument;
+  const calledBackMs = Date.parse(counters?.lastQuorumLoss ?? "") || Infinity;
+  const delaysMs = lossesMs.map((lossMs) => urgentMs - Math.min(lossMs, calledBackMs));
   const hasLastBody = lastBody?.test(messages.at(-1)?.message ?? "") ?? true;
   return {
     wrong: [
@@ -78,7 +80,7 @@ async function startVariant(
   const options = isSecured ? await secure(cluster) : {};
   const flags = [
     `--notify.url=ntfy+${url}`,
-    ...(isSecured ? [`--web.config.file=${FOLDER}/web.yml`] : []),
+    ...(isSecured ? [SECURED_FLAG] : []),
   ];
   const exporters: Exporter[] = [];
   for (const node of cluster.nodes) {
@@ -93,20 +95,3 @@ async function startVariant(
   return exporters;
 }
 
-/** Writes the files of docs/web-config.md. */
-export async function secure({ nodes }: Cluster): Promise<ExporterOptions> {
-  const { ca, issue } = await createAuthority();
-  const login = { username: "prometheus", password: "s3cret" };
-  const users = { [login.username]: hashSync(login.password, 10) };
-  for (const node of nodes) {
-    const { cert, key } = await issue(node.name, [
-      `DNS:${node.name}`,
-      `IP:${node.address}`,
-    ]);
-    const web = { tls_server_config: { cert, key }, basic_auth_users: users };
-    const client = { basic_auth: login, tls_config: { ca } };
-    await node.writeFile(`${FOLDER}/web.yml`, JSON.stringify(web));
-    await node.writeFile(`${FOLDER}/client.yml`, JSON.stringify(client));
-  }
-  return { tls: { ca }, login };
-}
