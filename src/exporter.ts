@@ -79,7 +79,8 @@ export async function startExporter(
     log,
     now,
     createClient,
-    generatorUrl: () => config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
+    generatorUrl: () =>
+      config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
     onChange: saveNow,
     askPeer: deps.askPeer ?? peers?.peerReports({ status, log }),
   });

@@ -91,9 +91,11 @@ function covers(sent: Sent | undefined, topic: Announcement): boolean {
 }
 
 function isWorthAnnouncing(
-  { kind, phase, phaseSinceMs, count }: Problem,
-  { log, peerProblems, nowMs }: Situation,
+  { subject, kind, phase, phaseSinceMs, count }: Problem,
+  { view, log, peerProblems, nowMs }: Situation,
 ): boolean {
+  // Nodes without quorum that find each other again are no news.
+  if (kind === "no-quorum" && subject !== view.self.subject) return false;
   const earlier = log.sent.filter((sent) => covers(sent, topicOf[kind]));
   if (phase === "recovering")
     return count >= FLAPS_TO_ANNOUNCE && earlier.length === 0;

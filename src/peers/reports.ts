@@ -12,6 +12,9 @@ import { type Asker, reachPeer } from "./peers.ts";
 /** One round of questions shares the client file and the node list. */
 const REUSE_MS = 5_000;
 
+/** By then this exporter listens, and knows its node. */
+const WARM_UP_AFTER_MS = 5_000;
+
 const answerSchema = v.object({ messages: reportsSchema });
 
 export interface PeerReportsDeps {
@@ -44,8 +47,8 @@ export function peerReports({
     return answer.success ? answer.output.messages : [];
   }
 
-  return (nodeId) =>
-    ask(nodeId).catch((error: unknown) => {
+  function askOrLog(nodeId: number): Promise<readonly Report[]> {
+    return ask(nodeId).catch((error: unknown) => {
       const reason = errorText(error);
       if (failures.get(nodeId) !== reason) {
         log.info(
@@ -56,11 +59,20 @@ export function peerReports({
       failures.set(nodeId, reason);
       return [];
     });
+  }
+
+  // The first check of a password takes much of the time that peers wait for an answer, so this node asks itself once.
+  setTimeout(() => {
+    const { nodeId } = status();
+    if (nodeId !== null) void askOrLog(nodeId);
+  }, WARM_UP_AFTER_MS).unref();
+  return askOrLog;
 }
 
 async function readAsker(status: StatusDocument): Promise<Asker> {
   const file = await readClientFile(undefined);
-  const usesTls = status.listeners?.some(({ scheme }) => scheme === "https");
+  // While this exporter does not listen yet, no password may go out without TLS.
+  const isPlain = status.listeners?.some(({ scheme }) => scheme === "http");
   return {
     status,
     isLocal: true,
@@ -69,7 +81,7 @@ async function readAsker(status: StatusDocument): Promise<Asker> {
       env: {},
       send: createClient(file),
       urlLogin: undefined,
-      usesTls: () => Promise.resolve(usesTls === true),
+      usesTls: () => Promise.resolve(isPlain !== true),
     },
   };
 }

@@ -1,9 +1,6 @@
 // Sets up a real cluster and a real ntfy for a row, and judges what ntfy has stored.
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
-import {
-  type Exporter,
-  startExporter,
-} from "../../lab/exporter.ts";
+import { type Exporter, startExporter } from "../../lab/exporter.ts";
 import { startNtfy } from "../../lab/ntfy.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import type { Outcome } from "../incidents/judge.ts";
@@ -52,7 +49,9 @@ export async function playWithNtfy(
   const response = await exporters.at(-1)?.get("/api/v1/status");
   const { counters } = (await response?.json()) as StatusDocument;
   const calledBackMs = Date.parse(counters?.lastQuorumLoss ?? "") || Infinity;
-  const delaysMs = lossesMs.map((lossMs) => urgentMs - Math.min(lossMs, calledBackMs));
+  const delaysMs = lossesMs.map(
+    (lossMs) => urgentMs - Math.min(lossMs, calledBackMs),
+  );
   const hasLastBody = lastBody?.test(messages.at(-1)?.message ?? "") ?? true;
   return {
     wrong: [
@@ -94,4 +93,3 @@ async function startVariant(
   }
   return exporters;
 }
-
