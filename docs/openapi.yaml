@@ -439,6 +439,131 @@ components:
               - sent
               - failed
           description: Everything that this node notifies
+        messages:
+          type: array
+          items:
+            type: object
+            properties:
+              receiver:
+                type: string
+                description: The same on all nodes with the same URL.
+              sending:
+                type: array
+                items:
+                  type: string
+                description: The topics of the messages that this node is about to send.
+              problems:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: "`node/ID`, `membership` or `qdevice`."
+                    name:
+                      type: string
+                      maxLength: 512
+                    kind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                      type: string
+                    phase:
+                      enum:
+                        - firing
+                        - unclear
+                        - recovering
+                        - over
+                      type: string
+                    phaseSinceMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    lastSeenMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    beganMs:
+                      anyOf:
+                        - type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        - type: "null"
+                    count:
+                      type: integer
+                      minimum: 0
+                      description: How often it began.
+                    lastedMs:
+                      anyOf:
+                        - type: number
+                          minimum: 0
+                        - type: "null"
+                      description: In total, until it last recovered. null if that was not observed.
+                    wasReset:
+                      type: boolean
+                    wasAnnounced:
+                      type: boolean
+                  required:
+                    - subject
+                    - name
+                    - kind
+                    - phase
+                    - phaseSinceMs
+                    - lastSeenMs
+                    - beganMs
+                    - count
+                    - lastedMs
+                    - wasReset
+                    - wasAnnounced
+                maxItems: 256
+                description: What this node has seen, until an all-clear is delivered.
+              sent:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: That of a problem, or `warning/CODE`.
+                    topic:
+                      enum:
+                        - outage
+                        - fault
+                        - all-clear
+                        - warning
+                      type: string
+                    atMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    serial:
+                      type: integer
+                      minimum: 0
+                      description: The number of the message in its incident.
+                  required:
+                    - subject
+                    - topic
+                    - atMs
+                    - serial
+                maxItems: 256
+                description: The last message about each subject that any node is known to have delivered.
+            required:
+              - receiver
+              - sending
+              - problems
+              - sent
+          description: "For the other exporters: what each `--notify.url` has been told."
       required:
         - version
         - time

@@ -2,7 +2,7 @@
 //
 //   firing ◄──► unclear ◄──► recovering ──► over
 import type { Problem } from "../api/messages.ts";
-import { isWell, type Sighting, type View } from "./view.ts";
+import { isMissing, isWell, type Sighting, type View } from "./view.ts";
 
 /** Failures that are up to 90 s apart are one incident, and corosync needs a token timeout to notice the next one. */
 export const CALM_MS = 120_000;
@@ -79,13 +79,23 @@ function sight(
 }
 
 function recover(problem: Problem, view: View, nowMs: number): Problem {
-  const { subject, phase, beganMs, lastedMs } = problem;
+  const { subject, kind, phase, beganMs, lastedMs } = problem;
   const isSighted = view.sightings.some((each) => each.subject === subject);
   if (isSighted || phase === "over") return problem;
   if (view.quorum === undefined) return afterGap(problem, nowMs);
-  if (!isWell(subject, view)) return inPhase(problem, "unclear", nowMs);
+  const next = inPhase(
+    problem,
+    isWell(subject, view) ? "recovering" : "unclear",
+    nowMs,
+  );
+  // Its duration ends even if the cluster does not work yet for another reason.
+  const mayLast =
+    kind === "stuck"
+      ? view.quorum.blockedSince !== undefined
+      : !view.quorum.quorate || isMissing(subject, view);
+  if (mayLast) return next;
   return {
-    ...inPhase(problem, "recovering", nowMs),
+    ...next,
     beganMs: null,
     lastedMs:
       lastedMs === null ? null : lastedMs + (nowMs - (beganMs ?? nowMs)),

@@ -44,7 +44,7 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
   },
   "not-answering": {
     now: { one: "has no working corosync", many: "have no working corosync" },
-    past: AWAY,
+    past: { one: "had no working corosync" },
     again: BACK,
   },
   vanished: {

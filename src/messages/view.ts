@@ -10,6 +10,7 @@ import type { Outage } from "../alerting/outage.ts";
 import { nodeLabels } from "../alerting/text.ts";
 import type { Problem, ProblemKind } from "../api/messages.ts";
 import { outages } from "../health/outages.ts";
+import type { Instant } from "../instant.ts";
 import type { Change } from "../quorum/change.ts";
 import { type Current, isMember } from "../quorum/current.ts";
 import { displayName } from "../quorum/names.ts";
@@ -22,6 +23,7 @@ export interface Sources {
   readonly changes: readonly Change[];
   readonly state: State;
   readonly quorum: Current | undefined;
+  readonly now: Instant;
   readonly externalLabels: Labels;
 }
 
@@ -50,6 +52,9 @@ export interface Sighting extends Pick<Problem, "subject" | "name" | "kind"> {
 }
 
 type Surroundings = Omit<View, "sightings">;
+
+/** A corosync that struggles with its network can be late for a poll. */
+const SILENT_MS = 30_000;
 
 const MEMBERSHIP = { subject: "membership", name: "cluster membership" };
 const QDEVICE = { subject: "qdevice", name: "the quorum device" };
@@ -86,11 +91,15 @@ export function viewOf(sources: Sources): View | undefined {
 export function isWell(subject: string, view: View): boolean {
   return (
     view.isWorking &&
-    view.nodes.every((node) => node.subject !== subject || node.isMember) &&
+    !isMissing(subject, view) &&
     !view.sightings.some(
       (each) => each.subject === subject && each.firingSinceMs !== undefined,
     )
   );
+}
+
+export function isMissing(subject: string, { nodes }: View): boolean {
+  return nodes.some((node) => node.subject === subject && !node.isMember);
 }
 
 /** Callback and poll report a new membership one after the other. Only nodes that both list are certain. */
@@ -135,9 +144,14 @@ function sightingsOf(
 function outageOf(
   alert: Alert,
   { self, nodes, quorum }: Surroundings,
-  { state, outage }: Sources,
+  { state, outage, now }: Sources,
 ): readonly Sighting[] {
-  if (quorum === undefined) return firing(alert, "not-answering", [self]);
+  const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
+  if (quorum === undefined) {
+    const answeredAt = state.polledAt ?? outage.since ?? now;
+    const isSilent = now.monotonicMs - answeredAt.monotonicMs >= SILENT_MS;
+    return isSilent ? firing(since(answeredAt), "not-answering", [self]) : [];
+  }
   if (!quorum.quorate) {
     // During a sync the members are new, and may never have been without quorum.
     const partition =
@@ -145,7 +159,9 @@ function outageOf(
     return firing(alert, "no-quorum", partition);
   }
   const isStuck = quorum.blockedSince !== undefined || outage.isLasting;
-  return isStuck ? firing(alert, "stuck", [MEMBERSHIP]) : [];
+  return isStuck
+    ? firing(since(quorum.blockedSince), "stuck", [MEMBERSHIP])
+    : [];
 }
 
 function firing(

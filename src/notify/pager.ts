@@ -93,6 +93,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
       changes,
       state,
       quorum: quorum(),
+      now: now(),
       externalLabels,
     });
     if (view === undefined) return;

@@ -1,4 +1,5 @@
 // Reads the messages as a person would, and applies the rules that hold in every history.
+import { isMistakenForReset } from "../histories/exceptions.ts";
 import { judge, TOLD_WITHIN_MS } from "../histories/judge.ts";
 import { during, factsOf, periods } from "../histories/periods.ts";
 import type { Recording, Word } from "../histories/recording.ts";
@@ -16,7 +17,21 @@ export function judgeMessages({
 }: Played): readonly string[] {
   const nodeIds =
     recording.moments[0]?.nodes.map((_, index) => index + 1) ?? [];
-  const words = messages.flatMap((message) => wordsOf(message, nodeIds));
+  const isFalseReset = (word: Word) =>
+    word.text.includes(" reset and ") &&
+    nodeIds.some((sender) =>
+      isMistakenForReset(recording, {
+        ...word,
+        id: "CorosyncNodeReset",
+        sender,
+      }),
+    );
+  const words = messages
+    .flatMap((message) => wordsOf(message, nodeIds))
+    .filter(
+      (word, index, all) =>
+        !isFalseReset(word) || all.slice(0, index).some(({ isOpen }) => isOpen),
+    );
   const receivers = [{ name: PHONE, kind: "webhook", words } as const];
   return [
     ...judge({ ...recording, receivers })
