@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import type { Service } from "../../lab/service.ts";
+import { draw, type RandomFault, randomFault } from "../chains/random-fault.ts";
 import { clockMs, type Witness } from "./witness.ts";
 
 const networkFaults = ["cut", "separate", "flap"] as const;
@@ -17,13 +18,9 @@ const processFaults = [
   ...exporterRestarts,
 ] as const;
 
-export interface Fault {
-  readonly kind:
-    (typeof networkFaults)[number] | (typeof processFaults)[number];
-  readonly nodeId: number;
-  readonly delayMs: number;
-  readonly durationMs: number;
-}
+export type Fault = RandomFault<
+  (typeof networkFaults)[number] | (typeof processFaults)[number]
+>;
 
 /** Faults that overlap. The exporter of node 1 is never restarted, so that a leak shows. */
 export function randomRounds(
@@ -33,23 +30,19 @@ export function randomRounds(
 ): readonly (readonly Fault[])[] {
   const faults = (kinds: readonly Fault["kind"][], minLength: number) =>
     fc.uniqueArray(
-      fc
-        .record({
-          kind: fc.constantFrom(...kinds),
-          nodeId: fc.integer({ min: 1, max: nodes }),
-          delayMs: fc.integer({ min: 0, max: 3000 }),
-          durationMs: fc.integer({ min: 100, max: 6000 }),
-        })
-        .filter(
-          ({ kind, nodeId }) =>
-            nodeId > 1 || !exporterRestarts.some((each) => each === kind),
-        ),
+      randomFault({
+        kinds,
+        nodes,
+        delayMs: fc.integer({ min: 0, max: 3000 }),
+        durationMs: fc.integer({ min: 100, max: 6000 }),
+      }).filter(
+        ({ kind, nodeId }) =>
+          nodeId > 1 || !exporterRestarts.some((each) => each === kind),
+      ),
       { minLength, maxLength: 3, selector: ({ nodeId }) => nodeId },
     );
   const round = fc.tuple(faults(networkFaults, 1), faults(processFaults, 0));
-  return fc
-    .sample(round, { seed, numRuns: count, unbiased: true })
-    .map((both) => both.flat());
+  return draw(round, seed, count).map((both) => both.flat());
 }
 
 export async function inflict(

@@ -30,18 +30,18 @@ if (values.busy) {
 }
 
 const rounds: Round[] = [];
-const endMs = performance.now() + minutes * 60_000;
 // A round takes more than a second.
 const maxRounds = Math.ceil(minutes * 60);
 for await (const round of soak({
   seed,
   maxRounds,
+  maxMs: minutes * 60_000,
+  withReceivers: true,
   launcher: values.launcher,
 })) {
   rounds.push(round);
   console.log(`Round ${rounds.length}: ${round.faults.join(", ")}`);
   for (const text of round.wrong) console.log(`  WRONG ${text}`);
-  if (performance.now() > endMs) break;
 }
 
 const wrong = sum(({ wrong }) => wrong.length);

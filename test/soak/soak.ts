@@ -5,6 +5,7 @@ import { startCluster } from "../../lab/cluster.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { until } from "../../lab/until.ts";
 import { privateMiB } from "../bench/measure.ts";
+import { startAudit } from "../histories/audit.ts";
 import { inflict, randomRounds } from "./faults.ts";
 import {
   judgeCounters,
@@ -13,6 +14,13 @@ import {
   quorumLosses,
   shownCount,
 } from "./judge.ts";
+import {
+  judgeNodeList,
+  randomReloads,
+  reloadAll,
+  reloadAndRevert,
+  showsUsualLayout,
+} from "./reloads.ts";
 import {
   clockMs,
   compileListener,
@@ -26,6 +34,10 @@ import {
 export interface SoakOptions extends LaunchOptions {
   readonly seed: number;
   readonly maxRounds: number;
+  /** No round begins after this time. */
+  readonly maxMs?: number;
+  /** Also judges what a webhook and an Alertmanager receive, in a last round that takes minutes. */
+  readonly withReceivers?: boolean;
 }
 
 export interface Round {
@@ -45,29 +57,55 @@ export interface Usage {
 const NODES = 5;
 const SCRAPE_INTERVAL_MS = 250;
 
-/** The cluster ends when the caller stops iterating. */
+/** The cluster ends when the caller stops iterating. Throws if a corosync has exited by itself. */
 export async function* soak(options: SoakOptions): AsyncGenerator<Round> {
   compileListener();
-  await using cluster = await startCluster({ nodes: NODES });
+  await using cluster = await startCluster({ nodes: NODES, twoRings: true });
+  using audit = options.withReceivers ? await startAudit(cluster) : undefined;
   const witnesses = await Promise.all(
-    cluster.nodes.map((node) => startWitness(node, options)),
+    cluster.nodes.map((node) =>
+      startWitness(node, audit?.flags ?? [], options),
+    ),
   );
   const done = new AbortController();
   const scraping = witnesses.map((each) => keepScraping(each, done.signal));
   try {
     let before = await settle(witnesses);
-    for (const faults of randomRounds(options.seed, NODES, options.maxRounds)) {
-      await Promise.all(
-        faults.map((fault) => inflict(fault, at(witnesses, fault.nodeId - 1))),
-      );
+    audit?.watch(witnesses);
+    const { seed, maxRounds, maxMs = Infinity } = options;
+    const endMs = clockMs() + maxMs;
+    const reloads = randomReloads(seed, NODES, maxRounds);
+
+    async function endRound(faults: readonly string[]): Promise<Round> {
       const after = await settle(witnesses);
-      yield {
-        faults: faults.map(({ kind, nodeId }) => `${kind} ${nodeId}`),
-        ...judge(witnesses, before, after),
-        usage: usageOf(at(witnesses, 0)),
-      };
+      const judged = judge(witnesses, before, after);
       before = after;
+      return { faults, ...judged, usage: usageOf(at(witnesses, 0)) };
     }
+
+    for (const [index, faults] of randomRounds(
+      seed,
+      NODES,
+      maxRounds,
+    ).entries()) {
+      if (clockMs() > endMs) break;
+      const reload = at(reloads, index);
+      await Promise.all([
+        ...faults.map((fault) =>
+          inflict(fault, at(witnesses, fault.nodeId - 1)),
+        ),
+        reloadAndRevert(reload, cluster),
+      ]);
+      await reloadAll(cluster);
+      await audit?.afterRound();
+      yield await endRound(
+        [...faults, reload].map(({ kind, nodeId }) => `${kind} ${nodeId}`),
+      );
+    }
+    if (audit === undefined) return;
+    const { wrong, summary } = await audit.finish();
+    const last = await endRound([`a last loss of quorum (${summary})`]);
+    yield { ...last, wrong: [...last.wrong, ...wrong] };
   } finally {
     done.abort();
     await Promise.all(scraping);
@@ -100,6 +138,7 @@ function settle(witnesses: readonly Witness[]): Promise<readonly Checkpoint[]> {
       ({ scrape }) =>
         scrape.value("votequorum_total_votes") === NODES &&
         scrape.value("votequorum_sync_in_progress") === 0 &&
+        showsUsualLayout(scrape, NODES) &&
         scrape.all(quorumLosses.name).length > 0,
     );
     return isQuiet && isShown && scrapes;
@@ -126,6 +165,7 @@ function judge(
     losses += shownCount(quorumLosses, last) - shownCount(quorumLosses, first);
     const found = [
       ...due.flatMap((each) => judgeScrape(each, witness)),
+      ...due.flatMap(({ scrape }) => judgeNodeList(scrape, NODES)),
       ...judgeCounters(first, last, witness),
     ];
     wrong.push(...found.map((text) => `${witness.node.name}: ${text}`));
@@ -143,6 +183,6 @@ function usageOf({ exporter }: Witness): Usage {
 
 function at<Item>(items: readonly Item[], index: number): Item {
   const item = items[index];
-  if (item === undefined) throw new Error(`There is no node ${index + 1}`);
+  if (item === undefined) throw new Error(`There is no item ${index}`);
   return item;
 }

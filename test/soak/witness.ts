@@ -63,6 +63,7 @@ export function compileListener(): void {
 
 export async function startWitness(
   node: ClusterNode,
+  flags: readonly string[],
   options: LaunchOptions,
 ): Promise<Witness> {
   const declared: Declared[] = [];
@@ -76,7 +77,7 @@ export async function startWitness(
       kind === "disconnected" ? facts : { ...declared.at(-1), ...facts },
     );
   });
-  const exporter = await startExporter(node, [], options);
+  const exporter = await startExporter(node, flags, options);
   return { node, exporter, declared, scrapes: [], freezes: [], restarts: [] };
 }
 

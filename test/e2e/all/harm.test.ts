@@ -78,7 +78,7 @@ test("corosync idles while its send queue is full, and the exporter keeps watchi
     node.spawn(["python3", "lab/traffic.py", "100000"], { stdio: "ignore" }),
   );
   const clientsOf = (node: ClusterNode) =>
-    node.run("timeout 1 corosync-cmapctl -m stats stats.ipcs.");
+    node.run("timeout 20 corosync-cmapctl -m stats stats.ipcs.");
   for (const node of nodes)
     await until("messages are sent", async () =>
       /service2\S+\.requests .* \d\d/.test(await clientsOf(node)),
