@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { startCluster } from "../../lab/cluster.ts";
 import { startExporter } from "../../lab/exporter.ts";
 import type { Service } from "../../lab/service.ts";
+import { requestsPerSecond } from "../../lab/usage.ts";
 import {
   privateMiB,
   quantile,
@@ -17,26 +18,29 @@ const SECONDS = 60;
 export async function measureIdle(): Promise<Section> {
   return {
     title: "Between scrapes",
-    text: `On one node of a real cluster with default timeouts and two links per node, for ${SECONDS} s. CPU time is in per cent of one core. corosync's share is what its main thread, which answers clients, uses more than without the exporter.`,
+    text: `On one node of a real cluster with default timeouts, for ${SECONDS} s. CPU time is in per cent of one core. corosync's share is what its main thread, which answers clients, uses more than without the exporter.`,
     table: [
       [
         "nodes",
+        "links per node",
+        "requests per second",
         "exporter, %",
         "corosync's share, %",
         "private memory, MiB",
         "scrape, median ms",
         "series",
       ],
-      await measureCluster(3),
-      await measureCluster(32),
+      await measureCluster(3, 1),
+      await measureCluster(3, 2),
+      await measureCluster(32, 2),
     ],
   };
 }
 
-async function measureCluster(nodes: number): Promise<Row> {
+async function measureCluster(nodes: number, links: 1 | 2): Promise<Row> {
   await using cluster = await startCluster({
     nodes,
-    twoRings: true,
+    twoRings: links === 2,
     timers: "default",
   });
   const node = cluster.node(1);
@@ -48,12 +52,20 @@ async function measureCluster(nodes: number): Promise<Row> {
     percent(() => allThreadsMs(exporter.service)),
     percent(corosyncMs),
   ]);
+  // Afterwards, because counting them costs corosync CPU time too.
+  const requests = await requestsPerSecond(
+    node,
+    exporter.service,
+    SECONDS * 1000,
+  );
   const { samples } = await exporter.scrape();
   const memory = privateMiB(exporter.service);
   await exporter.service.stop();
   const unwatched = await percent(corosyncMs);
   return [
     nodes,
+    links,
+    requests,
     own,
     watched - unwatched,
     memory,

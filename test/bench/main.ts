@@ -13,6 +13,8 @@ import { measureSizes } from "./sizes.ts";
 import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/performance.md";
+/** The one section that no part measures. */
+const WRITTEN_SECTION = "What the exporter asks of corosync";
 
 const parts: Readonly<Record<string, () => Promise<Section>>> = {
   async scrapes() {
@@ -32,7 +34,7 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
 const load = loadavg()[0] ?? NaN;
 const head = `# Performance
 
-Measured and written by \`npm run bench\`. Times depend on the machine.
+The measurements are from \`npm run bench\`. Times depend on the machine.
 
 - Machine: ${cpus()[0]?.model}, ${cpus().length} processors, ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release().replace(/-.*/, "")}; load before the run ${load.toFixed(1)}
 - This exporter: Node.js ${process.versions.node}, with the settings of the packages
@@ -46,7 +48,10 @@ const sections = new Map(
     .map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`]),
 );
 const names = process.argv.slice(2);
-if (names.length === 0) sections.clear();
+if (names.length === 0) {
+  for (const title of sections.keys())
+    if (title !== WRITTEN_SECTION) sections.delete(title);
+}
 for (const name of names.length > 0 ? names : Object.keys(parts)) {
   const part = parts[name];
   if (part === undefined) {
