@@ -30,7 +30,7 @@ Break and repair (NODE is node2 or just 2; you can name several):
 The last two lines also accept qnetd, prometheus and alertmanagers.`;
 
 const PROGRAM = "votequorum-exporter";
-const PROGRAM_COMMANDS = [
+export const PROGRAM_COMMANDS = [
   "status",
   "why",
   "ok-to-stop",

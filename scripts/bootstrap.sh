@@ -1,26 +1,39 @@
 #!/bin/sh
-# Installs what is missing and builds: bootstrap.sh run|lab|monitoring|test-all (each with those before it), bench or package.
+# Installs what is missing and builds: bootstrap.sh [--try] STAGE
+# The stages are none, run, lab, monitoring and test-all (each with those before it), bench and package.
+# With --try it goes on without system packages and native addons that it cannot get.
 set -eu
 cd "$(dirname "$0")/.."
+
+warn() {
+  echo "warning: $*" >&2
+}
 
 fail() {
   echo "error: $*" >&2
   exit 1
 }
 
+without=fail
+if [ "${1-}" = --try ]; then
+  without=warn
+  shift
+fi
+
 packages='g++ make python3 libvotequorum-dev libcmap-dev'
 lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
-monitoring='prometheus prometheus-alertmanager systemd-journal-remote'
+monitoring='prometheus prometheus-alertmanager systemd-journal-remote openssl'
 packaging='git rpm binutils apt-utils createrepo-c gnupg'
 all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget debootstrap pacemaker pacemaker-cli-utils victoria-metrics python3-aiosmtpd"
 case "${1-}" in
+  none) packages= ;;
   run) ;;
   lab) packages="$packages $lab" ;;
   monitoring) packages="$packages $lab $monitoring" ;;
   bench) packages="$packages $lab $monitoring curl prometheus-hacluster-exporter" ;;
   package) packages="$packages $packaging" ;;
   test-all) packages="$packages $lab $monitoring $all" ;;
-  *) fail "bootstrap.sh '${1-}': expected run, lab, monitoring, test-all, bench or package" ;;
+  *) fail "bootstrap.sh '${1-}': expected none, run, lab, monitoring, test-all, bench or package" ;;
 esac
 
 node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
@@ -35,23 +48,26 @@ install_packages() {
     chmod 755 $policy
   fi
   export DEBIAN_FRONTEND=noninteractive
+  # An update also fails because of a repository that is not needed.
   # shellcheck disable=SC2086 # a list of words
-  { apt-get update -qq && apt-get install -y -qq --no-install-recommends $missing; } >/dev/null ||
-    fail "apt-get failed, see above: install$missing"
+  { apt-get update -qq || true; apt-get install -y -qq --no-install-recommends $missing; } >build/apt.log 2>&1 ||
+    $without "apt-get failed, see build/apt.log. To try again: apt-get install --no-install-recommends$missing"
   # Nor at the next boot. What was there before is left alone, and most packages have no unit.
   for package in $missing; do
     systemctl disable --quiet "$package" 2>/dev/null || true
   done
 }
 
+mkdir -p build
 installing=
 if command -v dpkg-query >/dev/null; then
   missing=
   for package in $packages; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing="$missing $package"
   done
-  if [ -n "$missing" ]; then
-    [ "$(id -u)" -eq 0 ] || fail "Debian packages are missing. As root: apt-get install$missing"
+  if [ -n "$missing" ] && [ "$(id -u)" -ne 0 ]; then
+    $without "Debian packages are missing. As root: apt-get install --no-install-recommends$missing"
+  elif [ -n "$missing" ]; then
     echo "==> installing Debian packages:$missing" >&2
     install_packages &
     installing=$!
@@ -67,7 +83,13 @@ if [ -n "$(find package-lock.json -newer node_modules/.package-lock.json 2>&1)" 
 fi
 [ -z "$installing" ] || wait "$installing"
 
-sh scripts/build-native.sh
+if [ $without = fail ]; then
+  [ "$1" = none ] || sh scripts/build-native.sh
+elif ! sh scripts/build-native.sh 2>build/addons.log; then
+  # An addon of older sources must not stand in.
+  rm -f native/build/Release/*.node
+  warn 'cannot build the native addons: build/addons.log says what to do'
+fi
 if [ -n "$(find src docs README.md scripts/docs.ts -newer dist/main.js 2>&1)" ]; then
   echo '==> compiling' >&2
   npm run --silent build:ts

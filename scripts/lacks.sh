@@ -41,6 +41,12 @@ probe() {
       programs corosync corosync-qnetd corosync-qdevice ip nft
       probe addon
       ;;
+    host)
+      # Unlike the process list, this shows only a corosync in our own network namespace.
+      grep -q '@votequorum' /proc/net/unix || lack 'a running corosync'
+      [ "$(id -u)" -eq 0 ] || ! timeout -s KILL 1 corosync-cmapctl -g totem.version 2>&1 | grep -q CS_ERR_ACCESS ||
+        lack 'root, or access to its corosync'
+      ;;
     # The right to run a corosync outside of namespaces.
     loopback)
       [ "$(id -u)" -eq 0 ] || lack root

@@ -1,13 +1,14 @@
 #!/bin/sh
-# `npm start`: watches this host's corosync, or a private cluster when none runs here. Arguments are the exporter's flags.
+# `npm start` and `npm run lab`: installs and builds what it can, then starts the demo. See docs/lab.md.
 set -eu
 cd "$(dirname "$0")/.."
 
-# Unlike the process list, this shows only a corosync in our own network namespace.
-if grep -q '@votequorum' /proc/net/unix; then
-  sh scripts/bootstrap.sh run
-  echo '==> watching the corosync of this host, by default at http://localhost:10064' >&2
-  exec packaging/start.sh --journal.path=build/journal.jsonl "$@"
-fi
-echo '==> corosync is not running on this host: starting a demo cluster of three nodes' >&2
-exec sh scripts/lab.sh -- "$@"
+case " $* " in
+  *' --help '* | *' --mode=recording '*) stage=none ;;
+  *' --monitoring '*) stage='--try monitoring' ;;
+  *' --mode=cluster '*) stage='--try lab' ;;
+  *) if sh scripts/lacks.sh host >/dev/null; then stage='--try lab'; else stage='--try run'; fi ;;
+esac
+# shellcheck disable=SC2086 # a list of words
+sh scripts/bootstrap.sh $stage
+exec node --import tsx demo/main.ts "$@"

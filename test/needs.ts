@@ -1,7 +1,6 @@
 // What tests may need beyond Node.js, and whether this machine has it.
-import { spawnSync } from "node:child_process";
 import type { TestOptions } from "node:test";
-import { fileURLToPath } from "node:url";
+import { lacks } from "../lab/lacks.ts";
 
 /** scripts/lacks.sh describes them. */
 export type Need =
@@ -13,8 +12,7 @@ export type Need =
   | "journal-remote"
   | "openssl";
 
-const LACKS = fileURLToPath(new URL("../scripts/lacks.sh", import.meta.url));
-const probed = new Map<Need, string>();
+const probed = new Map<Need, string | undefined>();
 
 /** Options that skip a test where it cannot run: `test("title", needs("lab"), …)`. */
 export function needs(...all: readonly Need[]): TestOptions {
@@ -23,15 +21,12 @@ export function needs(...all: readonly Need[]): TestOptions {
 
 /** Such as "needs root", or undefined if nothing is missing. */
 export function skipReason(all: readonly Need[]): string | undefined {
-  const missing = all.map(lacks).find((what) => what !== "");
+  const missing = all.map(probe).find((what) => what !== undefined);
   return missing === undefined ? undefined : `needs ${missing}`;
 }
 
-function lacks(need: Need): string {
+function probe(need: Need): string | undefined {
   if (process.env["TEST_UNIT"] === "1") return "more than Node.js";
-  const what =
-    probed.get(need) ??
-    spawnSync("sh", [LACKS, need], { encoding: "utf8" }).stdout.trim();
-  probed.set(need, what);
-  return what;
+  if (!probed.has(need)) probed.set(need, lacks([need]));
+  return probed.get(need);
 }

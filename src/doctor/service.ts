@@ -99,6 +99,8 @@ async function checkAccess(host: Host): Promise<Check> {
     "-u",
     SERVICE,
     "--",
+    // corosync spins on a request that arrives during a sync, until the client ends. Our own timeout only ends runuser.
+    ...["timeout", "--signal=KILL", "1"],
     "corosync-cmapctl",
     "-g",
     "totem.version",

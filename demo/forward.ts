@@ -1,27 +1,27 @@
 // Makes the pages of the lab available on localhost, where a browser or an SSH tunnel can reach them.
-import { once } from "node:events";
 import {
   createServer,
   type IncomingMessage,
   request,
   type ServerResponse,
 } from "node:http";
-import type { AddressInfo } from "node:net";
+import { connect, type Server } from "node:net";
 import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { errorText } from "../src/text.ts";
+import { splice } from "./ports.ts";
 
-/** What to replace in HTML: URLs that only work inside the lab, and their forwarded URLs. */
-export type Links = ReadonlyMap<string, string>;
+type EditHtml = (html: string) => string;
 
-/** Resolves with the URL on localhost. If the preferred port is taken, any other is used. */
-export async function forward(
-  target: string,
-  preferredPort: number,
-  links: Links = new Map(),
-): Promise<string> {
-  const server = createServer((incoming, response) => {
-    relay(target, incoming, response, links).catch((error: unknown) => {
+/** Passes what `server` accepts on to the URL `target`. TLS passes through as it is, so its pages are not edited. */
+export function forward(server: Server, target: string, edit: EditHtml): void {
+  const { protocol, hostname, port } = new URL(target);
+  if (protocol === "https:") {
+    server.on("connection", (socket) => splice(socket, connect(Number(port), hostname)));
+    return;
+  }
+  const proxy = createServer((incoming, response) => {
+    relay(target, incoming, response, edit).catch((error: unknown) => {
       if (response.headersSent) response.destroy();
       else
         response
@@ -29,19 +29,14 @@ export async function forward(
           .end(`This host of the demo is down: ${errorText(error)}\n`);
     });
   });
-  const listen = (port: number) =>
-    once(server.listen(port, "localhost"), "listening");
-  await listen(preferredPort).catch(() => listen(0));
-  // It serves for as long as the cluster keeps this process alive.
-  server.unref();
-  return `http://localhost:${(server.address() as AddressInfo).port}`;
+  server.on("connection", (socket) => proxy.emit("connection", socket));
 }
 
 async function relay(
   target: string,
   incoming: IncomingMessage,
   response: ServerResponse,
-  links: Links,
+  edit: EditHtml,
 ): Promise<void> {
   const outgoing = request(target, {
     method: incoming.method,
@@ -60,8 +55,5 @@ async function relay(
     await pipeline(answer, response);
     return;
   }
-  let html = await text(answer);
-  for (const [inside, outside] of links)
-    html = html.replaceAll(`href="${inside}`, `href="${outside}`);
-  response.end(html);
+  response.end(edit(await text(answer)));
 }

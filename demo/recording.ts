@@ -1,0 +1,70 @@
+// Plays the events of a real corosync to the real exporter, which then needs neither corosync nor the native addons.
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { now } from "../src/clock.ts";
+import { readExporterFlags } from "../src/config/config.ts";
+import type { CorosyncDeps } from "../src/corosync/cmap.ts";
+import { startExporter } from "../src/exporter.ts";
+import { openJournal } from "../src/journal/journal.ts";
+import { createLog } from "../src/log.ts";
+import type { CorosyncEvent } from "../src/quorum/corosync-event.ts";
+import { temporaryFolder } from "./folder.ts";
+import { forward } from "./forward.ts";
+import type { Options } from "./options.ts";
+import { startPhone } from "./phone.ts";
+import { freeAddress, listen, listenFlag, portOf, urlOf } from "./ports.ts";
+import { prompt, say } from "./prompt.ts";
+
+/** A line of recording.jsonl, which record.ts writes. */
+export interface Batch {
+  /** Since the batch before. */
+  readonly afterMs: number;
+  readonly events: readonly CorosyncEvent[];
+}
+
+const STORY = "This is a recording, not a live cluster: node1 is cut off 15 seconds after the start, and is back 20 seconds later.";
+const HELP = 'Metrics are at /metrics. A recording takes no commands; "exit" or Ctrl-C stops it.';
+
+export async function playRecording({ flags, page, scheme }: Options): Promise<void> {
+  const server = await listen(page);
+  const address = await freeAddress({ host: "127.0.0.1", port: 0 });
+  const config = await readExporterFlags(
+    [listenFlag(address), await startPhone(address.host), ...flags],
+    { ...process.env, STATE_DIRECTORY: temporaryFolder() },
+  );
+  const { log } = createLog({ ...config, logLevel: "error" });
+  const { version } = JSON.parse(read("../package.json")) as { readonly version: string };
+  await startExporter(config, {
+    build: { version, revision: "recording" },
+    addonDirectory: "",
+    bootId: "recording",
+    hostname: "node1",
+    controlSocket: undefined,
+    journal: openJournal({ path: config.journalPath }, { log, now, lock: () => true }),
+    log,
+    now,
+    watchCorosync(_options, { apply }) {
+      void play(apply);
+      return { pump: () => undefined, close: () => Promise.resolve() };
+    },
+  });
+  forward(server, urlOf(scheme, address), (html) => html.replace("<main>", `<main><p><strong>${STORY}</strong></p>`));
+  say(`\n${STORY}\nWatch it at ${urlOf(scheme, { ...page, port: portOf(server) })}\n${HELP}\n`);
+  void prompt(HELP, () => Promise.resolve(HELP));
+}
+
+async function play(apply: CorosyncDeps["apply"]): Promise<never> {
+  const all = read("recording.jsonl").trim().split("\n").map((line) => JSON.parse(line) as Batch);
+  // The calm end repeats. It has a single reading of cmap, so that no counter goes backwards.
+  const end = all.slice(all.findLastIndex(({ events }) => events.some(({ kind }) => kind === "cmap")));
+  for (let batches = all; ; batches = end) {
+    for (const { afterMs, events } of batches) {
+      await sleep(afterMs);
+      apply(events.map((event) => ({ ...event, at: now() })));
+    }
+  }
+}
+
+function read(path: string): string {
+  return readFileSync(new URL(path, import.meta.url), "utf8");
+}
