@@ -14,9 +14,10 @@ import { type Address, listen, portOf, splice } from "./ports.ts";
 import { say } from "./prompt.ts";
 
 const RELAY = fileURLToPath(new URL("relay.js", import.meta.url));
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "https:": 443, "smtp:": 25, "smtps:": 465 };
 
 export async function connectReceivers({ nodes, hostAddress }: Cluster, config: Config, outside: Outside): Promise<void> {
-  const receivers = await addressesOf(config);
+  const receivers = addressesOf(config);
   const hosts = receivers.map(({ host }) => host);
   for (const receiver of receivers) {
     const gateway = await startGateway(hostAddress, receiver, outside);
@@ -29,7 +30,16 @@ export async function connectReceivers({ nodes, hostAddress }: Cluster, config: 
   }
 }
 
-ADDRESSES
+function addressesOf({ notifiers, webhooks, heartbeats, alertmanagers }: Config): readonly Address[] {
+  const addresses = new Map<string, Address>();
+  for (const { url } of [...notifiers, ...webhooks, ...heartbeats, ...alertmanagers]) {
+    const { protocol, hostname, port: given } = new URL(url);
+    const host = hostname.replace(/^\[|\]$/g, "");
+    const port = Number(given || DEFAULT_PORTS[protocol]);
+    addresses.set(`${host} ${port}`, { host, port });
+  }
+  return [...addresses.values()];
+}
 
 async function startGateway(host: string, receiver: Address, outside: Outside): Promise<Address> {
   const server = await listen({ host, port: 0 });

@@ -30,15 +30,13 @@ async function recordIncident(): Promise<void> {
 
 async function printEvents(): Promise<void> {
   const config = await readExporterFlags([], {});
-  let lastMs = performance.now();
   watchCorosync(
     { ...config, addonDirectory: resolve("native/build/Release"), bootId: "recording" },
     {
       now,
       log: createLog(config).log,
       apply(events) {
-        const batch: Batch = { afterMs: Math.round(performance.now() - lastMs), events };
-        lastMs += batch.afterMs;
+        const batch: Batch = { at: now(), events };
         process.stdout.write(`${JSON.stringify(batch)}\n`);
       },
     },

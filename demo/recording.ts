@@ -4,7 +4,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { now } from "../src/clock.ts";
 import { readExporterFlags } from "../src/config/config.ts";
 import type { CorosyncDeps } from "../src/corosync/cmap.ts";
-import { startExporter } from "../src/exporter.ts";
+import type * as Exporter from "../src/exporter.ts";
+import { earlier, type Instant } from "../src/instant.ts";
 import { openJournal } from "../src/journal/journal.ts";
 import { createLog } from "../src/log.ts";
 import type { CorosyncEvent } from "../src/quorum/corosync-event.ts";
@@ -17,8 +18,7 @@ import { prompt, say } from "./prompt.ts";
 
 /** A line of recording.jsonl, which record.ts writes. */
 export interface Batch {
-  /** Since the batch before. */
-  readonly afterMs: number;
+  readonly at: Instant;
   readonly events: readonly CorosyncEvent[];
 }
 
@@ -34,6 +34,9 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
   );
   const { log } = createLog({ ...config, logLevel: "error" });
   const { version } = JSON.parse(read("../package.json")) as { readonly version: string };
+  // Only the compiled program has the manual and the runbooks.
+  const compiled = new URL("../dist/exporter.js", import.meta.url);
+  const { startExporter } = (await import(compiled.href)) as typeof Exporter;
   await startExporter(config, {
     build: { version, revision: "recording" },
     addonDirectory: "",
@@ -43,6 +46,8 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
     journal: openJournal({ path: config.journalPath }, { log, now, lock: () => true }),
     log,
     now,
+    // Its peers exist only in the recording.
+    askPeer: () => Promise.resolve([]),
     watchCorosync(_options, { apply }) {
       void play(apply);
       return { pump: () => undefined, close: () => Promise.resolve() };
@@ -54,15 +59,26 @@ export async function playRecording({ flags, page, scheme }: Options): Promise<v
 }
 
 async function play(apply: CorosyncDeps["apply"]): Promise<never> {
-  const all = read("recording.jsonl").trim().split("\n").map((line) => JSON.parse(line) as Batch);
+  const all = read("recording.jsonl").trim().split("\n");
   // The calm end repeats. It has a single reading of cmap, so that no counter goes backwards.
-  const end = all.slice(all.findLastIndex(({ events }) => events.some(({ kind }) => kind === "cmap")));
-  for (let batches = all; ; batches = end) {
-    for (const { afterMs, events } of batches) {
-      await sleep(afterMs);
-      apply(events.map((event) => ({ ...event, at: now() })));
+  const end = all.slice(all.findLastIndex((line) => parseBatch(line).events.some(({ kind }) => kind === "cmap")));
+  for (let lines = all; ; lines = end) {
+    const [first = ""] = lines;
+    const shiftMs = now().monotonicMs - parseBatch(first).at.monotonicMs;
+    for (const line of lines) {
+      const { at, events } = parseBatch(line, shiftMs);
+      await sleep(Math.max(0, at.monotonicMs - now().monotonicMs));
+      apply(events);
     }
   }
+}
+
+/** Moves all its instants, and gives them today's date. */
+function parseBatch(line: string, shiftMs = 0): Batch {
+  const present = now();
+  return JSON.parse(line, (_key, value: Partial<Instant> | null) =>
+    value?.monotonicMs === undefined ? value : earlier(present, present.monotonicMs - value.monotonicMs - shiftMs),
+  ) as Batch;
 }
 
 function read(path: string): string {

@@ -1,6 +1,8 @@
 // The exporter on a cluster node.
+import { once } from "node:events";
 import http from "node:http";
 import https from "node:https";
+import { connect } from "node:net";
 import { Readable } from "node:stream";
 import type { Cluster, ClusterNode } from "./cluster.ts";
 import { launchCommand, type LaunchOptions } from "./launcher.ts";
@@ -10,6 +12,8 @@ import { until } from "./until.ts";
 
 /** Port, address, TLS and login say how the lab reaches the exporter. Its flags have to match. */
 export interface ExporterOptions extends LaunchOptions {
+  /** "port": it counts as started when it accepts a connection, whatever TLS and login it has. */
+  readonly waitFor?: "answer" | "port";
   readonly port?: number;
   /** Default: the node's address in the management network. */
   readonly address?: string;
@@ -48,7 +52,7 @@ export async function startExporter(
   const service = createService(
     node,
     [...launchCommand(options), journal, ...flags],
-    async () => (await get("/-/healthy")).ok,
+    async () => options.waitFor === "port" ? accepts(address, port) : (await get("/-/healthy")).ok,
     "votequorum-exporter",
   );
   async function scrape(): Promise<Scrape> {
@@ -78,6 +82,13 @@ export async function startExporters(
   options: ExporterOptions = {},
 ): Promise<readonly Exporter[]> {
   return Promise.all(nodes.map((node) => startExporter(node, flags, options)));
+}
+
+async function accepts(host: string, port: number): Promise<true> {
+  const socket = connect({ host, port, signal: AbortSignal.timeout(10_000) });
+  await once(socket, "connect");
+  socket.destroy();
+  return true;
 }
 
 /** Like `fetch()`, which accepts no certificates. */

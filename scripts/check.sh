@@ -18,6 +18,6 @@ if command -v clang-format >/dev/null; then
   check clang-format --dry-run -Werror native/*.cc native/*.h
 fi
 if command -v shellcheck >/dev/null; then
-  check shellcheck .ci/run scripts/*.sh packaging/*.sh
+  check shellcheck .ci/run scripts/*.sh packaging/*.sh packaging/molly-guard
 fi
 exit $status

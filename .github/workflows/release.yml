@@ -11,8 +11,45 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
-  release:
+  # The addons are compiled on each architecture. A quorum device is often a Raspberry Pi.
+  build:
     needs: test
+    strategy:
+      matrix:
+        include:
+          - { arch: amd64, runner: ubuntu-24.04 }
+          - { arch: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # The number of commits is part of the version.
+          fetch-depth: 0
+          persist-credentials: false
+
+      # Debian 12 is the oldest distribution that is served.
+      - name: Build the packages
+        run: |
+          docker run --rm --volume "$PWD:/src" --workdir /src node:22-bookworm sh -ec '
+            git config --global --add safe.directory /src
+            npm run package'
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages-${{ matrix.arch }}
+          path: build/packages
+
+      - name: Build and start the image
+        run: |
+          docker build --tag votequorum-exporter:${{ matrix.arch }} .
+          docker run --rm votequorum-exporter:${{ matrix.arch }} --version
+          docker save --output image.tar votequorum-exporter:${{ matrix.arch }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: image-${{ matrix.arch }}
+          path: image.tar
+
+  release:
+    needs: build
     permissions:
       contents: write
       packages: write
@@ -26,29 +63,35 @@ jobs:
       IMAGE: ghcr.io/${{ github.repository }}
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
         with:
-          # The number of commits is part of the version.
-          fetch-depth: 0
+          pattern: packages-*
+          merge-multiple: true
+          path: build/packages
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: image-*
+          path: build
 
-      # Debian 12 is the oldest distribution that is served.
-      - name: Build packages and repository
+      - name: Build the repository
         env:
           SIGNING_KEY: ${{ secrets.SIGNING_KEY }}
         run: |
           docker run --rm --env SIGNING_KEY --volume "$PWD:/src" --workdir /src node:22-bookworm sh -ec '
-            git config --global --add safe.directory /src
-            apt-get update
-            apt-get install -y libvotequorum-dev libcmap-dev rpm apt-utils createrepo-c gnupg
+            sh scripts/bootstrap.sh package
             echo "$SIGNING_KEY" | gpg --batch --import
-            npm ci --ignore-scripts
-            npm run package
             npm run package:repository'
 
       - name: Publish the image
         run: |
           echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
-          docker build --tag "$IMAGE:latest" --tag "$IMAGE:$GITHUB_REF_NAME" .
-          docker push --all-tags "$IMAGE"
+          for arch in amd64 arm64; do
+            docker load --input "build/image-$arch/image.tar"
+            docker tag "votequorum-exporter:$arch" "$IMAGE:$GITHUB_REF_NAME-$arch"
+            docker push "$IMAGE:$GITHUB_REF_NAME-$arch"
+          done
+          docker buildx imagetools create --tag "$IMAGE:latest" --tag "$IMAGE:$GITHUB_REF_NAME" \
+            "$IMAGE:$GITHUB_REF_NAME-amd64" "$IMAGE:$GITHUB_REF_NAME-arm64"
 
       - name: Publish the packages
         run: gh release create "$GITHUB_REF_NAME" --generate-notes build/packages/*

@@ -34,7 +34,7 @@ function headline(url: string, text: string): Promise<string> {
 }
 
 async function startDemo(t: TestContext) {
-  const demo = spawn(process.execPath, ["--import", "tsx", "lab/main.ts"], {
+  const demo = spawn(process.execPath, ["--import", "tsx", "demo/main.ts", "--mode=cluster"], {
     stdio: ["pipe", "pipe", "inherit"],
   });
   t.after(() => demo.kill());

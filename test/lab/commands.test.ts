@@ -4,9 +4,6 @@ import { after, test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";
 import { COMMANDS, perform } from "../../lab/commands.ts";
 import { startExporters } from "../../lab/exporter.ts";
-import { forward } from "../../lab/forward.ts";
-import { asUser } from "../../lab/machine.ts";
-import { run } from "../../lab/process.ts";
 
 const cluster = await startCluster({ nodes: 2, resolveNames: true });
 after(cluster.end);
@@ -25,18 +22,6 @@ test("a mistyped command lists the right ones, and wrong arguments say what is e
   await assert.rejects(type("loss 200% node1"), /expected 0% to 100%/);
 });
 
-test("a forwarded status page links to the forwarded pages of the other nodes", async () => {
-  const [first] = exporters;
-  assert.ok(first !== undefined);
-  await first.shows("node2", ({ text }) => text.includes('"node2"'));
-  const url = await forward(
-    first.url,
-    0,
-    new Map([["http://node2:10064", "http://localhost:2"]]),
-  );
-  assert.match(await (await fetch(url)).text(), /href="http:\/\/localhost:2\//);
-});
-
 test("the program's commands run as typed, on the named node or the first one that is up", async () => {
   assert.match(await type("sudo votequorum-exporter status"), /^VOTEQUORUM /);
   assert.match(
@@ -45,19 +30,4 @@ test("the program's commands run as typed, on the named node or the first one th
   );
   await type("off node1");
   assert.match(await type("status ; hostname"), /^VOTEQUORUM .*\nnode2\n$/s);
-});
-
-test("without the needed rights, the demo stops before it installs or builds", async () => {
-  await assert.rejects(
-    run("sh scripts/lab.sh", asUser(65_534)),
-    /needs root.*Nothing was installed or built/,
-  );
-  await assert.rejects(
-    run("sh scripts/lab.sh", [
-      "setpriv",
-      "--bounding-set=-sys_admin",
-      "--inh-caps=-all",
-    ]),
-    /privileged container.*Nothing was installed or built/,
-  );
 });

@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join, resolve } from "node:path";
+import { test, type TestContext } from "node:test";
+import { folderOf } from "../http/serve.ts";
+
+/** Runs `source` and a file that needs a cluster, on a machine that has only Node.js. */
+function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {
+  const folder = folderOf(t, {
+    "a.test.mjs": `import { test } from "node:test"; import { needs } from "${resolve("test/needs.ts")}"; ${source}`,
+  });
+  const files = [join(folder, "a.test.mjs"), "test/e2e/losses.test.ts"];
+  return spawnSync(process.execPath, ["--import=tsx", "test/runner/main.ts", "1", "120", ...files], {
+    env: { PATH: process.env["PATH"], TMPDIR: folder, TEST_UNIT: "1", ...env },
+    encoding: "utf8",
+  });
+}
+
+const ONE_SKIPPED = 'test("a", () => { setInterval(() => {}, 1000); }); test("b", needs("root"), () => { throw 1; });';
+
+test("what cannot run is skipped, and the last line says how much, why, and how to run it", (t) => {
+  const { status, stdout } = runTests(t, ONE_SKIPPED);
+  assert.match(stdout, /\nTests: 1 passed, 0 failed, 1 skipped, and 1 of 2 files skipped \(needs .*as root.*\n$/);
+  assert.equal(status, 0);
+});
+
+test("a skip fails in continuous integration", (t) => {
+  assert.equal(runTests(t, ONE_SKIPPED, { TEST_STRICT: "1" }).status, 1);
+});
+
+test("a test that fails, and a file that does not load, fail the run", (t) => {
+  for (const source of ['test("a", () => { throw 1; });', "throw 1;"]) {
+    const { status, stdout } = runTests(t, source);
+    assert.match(stdout, /0 passed, 1 failed/);
+    assert.equal(status, 1);
+  }
+});
