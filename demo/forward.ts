@@ -17,7 +17,9 @@ type EditHtml = (html: string) => string;
 export function forward(server: Server, target: string, edit: EditHtml): void {
   const { protocol, hostname, port } = new URL(target);
   if (protocol === "https:") {
-    server.on("connection", (socket) => splice(socket, connect(Number(port), hostname)));
+    server.on("connection", (socket) =>
+      splice(socket, connect(Number(port), hostname)),
+    );
     return;
   }
   const proxy = createServer((incoming, response) => {

@@ -20,10 +20,30 @@ interface Mode {
 
 /** The best comes first. */
 const MODES: readonly Mode[] = [
-  { name: "host", title: "monitoring this host", needs: ["host", "addon"], start: watchHost },
-  { name: "cluster", title: "running a real cluster", needs: ["lab"], start: runInNamespaces },
-  { name: "loopback", title: "running one real corosync on loopback", needs: ["loopback", "corosync"], start: runLoopback },
-  { name: "recording", title: "playing a recorded incident", needs: [], start: playRecording },
+  {
+    name: "host",
+    title: "monitoring this host",
+    needs: ["host", "addon"],
+    start: watchHost,
+  },
+  {
+    name: "cluster",
+    title: "running a real cluster",
+    needs: ["lab"],
+    start: runInNamespaces,
+  },
+  {
+    name: "loopback",
+    title: "running one real corosync on loopback",
+    needs: ["loopback", "corosync"],
+    start: runLoopback,
+  },
+  {
+    name: "recording",
+    title: "playing a recorded incident",
+    needs: [],
+    start: playRecording,
+  },
 ];
 
 async function main(): Promise<void> {
@@ -41,21 +61,30 @@ async function main(): Promise<void> {
       reasons.push(`${title} needs ${missing}`);
       continue;
     }
-    say(reasons.length === 0 ? `==> ${title}` : `==> ${title}, because ${reasons.join("; ")} (see docs/lab.md)`);
+    say(
+      reasons.length === 0
+        ? `==> ${title}`
+        : `==> ${title}, because ${reasons.join("; ")} (see docs/lab.md)`,
+    );
     try {
       await start(options);
       return;
     } catch (error) {
       if (error instanceof UsageError) throw error;
       // The last line of a daemon's output says why it ended.
-      reasons.push(`${title} failed: ${errorText(error).trim().replace(/\n.*\n|\n/s, " … ")}`);
+      reasons.push(
+        `${title} failed: ${errorText(error)
+          .trim()
+          .replace(/\n.*\n|\n/s, " … ")}`,
+      );
     }
   }
   throw new Error(`${reasons.join("; ")} (see docs/lab.md)`);
 }
 
 // Unlike the default, this runs the listeners for "exit".
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit());
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
+  process.on(signal, () => process.exit());
 
 try {
   await main();

@@ -15,7 +15,9 @@ export interface Outside {
   readonly report: (outcome: Outcome) => void;
 }
 
-type Outcome = { readonly kind: "serving" } | { readonly kind: "failed"; readonly error: string };
+type Outcome =
+  | { readonly kind: "serving" }
+  | { readonly kind: "failed"; readonly error: string };
 
 interface Request {
   readonly kind: "listen" | "connect";
@@ -29,14 +31,20 @@ interface Reply {
   readonly error?: string;
 }
 
-const PRIVILEGED = fileURLToPath(new URL("../scripts/privileged.sh", import.meta.url));
+const PRIVILEGED = fileURLToPath(
+  new URL("../scripts/privileged.sh", import.meta.url),
+);
 const CLUSTER = fileURLToPath(new URL("cluster.ts", import.meta.url));
 
 /** Resolves when the cluster serves. From then on, either process ends with the other. */
 export async function runInNamespaces({ argv }: Options): Promise<void> {
-  const child = spawn("sh", [PRIVILEGED, process.execPath, ...process.execArgv, CLUSTER, ...argv], {
-    stdio: ["inherit", "inherit", "inherit", "ipc"],
-  });
+  const child = spawn(
+    "sh",
+    [PRIVILEGED, process.execPath, ...process.execArgv, CLUSTER, ...argv],
+    {
+      stdio: ["inherit", "inherit", "inherit", "ipc"],
+    },
+  );
   async function reply({ kind, id, address }: Request): Promise<void> {
     try {
       if (kind === "listen") {
@@ -54,7 +62,9 @@ export async function runInNamespaces({ argv }: Options): Promise<void> {
   }
   await new Promise<void>((resolve, reject) => {
     child.on("error", reject);
-    child.on("exit", (code, signal) => reject(new Error(`it ended with ${signal ?? code}`)));
+    child.on("exit", (code, signal) =>
+      reject(new Error(`it ended with ${signal ?? code}`)),
+    );
     child.on("message", (message: Request | Outcome) => {
       if (message.kind === "serving") resolve();
       else if (message.kind === "failed") {
@@ -75,7 +85,10 @@ export function reachOutside(): Outside {
     pending.get(reply.id)?.(reply, handle);
     pending.delete(reply.id);
   });
-  function ask<Handle>(kind: Request["kind"], address: Address): Promise<Handle> {
+  function ask<Handle>(
+    kind: Request["kind"],
+    address: Address,
+  ): Promise<Handle> {
     const id = (lastId += 1);
     return new Promise((resolve, reject) => {
       pending.set(id, ({ error }, handle) => {

@@ -52,7 +52,10 @@ export async function startExporter(
   const service = createService(
     node,
     [...launchCommand(options), journal, ...flags],
-    async () => options.waitFor === "port" ? accepts(address, port) : (await get("/-/healthy")).ok,
+    async () =>
+      options.waitFor === "port"
+        ? accepts(address, port)
+        : (await get("/-/healthy")).ok,
     "votequorum-exporter",
   );
   async function scrape(): Promise<Scrape> {

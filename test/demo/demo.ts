@@ -17,8 +17,18 @@ export interface Demo {
 }
 
 /** @param wrapper a command that takes rights away, or enters namespaces */
-export async function startDemo(t: TestContext, args: readonly string[], wrapper: readonly string[] = []): Promise<Demo> {
-  const child = spawn([...wrapper, process.execPath, "--import=tsx", "demo/main.ts", ...args]);
+export async function startDemo(
+  t: TestContext,
+  args: readonly string[],
+  wrapper: readonly string[] = [],
+): Promise<Demo> {
+  const child = spawn([
+    ...wrapper,
+    process.execPath,
+    "--import=tsx",
+    "demo/main.ts",
+    ...args,
+  ]);
   t.after(async () => {
     if (child.kill()) await once(child, "close");
   });
@@ -44,7 +54,9 @@ export async function startDemo(t: TestContext, args: readonly string[], wrapper
       // The demo echoes the empty line when it has finished the one before.
       child.stdin?.write(`${line}\n\n`);
       await prints(/^lab> $/m, from);
-      return printed().slice(from).replace(/^(lab> |[╭│╰]).*\n/gm, "");
+      return printed()
+        .slice(from)
+        .replace(/^(lab> |[╭│╰]).*\n/gm, "");
     },
     closeInput: () => child.stdin?.end(),
   };

@@ -27,10 +27,13 @@ export function needsOfFile(file: string): readonly Need[] {
 function withImports(file: string): ReadonlySet<string> {
   const files = new Set([file]);
   for (const path of files) {
-    const imports = readFileSync(path, "utf8").matchAll(/^import (?!type )[^;]*"(\.[^"]+)";/gm);
+    const imports = readFileSync(path, "utf8").matchAll(
+      /^import (?!type )[^;]*"(\.[^"]+)";/gm,
+    );
     for (const [, name = ""] of imports) {
       const imported = join(dirname(path), name);
-      if (!imported.startsWith("src/") && existsSync(imported)) files.add(imported);
+      if (!imported.startsWith("src/") && existsSync(imported))
+        files.add(imported);
     }
   }
   return files;

@@ -22,7 +22,11 @@ const files = all.filter((file) => {
 
 // The option `forceExit` would also end this process, before its last line.
 process.execArgv.push("--test-force-exit");
-const tests = run({ files, concurrency: Number(concurrency), timeout: Number(timeoutSeconds) * 1_000 });
+const tests = run({
+  files,
+  concurrency: Number(concurrency),
+  timeout: Number(timeoutSeconds) * 1_000,
+});
 tests.on("test:fail", () => (counts.failed += 1));
 tests.on("test:pass", ({ skip, details }) => {
   if (skip) {
