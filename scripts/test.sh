@@ -1,30 +1,31 @@
 #!/bin/sh
 # `npm test`: everything that answers within minutes, as far as this machine can run it.
-# `npm run test:unit` (--unit): those of them that need only Node.js.
+# `npm run test:unit` (--unit): the quick ones that need only Node.js.
 # One file: node --import tsx --test test/quorum/apply.test.ts
 set -eu
 cd "$(dirname "$0")/.."
 
 files=$(find test -name '*.test.ts' ! -name '*.browser.test.ts' ! -name '*.slow.test.ts' ! -path 'test/packaging/*' ! -path 'test/e2e/*' | sort)
-kind=${1-}
-[ "$kind" = --unit ] || files="test/e2e/*.test.ts $files"
-# shellcheck disable=SC2086 # a list of files
-set -- node --import tsx test/runner/main.ts 4 300 $files
+runner='node --import tsx test/runner/main.ts 4 300'
 
-if [ "$kind" = --unit ]; then
+if [ "${1-}" = --unit ]; then
   sh scripts/bootstrap.sh none
-  exec env TEST_UNIT=1 "$@"
+  # These use real disks, sockets and processes, and wait for their timeouts.
+  files=$(echo "$files" | grep -vE '^test/(commands|http|journal|net|process)/|-failures\.test')
+  # shellcheck disable=SC2086 # lists of words
+  exec env TEST_UNIT=1 $runner $files
 fi
 
 sh scripts/bootstrap.sh --try monitoring
-sh scripts/lacks.sh lab >/dev/null || set -- sh scripts/privileged.sh "$@"
+sh scripts/lacks.sh lab >/dev/null || runner="sh scripts/privileged.sh $runner"
 
 # The clusters of the end-to-end tests mostly wait, so the checks run beside them.
 nice sh scripts/check.sh >build/check.log 2>&1 &
 check=$!
 status=0
 : >build/summary.txt
-TEST_SUMMARY=build/summary.txt "$@" || status=1
+# shellcheck disable=SC2086 # lists of words
+TEST_SUMMARY=build/summary.txt $runner test/e2e/*.test.ts $files || status=1
 wait $check || {
   echo 'error: a check has failed, see above' >>build/check.log
   status=1

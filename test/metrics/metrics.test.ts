@@ -18,6 +18,7 @@ import {
   poll,
   run,
 } from "../quorum/events.ts";
+import { needs } from "../needs.ts";
 import { metricsOf } from "./metrics-of.ts";
 
 /** Three nodes with quorum and names. */
@@ -156,35 +157,46 @@ test("a NaN drops its own series, not the scrape", async () => {
   assert.match(text, /^votequorum_quorate\{.*\} 1$/m);
 });
 
-test("the scrape is valid for any name of cluster and nodes", async () => {
-  const name = fc.oneof(
-    fc.string({ unit: "binary", maxLength: 50 }),
-    fc.constantFrom('a"b', "a\\", "a\nb", "a\\nb", '",x="', "x".repeat(10_000)),
-  );
-  await fc.assert(
-    fc.asyncProperty(name, name, async (clusterName, twoNodes) => {
-      const known = config([1, 2, 3], clusterName);
-      const nodes = known.nodes.map((node) => ({ ...node, name: twoNodes }));
-      const event = { ...cmap(1400), config: { ...known, nodes } };
-      const text = await scrape(run([event], named).state, 1500);
-      const { status, stderr } = spawnSync("promtool", ["check", "metrics"], {
-        input: text,
-        encoding: "utf8",
-      });
-      assert.equal(status, 0, stderr);
-      const series = text.match(/^\w.*(?= )/gm) ?? [];
-      assert.equal(new Set(series).size, series.length);
-      // Parsed like Prometheus does.
-      const [, value = ""] =
-        /^votequorum_up\{cluster_name="((?:[^"\\]|\\.)*)"/m.exec(text) ?? [];
-      const unescaped = value.replace(/\\(.)/g, (_, character: string) =>
-        character === "n" ? "\n" : character,
-      );
-      assert.equal(unescaped, clusterName);
-    }),
-    { seed: 1, numRuns: 25 },
-  );
-});
+test(
+  "the scrape is valid for any name of cluster and nodes",
+  needs("prometheus"),
+  async () => {
+    const name = fc.oneof(
+      fc.string({ unit: "binary", maxLength: 50 }),
+      fc.constantFrom(
+        'a"b',
+        "a\\",
+        "a\nb",
+        "a\\nb",
+        '",x="',
+        "x".repeat(10_000),
+      ),
+    );
+    await fc.assert(
+      fc.asyncProperty(name, name, async (clusterName, twoNodes) => {
+        const known = config([1, 2, 3], clusterName);
+        const nodes = known.nodes.map((node) => ({ ...node, name: twoNodes }));
+        const event = { ...cmap(1400), config: { ...known, nodes } };
+        const text = await scrape(run([event], named).state, 1500);
+        const { status, stderr } = spawnSync("promtool", ["check", "metrics"], {
+          input: text,
+          encoding: "utf8",
+        });
+        assert.equal(status, 0, stderr);
+        const series = text.match(/^\w.*(?= )/gm) ?? [];
+        assert.equal(new Set(series).size, series.length);
+        // Parsed like Prometheus does.
+        const [, value = ""] =
+          /^votequorum_up\{cluster_name="((?:[^"\\]|\\.)*)"/m.exec(text) ?? [];
+        const unescaped = value.replace(/\\(.)/g, (_, character: string) =>
+          character === "n" ? "\n" : character,
+        );
+        assert.equal(unescaped, clusterName);
+      }),
+      { seed: 1, numRuns: 25 },
+    );
+  },
+);
 
 test("after connecting, it is unknown whether a sync is in progress until cmap has had time to answer", async () => {
   const series = /^votequorum_sync_in_progress.* 0$/m;
