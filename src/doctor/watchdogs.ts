@@ -20,6 +20,7 @@ export async function checkWatchdogs(
 ): Promise<readonly Check[]> {
   return [
     ...(await checkProxmox(host, status)),
+    ...checkPingTimeout(status),
     ...(await checkSbd(host, status)),
   ];
 }
@@ -48,6 +49,19 @@ async function checkProxmox(
     warning(
       "proxmox-watchdog",
       `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in /etc/pve/corosync.conf, and increase config_version. A reload leaves knet_ping_timeout at its old value, so then ${RESTART}.`,
+    ),
+  ];
+}
+
+/** A reload derives it from the token timeout that was in force before. */
+function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
+  if (!config?.totem) return [];
+  const { knetPingTimeoutSeconds = 0, tokenTimeoutSeconds } = config.totem;
+  if (knetPingTimeoutSeconds <= tokenTimeoutSeconds) return [];
+  return [
+    warning(
+      "ping-timeout",
+      `knet_ping_timeout (${knetPingTimeoutSeconds} s) is longer than the token timeout (${tokenTimeoutSeconds} s), so the token is lost before knet gives up a dead link. If corosync.conf sets it, lower it. Otherwise it is left over from before a reload: ${RESTART}.`,
     ),
   ];
 }
