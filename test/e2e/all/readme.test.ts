@@ -17,6 +17,7 @@ test("the README's tour prints what the README shows, and the status page follow
   }
 
   for (const url of urls) await headline(url, "Quorate");
+  assertExample("metrics", await (await fetch(`${first}/metrics`)).text());
   assertExample("tour-healthy", ...(await play("tour-healthy")));
 
   await headline(first, "No quorum");
