@@ -49,6 +49,8 @@ export type Doubt =
   | "stood-still"
   /** The token was lost, and before the timeouts had run out, a node failed for another reason. */
   | "overtaken"
+  /** The clock of the node was wrong by an unknown amount. */
+  | "undated"
   /** Nobody saw it begin. */
   | "found-late";
 

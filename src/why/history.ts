@@ -88,7 +88,13 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
     const latest = boot && index.of(boot.node, boot.startMs, boot.endMs).at(-1);
     const fault = latest && told.get(latest);
     if (!boot || !latest || !fault || !wasOut(boot, fault)) continue;
-    if (fault.outages.some((each) => each.node === boot.node && isBoot(each)))
+    const earlier = fault.outages.filter(
+      (each) => each.node === boot.node && isBoot(each),
+    );
+    // Without a time, it is better told as a sequel, unless it would look like the same boot.
+    if (
+      earlier.some(({ kind }) => boot.isUndated !== true || kind === boot.kind)
+    )
       continue;
     told.delete(own);
     told.set(latest, {
@@ -125,6 +131,7 @@ function outageFault(outage: Outage, timeline: Timeline): Fault {
     startMs: dateOutage(outage, stall?.startMs, timers),
     outages: [outage],
   };
+  if (outage.isUndated === true) return { ...fault, doubt: "undated" };
   if (isDenied(outage, timeline))
     return { ...fault, cause: "vanished", doubt: "not-missed" };
   if (

@@ -7,6 +7,8 @@ import type { NodeId } from "./records.ts";
 export interface Loss extends Period {
   /** Of its beginning. Empty if it was already so when the node started. */
   readonly reports: readonly Entry[];
+  /** The nodes that found it without having seen it begin. */
+  readonly foundBy?: readonly NodeId[] | undefined;
 }
 
 /** All losses of one node, or of one pair. */
@@ -32,6 +34,7 @@ export interface LossTracker {
 interface OpenLoss extends Loss {
   endMs: number;
   readonly reports: Entry[];
+  foundBy?: readonly NodeId[] | undefined;
 }
 
 interface OpenHistory extends LossHistory {
@@ -98,12 +101,22 @@ export function trackLosses(
         startMs: report.atMs,
         endMs: Infinity,
         reports: [report],
+        foundBy: last?.endMs === report.atMs ? last.foundBy : undefined,
       });
     },
     find({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
-      if (losses.at(-1)?.endMs === Infinity) return;
-      losses.push({ nodes, startMs: atMs, endMs: Infinity, reports: [] });
+      const last = losses.at(-1);
+      if (last?.endMs === Infinity)
+        last.foundBy = [...new Set(last.foundBy).add(by)];
+      else
+        losses.push({
+          nodes,
+          startMs: atMs,
+          endMs: Infinity,
+          reports: [],
+          foundBy: [by],
+        });
     },
     end({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);

@@ -148,10 +148,11 @@ function keepAfterEarlierBoots(
     if (misplaced.has(stretch) || (!isPlaced && first.atMs < lastSignMs)) {
       const guessMs = Math.max(0, first.atMs - lastSignMs - 1);
       moveStretch(stretch, lastSignMs - first.atMs + 1);
-      const roomMs =
-        (stretches[index + 1]?.first.atMs ?? Infinity) - stretch.endMs;
+      const next = stretches[index + 1]?.first;
+      const roomMs = (next?.atMs ?? Infinity) - stretch.endMs;
       const waitMs = untilWelcomed(stretch, all);
       moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
+      if (next && waitMs >= roomMs) next.isSinceGuessed = true;
     }
     // These were read from the clock of the previous boot.
     for (const entry of entries) {

@@ -103,7 +103,8 @@ function corosyncCrashed(departure: Departure): Verdict {
   // While the ring is broken for another reason, the announcement of a clean stop reaches nobody.
   if (outage?.kind !== "ended" || !isOnlyOne || outage.hasCrashed === false)
     return undefined;
-  if (wasRingBrokenBefore(departure, outage.startMs)) return undefined;
+  if (token === "kept" || wasRingBrokenBefore(departure, outage.startMs))
+    return undefined;
   const isLate =
     token === "lost" ||
     dropDelay(departure, outage.startMs) === "timeouts" ||

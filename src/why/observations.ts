@@ -15,6 +15,8 @@ export interface Outage extends Period {
   /** `rebooted`: the exporter was stopped while corosync still ran, so it has not seen how that boot ended. */
   readonly kind:
     "shut-down" | "rebooted" | "reset" | "ended" | "hung" | "paused";
+  /** Whether its beginning is only a guess. */
+  readonly isUndated?: boolean;
   /** Of an exit, if the node knows. */
   readonly hasCrashed?: boolean;
 }
@@ -335,6 +337,7 @@ function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
     ...period,
     node: by,
     kind: wasStopped ? stop : "reset",
+    isUndated: entry.isSinceGuessed === true,
   });
 }
 

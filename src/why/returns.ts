@@ -1,7 +1,7 @@
 // When nodes are back, and what keeps them out when their fault no longer does.
 import { keepsRingUnstable, type Known } from "./consequences.ts";
 import { canBeNetwork, createFault, type Fault } from "./fault.ts";
-import type { Loss } from "./losses.ts";
+import { isReportedBy, type Loss } from "./losses.ts";
 import { blameSides } from "./network-rules.ts";
 import {
   concerns,
@@ -134,7 +134,9 @@ function whileBothRan(
     (timeline.recordingOutages.has(node) &&
       timeline.gaps.of(node, fromMs, endMs).length === 0 &&
       !timeline.outages.of(node, fromMs, endMs).some(isBoot));
-  if (!nodes.every(isRecorded)) return [];
+  const hasNoticed = (node: NodeId) =>
+    isReportedBy(loss, node) || loss.foundBy?.includes(node) === true;
+  if (!nodes.every((node) => hasNoticed(node) && isRecorded(node))) return [];
   const explained = nodes.flatMap((node) => [
     ...unwatched(node, startMs, endMs, timeline),
     ...faults

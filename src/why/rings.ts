@@ -153,8 +153,13 @@ function agreedTime(sightings: readonly Sighting[]): number {
     .map(timeOf)
     .sort((a, b) => a - b);
   const readings = [...counted, ...sightings.map(({ entry }) => entry.wallMs)];
+  // Clocks that agree when counted back have all been set, if they read something else then.
+  const isConfirmed = counted.some((ms, index) =>
+    agree(ms, counted[index + 1] ?? Infinity),
+  );
+  const read = isConfirmed ? [] : placed.map(({ entry }) => entry.wallMs);
   let best = { atMs: 0, support: 0 };
-  for (const atMs of [...counted, ...placed.map(({ entry }) => entry.wallMs)]) {
+  for (const atMs of [...counted, ...read]) {
     const support = readings.filter((ms) => agree(ms, atMs)).length;
     if (support > best.support) best = { atMs, support };
     if (2 * support > readings.length) break;

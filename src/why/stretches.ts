@@ -9,12 +9,15 @@ export interface Entry {
   readonly atMs: number;
   readonly sinceMs: number | undefined;
   readonly change: RecordedChange;
+  /** Of a boot: the clock before it was wrong by an unknown amount. */
+  readonly isSinceGuessed?: boolean;
 }
 
 /** An entry whose times are still being corrected. */
 export interface Draft extends Entry {
   atMs: number;
   sinceMs: number | undefined;
+  isSinceGuessed?: boolean;
   /** As it was recorded. */
   readonly wallMs: number;
 }

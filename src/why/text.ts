@@ -148,7 +148,7 @@ export function explainFault(
   const reset = bootedAfter(fault, "reset").filter(
     (node) => !factsAbout(node).some(isFencing),
   );
-  if (reset.length > 0 && cause === "stopped") {
+  if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
     // Nobody fences a node for leaving cleanly.
     sentences.push(`Then ${wordings.reset(subject(reset)).summary}.`);
   } else if (reset.length > 0 && cause === "vanished") {

@@ -190,6 +190,13 @@ export const doubtWordings: Readonly<
     ...wordings[cause](subject),
     summary: "The token stopped circulating",
   }),
+  undated: (subject, cause) => {
+    const wording = wordings[cause](subject);
+    return {
+      ...wording,
+      detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong`,
+    };
+  },
   "found-late": (subject, cause) =>
     cause === "vanished"
       ? {

@@ -56,9 +56,14 @@ function recordOf(lines: Lines, { wall, monotonic }: Clocks): NodeRecord {
   };
 }
 
-function told(n1: Lines, n2: Lines, clocks: Clocks): readonly string[] {
+function told(
+  n1: Lines,
+  n2: Lines,
+  clocks: Clocks,
+  wallOfN1 = right,
+): readonly string[] {
   const records = new Map([
-    [1, recordOf(n1, { wall: right, monotonic: right })],
+    [1, recordOf(n1, { wall: wallOfN1, monotonic: right })],
     [2, recordOf(n2, clocks)],
   ]);
   const cluster = {
@@ -164,5 +169,35 @@ test("a pause for a part of an absence leaves its cause open", () => {
   const n2 = merged(begins("n1"), misses("n1", 158, 400));
   assert.deepEqual(told(n1, n2, { wall: stopping, monotonic: stopping }), [
     "vanished 100-400",
+  ]);
+});
+
+test("clocks that are all set forward have not stood still", () => {
+  const wall = (at: number) => (at < 900 ? at - 58 : at);
+  const n2 = merged(begins("n1"), misses("n1", 100, 160));
+  assert.deepEqual(told(seen, n2, { wall, monotonic: right }, wall), [
+    "apart 100-160",
+  ]);
+});
+
+test("a reset by a clock that was never compared with another gets no time", () => {
+  const n1 = merged(
+    begins("n2"),
+    [[100, "node-left", { nodeName: "n2", isTokenLost: false }]],
+    meets(360, "n2"),
+  );
+  const n2 = merged(
+    begins("n1"),
+    [
+      [100, "corosync-lost", ended],
+      [155, "host-booted", { since: 101, wasStopped: true }],
+      [156, "corosync-back"],
+      [355, "host-booted", { since: 160, wasStopped: false }],
+    ],
+    meets(360, "n1"),
+  );
+  const wall = (at: number) => (at > 150 && at < 300 ? at + 7200 : at);
+  assert.deepEqual(told(n1, n2, { wall, monotonic: (at) => at % 150 }), [
+    "shut-down 100-360",
   ]);
 });

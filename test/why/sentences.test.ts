@@ -70,6 +70,7 @@ test("a doubt is said", () => {
       "found-late",
       /^corosync ran on n3, but did not reach .*network.*authkey/,
     ],
+    ["reset", "undated", /The time is a guess/],
     ["stalled", "overtaken", /^The token stopped circulating: /],
   ] as const)
     assert.match(message(cause, { doubt }), expected);
