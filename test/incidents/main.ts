@@ -1,14 +1,21 @@
 // `npm run incidents`: see the help below.
 import { parseArgs } from "node:util";
+import { playWithNtfy } from "../messages/play.ts";
+import { messageIncidents } from "../messages/rows.ts";
 import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
 import { webhookIncidents } from "./webhook-incidents.ts";
 
-const incidents = [...alertmanagerIncidents, ...webhookIncidents];
+const incidents = [
+  ...alertmanagerIncidents,
+  ...webhookIncidents,
+  ...messageIncidents,
+];
 type Incident = (typeof incidents)[number];
 
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
-or with only a webhook. Prints the notifications next to the expected ones. Playing all of them takes about three hours.
+or with only a webhook or ntfy. Rows named ntfy-* need ntfy on the PATH, or its path in NTFY.
+Prints the notifications next to the expected ones. Playing all of them takes about four hours.
 Usage: npm run incidents -- [--parallel=N] [NAME …]
   --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes
 ${incidents.map(({ name, what }) => `  ${name.padEnd(20)} ${what}`).join("\n")}
@@ -71,7 +78,9 @@ async function playAndPrint(incident: Incident): Promise<Result> {
   let result: Result;
   let notifications: readonly string[] = [];
   try {
-    const played = await play(incident);
+    const played = await ("story" in incident
+      ? playWithNtfy(incident)
+      : play(incident));
     const { wrong, summary } = played;
     const isRight = wrong.length === 0;
     const verdict = isRight ? "ok" : `WRONG: ${wrong.join(", ")}`;
