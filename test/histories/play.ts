@@ -28,6 +28,7 @@ const config = {
   alertmanagers: [alertmanagerFromUrl("http://alertmanager") ?? assert.fail()],
   webhooks: [webhookUrl.parse("http://webhook/") ?? assert.fail()],
   heartbeats: [],
+  notifiers: [],
   externalLabels: {},
 };
 

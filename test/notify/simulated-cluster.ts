@@ -207,6 +207,7 @@ export class SimulatedCluster implements Disposable {
         alertmanagers: [alertmanager],
         webhooks: [receiver],
         heartbeats: [receiver],
+        notifiers: [],
         externalLabels: {},
       },
       {

@@ -242,6 +242,7 @@ export class Simulation implements Disposable {
         externalLabels: this.#externalLabels,
         webhooks: [],
         heartbeats: [],
+        notifiers: [],
         alertmanagers: [...answers.keys()].flatMap(
           (url) => alertmanagerFromUrl(url) ?? [],
         ),
