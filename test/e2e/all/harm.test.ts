@@ -60,6 +60,44 @@ test("corosync idles during a long sync, also if a request was under way or comm
   assertNoComplaints(logged);
 });
 
+test("a sync that is stuck before votequorum calls back is reported, and corosync idles", async (t) => {
+  await using cluster = await startCluster({
+    nodes: 4,
+    timers: "default",
+    totem: { transport: "udpu", fail_recv_const: 1_000_000 },
+  });
+  const exporter = await watch(cluster.node(1));
+  const withoutStats = await startExporter(cluster.node(3), [
+    "--no-collector.cmap",
+  ]);
+  await withoutStats.shows(
+    "the configuration",
+    (scrape) => scrape.value("corosync_config_hash") !== undefined,
+  );
+  const logged = logsFromNow(cluster);
+  // The token never rests while messages are missing.
+  await cluster.node(3).impair({ delayMs: 50 });
+  // The fourth byte of a totem packet is its type, and 1 is a message.
+  await cluster.node(3).run(`nft add table inet messages
+    nft add chain inet messages in '{ type filter hook input priority 0; }'
+    nft add rule inet messages in udp dport 5405 @th,88,8 1 drop`);
+  await cluster.node(4).corosync.kill();
+  await until("the sync begins", () => logged(1).includes("was formed"));
+
+  await assertNotSpinning(t, cluster);
+  for (const each of [exporter, withoutStats])
+    await each.shows(
+      "stuck membership",
+      (scrape) => Number(scrape.value("votequorum_sync_blocked_seconds")) > 0,
+    );
+  await cluster.node(3).run("nft delete table inet messages");
+  for (const each of [exporter, withoutStats])
+    await each.shows(
+      "the end",
+      (scrape) => scrape.value("votequorum_sync_in_progress") === 0,
+    );
+});
+
 test("corosync idles while its send queue is full, and the exporter keeps watching", async (t) => {
   await using cluster = await startCluster({
     nodes: 3,
