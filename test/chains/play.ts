@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { until } from "../../lab/until.ts";
+import type { StatusDocument } from "../../src/api/status.ts";
 import { groupBy } from "../../src/groups.ts";
 import { type Action, type Chain, detectionMs, type Step } from "./chain.ts";
 import { type Host, startHost } from "./host.ts";
@@ -266,13 +267,18 @@ function canAnswer({ node, exporter }: Host): boolean {
 }
 
 async function ask({ nodeId, exporter, clock }: Host): Promise<ExporterAnswer> {
-  const status = await exporter.get("/api/v1/status");
-  const page = await exporter.get("/api/v1/events?kind=all&limit=1000");
-  const { events } = (await page.json()) as { events: object[] };
+  const get = (path: string) =>
+    until(`${exporter.url}${path} answers`, async () => {
+      const response = await exporter.get(path);
+      return response.ok && ((await response.json()) as object);
+    });
+  const status = (await get("/api/v1/status")) as StatusDocument;
+  const page = await get("/api/v1/events?kind=all&limit=1000");
+  const { events } = page as { events: object[] };
   return {
     nodeId,
     clockAheadMs: clock.aheadMs(),
-    status: (await status.json()) as object,
+    status,
     events: events.reverse(),
   };
 }

@@ -1,5 +1,6 @@
 // What is kept of a chain that was played. On disk it is one line of JSON per fact, so that it can be read and searched.
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import type { StatusDocument } from "../../src/api/status.ts";
 import type { Action } from "./chain.ts";
 
 export interface Recording {
@@ -43,7 +44,7 @@ export interface View {
 export interface ExporterAnswer {
   readonly nodeId: number;
   readonly clockAheadMs: number;
-  readonly status: object;
+  readonly status: StatusDocument;
   /** Oldest first. */
   readonly events: readonly object[];
 }

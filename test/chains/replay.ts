@@ -10,6 +10,7 @@ import {
   type IncidentDocument,
   incidentsSchema,
 } from "../../src/api/incidents.ts";
+import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
 import { readCommandLine } from "../../src/config/command-line.ts";
 import type { Recording } from "./recording.ts";
@@ -37,7 +38,7 @@ export async function replay(
     }
     const body = url.includes("/events")
       ? { events: answer.events.toReversed() }
-      : { ...answer.status, time: new Date(nowMs + answer.clockAheadMs) };
+      : statusAt(answer.status, nowMs + answer.clockAheadMs);
     response.end(JSON.stringify(body));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -68,4 +69,16 @@ export async function replay(
     server.close();
     await rm(folder, { recursive: true });
   }
+}
+
+/** The exporters answered at slightly different times. */
+function statusAt(status: StatusDocument, timeMs: number): StatusDocument {
+  const { time, monotonicSeconds } = status;
+  return {
+    ...status,
+    time: new Date(timeMs).toISOString(),
+    ...(monotonicSeconds !== undefined && {
+      monotonicSeconds: monotonicSeconds + (timeMs - Date.parse(time)) / 1000,
+    }),
+  };
 }

@@ -1,0 +1,100 @@
+// The judge notices each kind of false answer.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type {
+  FaultDocument,
+  IncidentDocument,
+} from "../../src/api/incidents.ts";
+import { randomChain } from "./chain.ts";
+import { judge } from "./judge.ts";
+import type { Truth } from "./recording.ts";
+
+const together = (atMs: number, members: readonly number[]) =>
+  members.map((nodeId) => ({
+    nodeId,
+    atMs,
+    members,
+    quorate: members.length > 1,
+  }));
+
+/** node3 is cut off for a minute. Later its corosync is killed, and stays down. */
+const truth: Truth = {
+  cluster: "3 nodes",
+  nodes: 3,
+  detectionMs: 8000,
+  startMs: 0,
+  askedMs: 150_000,
+  injections: [
+    { action: "cut", nodeId: 3, fromMs: 0, doneMs: 0, untilMs: 60_000 },
+    { action: "kill corosync", nodeId: 3, fromMs: 100_000, doneMs: 100_000 },
+  ],
+  views: [
+    ...together(-20_000, [1, 2, 3]),
+    ...together(8000, [1, 2]),
+    ...together(8000, [3]),
+    ...together(62_000, [1, 2, 3]),
+    { nodeId: 3, atMs: 100_000 },
+    ...together(108_000, [1, 2]),
+  ],
+};
+const cut: FaultDocument = {
+  cause: "isolated",
+  nodes: ["node3"],
+  links: [],
+  startMs: 1000,
+  endMs: 62_000,
+  reset: [],
+  shutDown: [],
+  times: 1,
+};
+const crash: FaultDocument = {
+  ...cut,
+  cause: "crashed",
+  startMs: 100_000,
+  endMs: null,
+};
+
+function verdictOf(changes: Partial<IncidentDocument>): string {
+  const incident = {
+    startMs: 8000,
+    faults: [cut, crash],
+    quorumLost: ["node3"],
+    lostMs: 54_000,
+    isKept: true,
+  };
+  return judge(truth, [{ ...incident, ...changes }]).verdict;
+}
+
+const withCut = (changes: Partial<FaultDocument>) => ({
+  faults: [{ ...cut, ...changes }, crash],
+});
+
+test("the truth is right, and a list of possibilities is open", () => {
+  assert.equal(verdictOf({}), "right");
+  assert.equal(verdictOf(withCut({ cause: "vanished" })), "open");
+});
+
+const lies: Record<string, Partial<IncidentDocument>> = {
+  "another cause": withCut({ cause: "paused" }),
+  "one node too many": withCut({ nodes: ["node2", "node3"] }),
+  "a repetition": withCut({ times: 2 }),
+  "a late start": withCut({ startMs: 30_000 }),
+  "an early end": withCut({ endMs: 30_000 }),
+  "no end": withCut({ endMs: null }),
+  "a reset": withCut({ reset: ["node3"] }),
+  "that no node left": withCut({ cause: "interrupted" }),
+  "one crash told twice": { faults: [cut, crash, crash] },
+  "silence about a node that is out": { faults: [cut] },
+  "a loss of quorum on another node": { quorumLost: ["node1", "node3"] },
+  "a shorter loss of quorum": { lostMs: 0 },
+  "a split brain": { impact: "split-brain" },
+  "that all nodes were down": { impact: "all-down" },
+};
+for (const [lie, changes] of Object.entries(lies)) {
+  test(`wrong: ${lie}`, () => assert.equal(verdictOf(changes), "wrong"));
+}
+
+test("a seed decides its chain", () => {
+  assert.deepEqual(randomChain(7), randomChain(7));
+  assert.notDeepEqual(randomChain(7), randomChain(8));
+});
