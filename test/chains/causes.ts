@@ -5,8 +5,8 @@ import type { Action } from "./chain.ts";
 interface Meaning {
   /** The cause is true of these. */
   readonly actions: readonly Action[];
-  /** False if it only lists possibilities. */
-  readonly isDecided: boolean;
+  /** Those that it names. It leaves the others open. */
+  readonly decides: readonly Action[];
   /** To which of the named nodes it was done. A broken connection has two ends, and either can be at fault. */
   readonly doneTo: "each" | "all but one" | "any node";
 }
@@ -34,8 +34,15 @@ export const meanings: Readonly<Record<Cause, Meaning>> = {
   isolated: decided(NETWORK),
   split: decided(["separate"]),
   apart: decided(NETWORK, "all but one"),
-  link: decided(["cut link 1", ...NETWORK], "all but one"),
-  qdevice: decided(["stop qnetd"], "any node"),
+  link: {
+    ...open(["cut link 1", ...NETWORK], "all but one"),
+    decides: ["cut link 1"],
+  },
+  // The quorum device is on the ring network.
+  qdevice: {
+    ...open(["stop qnetd", "cut"], "any node"),
+    decides: ["stop qnetd"],
+  },
   expected: decided(["expect one vote"], "any node"),
   // No chain does these.
   removed: decided([]),
@@ -56,12 +63,12 @@ function decided(
   actions: readonly Action[],
   doneTo: Meaning["doneTo"] = "each",
 ): Meaning {
-  return { actions, isDecided: true, doneTo };
+  return { actions, decides: actions, doneTo };
 }
 
 function open(
   actions: readonly Action[],
   doneTo: Meaning["doneTo"] = "each",
 ): Meaning {
-  return { actions, isDecided: false, doneTo };
+  return { actions, decides: [], doneTo };
 }

@@ -194,7 +194,7 @@ function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
 }
 
 function* endErrors(
-  { first, all, untilMs }: Claim,
+  { fault, first, all, untilMs }: Claim,
   truth: Truth,
 ): Generator<string> {
   const repairedMs = Math.min(...first.map((each) => spanOf(each).untilMs));
@@ -217,6 +217,8 @@ function* endErrors(
     if (trouble.fromMs <= calmMs + TRANSIENT_MS)
       calmMs = Math.max(calmMs, trouble.untilMs);
   }
+  // The listeners do not see links, which knet uses again only after several pings.
+  if (fault.cause === "link") calmMs += truth.detectionMs / 2;
   if (untilMs > calmMs + TOLERANCE_MS)
     yield `all was well from ${secondsText(calmMs)}`;
 }
@@ -379,7 +381,8 @@ function tellsAsLasting(
 
 function decides(claim: Claim, injection: Injection): boolean {
   return (
-    meanings[claim.fault.cause].isDecided || tellsAsSequel(claim, injection)
+    meanings[claim.fault.cause].decides.includes(injection.action) ||
+    tellsAsSequel(claim, injection)
   );
 }
 

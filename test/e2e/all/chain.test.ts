@@ -1,0 +1,31 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { compileClock } from "../../../lab/clock.ts";
+import { THREE_NODES } from "../../chains/chain.ts";
+import { judge } from "../../chains/judge.ts";
+import { play } from "../../chains/play.ts";
+import { replayIncidents } from "../../chains/replay.ts";
+import { compileListener } from "../../soak/witness.ts";
+
+test("it never lies: a power failure is one reset, although the node boots with its clock 5 hours behind", async () => {
+  compileListener();
+  await compileClock();
+  const recording = await play({
+    profile: THREE_NODES,
+    steps: [
+      {
+        kind: "power off",
+        nodeId: 3,
+        delayMs: 0,
+        durationMs: 15_000,
+        aheadMs: -5 * 3_600_000,
+        correctionMs: 5000,
+      },
+    ],
+  });
+  assert.deepEqual(judge(recording.truth, await replayIncidents(recording)), {
+    verdict: "right",
+    wrong: [],
+    open: [],
+  });
+});

@@ -1,0 +1,102 @@
+// It never lies: faults that were injected into real clusters. The words of the answers are tested in text.test.ts.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { parse } from "yaml";
+import type { FaultDocument } from "../../src/api/incidents.ts";
+import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
+import { incidentDocument } from "../../src/why/document.ts";
+import { findIncidents } from "../../src/why/incidents.ts";
+import { judge } from "../chains/judge.ts";
+import { readRecording } from "../chains/recording.ts";
+import { replayIncidents } from "../chains/replay.ts";
+import { clusterOf, type Lines, START_MS } from "./journals.ts";
+
+interface Expectation {
+  readonly done: string;
+  readonly told: readonly string[];
+}
+
+/** The first line of a recording by a released version. */
+interface Header {
+  readonly nodes: readonly string[];
+  /** In seconds: when the first fault was injected. */
+  readonly beganAt?: number;
+  /** For journals of version 0.1.0: what a newer exporter in that cluster would report. */
+  readonly totem?: TotemSettings;
+  readonly isTwoNode?: boolean;
+}
+
+type EventLine = readonly [node: string, ...Lines[number]];
+
+/** As docs/why.md promises. */
+const ACCURACY_SECONDS = 10;
+
+const folder = new URL("recorded/", import.meta.url);
+const read = (name: string) => readFileSync(new URL(name, folder), "utf8");
+
+// Each of these files begins with what was injected. `npm run chains` records more.
+for (const file of readdirSync(new URL("chains/", folder))) {
+  test(`each fault is told, and nothing else: ${file}`, async () => {
+    const recording = readRecording(new URL(`chains/${file}`, folder));
+    assert.deepEqual(judge(recording.truth, await replayIncidents(recording)), {
+      verdict: "right",
+      wrong: [],
+      open: [],
+    });
+  });
+}
+
+const expectations = parse(read("expected.yml")) as Record<string, Expectation>;
+for (const [name, { done, told }] of Object.entries(expectations)) {
+  const [header, ...events] = read(`${name}.jsonl`)
+    .trim()
+    .split("\n")
+    .map((line): unknown => JSON.parse(line)) as [Header, ...EventLine[]];
+  const { totem, ...withoutTotem } = header;
+
+  test(`${name}: ${done}`, () => {
+    const faults = faultsOf(header, events);
+    assert.deepEqual(
+      faults.flatMap(({ cause, nodes, reset, shutDown }) => [
+        `${cause} ${nodes.join(" ")}`,
+        ...reset.map((node) => `reset ${node}`),
+        ...shutDown.map((node) => `shut-down ${node}`),
+      ]),
+      told,
+    );
+    if (header.beganAt === undefined) return;
+    const datedAt = (Number(faults[0]?.startMs) - START_MS) / 1000;
+    assert.ok(
+      Math.abs(datedAt - header.beganAt) <= ACCURACY_SECONDS,
+      `dated ${datedAt} s`,
+    );
+  });
+
+  if (totem === undefined || !told.some((line) => line.startsWith("reset")))
+    continue;
+  test(`${name}: unknown timeouts do not confuse a power failure with fencing`, () => {
+    assert.deepEqual(
+      faultsOf(withoutTotem, events).flatMap(({ reset }) => reset),
+      faultsOf(header, events).flatMap(({ reset }) => reset),
+    );
+  });
+}
+
+function faultsOf(
+  { nodes, totem, isTwoNode }: Header,
+  events: readonly EventLine[],
+): readonly FaultDocument[] {
+  const journals = nodes.map((name) => {
+    const lines = events
+      .filter(([node]) => node === name)
+      .map(([, ...line]) => line);
+    return [name, lines.length > 0 ? lines : null] as const;
+  });
+  return findIncidents(
+    clusterOf(Object.fromEntries(journals), totem, isTwoNode),
+  ).flatMap(
+    (incident) =>
+      incidentDocument(incident, (nodeId) => `node${nodeId}`).faults,
+  );
+}
