@@ -120,7 +120,10 @@ export default defineConfig(
       ],
     },
   },
-  { files: ["scripts/*.js"], extends: [tseslint.configs.disableTypeChecked] },
+  {
+    files: ["demo/*.js", "scripts/*.js"],
+    extends: [tseslint.configs.disableTypeChecked],
+  },
   layers.flatMap((parts, index) =>
     parts.map((part) => borders(part, layers.slice(index + 1).flat())),
   ),

@@ -66,9 +66,10 @@ export async function startExporter(
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
   // Only where it is needed, because it takes memory.
-  const peers = config.notifiers?.length
-    ? await import("./peers/reports.ts")
-    : undefined;
+  const peers =
+    config.notifiers.length > 0
+      ? await import("./peers/reports.ts")
+      : undefined;
   const store = createStore(
     initialState(now(), { freshForMs, bootId: deps.bootId }),
   );

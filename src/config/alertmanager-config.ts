@@ -28,7 +28,7 @@ import { readYaml } from "./yaml.ts";
 /** Whom a node notifies. */
 export interface ReceiversConfig {
   readonly alertmanagers: readonly AlertmanagerConfig[];
-  readonly notifiers?: readonly NotifierConfig[];
+  readonly notifiers: readonly NotifierConfig[];
   readonly webhooks: readonly WebhookConfig[];
   readonly heartbeats: readonly EndpointConfig[];
   /** Added to each alert, unless it has such a label. */
@@ -82,7 +82,7 @@ const ignoredKeys = [
 export async function readAlertmanagerFile(
   path: string,
   env: Environment,
-): Promise<Required<ReceiversConfig>> {
+): Promise<ReceiversConfig> {
   const map = keysOf(await readYaml(path), [
     "alertmanagers",
     "notify",

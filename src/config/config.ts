@@ -25,7 +25,7 @@ import { notifyUrl } from "./notify-config.ts";
 import { webhookMisfit } from "./services.ts";
 import { endpointUrl, webhookUrl } from "./webhook-config.ts";
 
-export interface Config extends ServerConfig, Required<ReceiversConfig> {
+export interface Config extends ServerConfig, ReceiversConfig {
   /** Ends with a slash. */
   readonly externalUrl: string | undefined;
   readonly receiverFiles: readonly string[];
@@ -76,7 +76,7 @@ export async function readExporterFlags(
   };
 }
 
-function receiversOfFlags(line: CommandLine): Required<ReceiversConfig> {
+function receiversOfFlags(line: CommandLine): ReceiversConfig {
   return {
     alertmanagers: valuesOf(line, "alertmanager.url", alertmanagerUrl),
     notifiers: valuesOf(line, "notify.url", notifyUrl),
@@ -87,9 +87,7 @@ function receiversOfFlags(line: CommandLine): Required<ReceiversConfig> {
 }
 
 /** For the same URL or label, the last source wins. */
-function merged(
-  sources: readonly Required<ReceiversConfig>[],
-): Required<ReceiversConfig> {
+function merged(sources: readonly ReceiversConfig[]): ReceiversConfig {
   return {
     alertmanagers: distinct(sources.flatMap((each) => each.alertmanagers)),
     notifiers: distinct(sources.flatMap((each) => each.notifiers)),

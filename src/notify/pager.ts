@@ -76,9 +76,7 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   const heartbeats = config.heartbeats.map((each) =>
     startHeartbeat(each, { ...deps, quorum }),
   );
-  const messengers = (config.notifiers ?? []).map((each) =>
-    startMessenger(each, deps),
-  );
+  const messengers = config.notifiers.map((each) => startMessenger(each, deps));
   const receivers = [
     ...alertmanagers,
     ...webhooks,

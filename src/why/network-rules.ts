@@ -78,12 +78,10 @@ export function blameSides(
   const sides = findSides(pairs);
   if (sides.every((side) => side.length === 1))
     return [{ cause: "apart", nodes: nodesOf(pairs) }];
-  return sides
-    .slice(1)
-    .map((nodes) => ({
-      cause: nodes.length > 1 ? "split" : "isolated",
-      nodes,
-    }));
+  return sides.slice(1).map((nodes) => ({
+    cause: nodes.length > 1 ? "split" : "isolated",
+    nodes,
+  }));
 }
 
 function hadLinkUp({ links }: Separation): boolean {

@@ -99,7 +99,7 @@ function falseAllClears(
             corosync === "works" &&
             (peers.length === 0 || peers.some((id) => members.includes(id))),
         );
-      return !hasWorked || /services are blocked/.test(text);
+      return !hasWorked || text.includes("services are blocked");
     })
     .map(({ id, ms, text }) => `resolved ${id} ${at(ms)}: ${text}`);
 }

@@ -86,7 +86,11 @@ function read(
   const file = join(mkdtempSync(join(folder, "log-")), "system.journal");
   const exported = [{ ...from("cron", "started"), ...at(-60) }, ...entries].map(
     (fields) =>
-      Object.entries({ ...at(1), _BOOT_ID: "1".repeat(32), ...fields })
+      Object.entries<Fields[string]>({
+        ...at(1),
+        _BOOT_ID: "1".repeat(32),
+        ...fields,
+      })
         .map(([name, value]) => exportField(name, String(value)))
         .join(""),
   );
