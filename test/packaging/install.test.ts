@@ -12,6 +12,7 @@ import { after, before, test } from "node:test";
 import express from "express";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { parseSamples, type Scrape } from "../../lab/samples.ts";
+import { startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian, type Debian } from "./debian.ts";
 
@@ -125,14 +126,20 @@ test("corosync accepts the service again after its restart", async () => {
   await debian.run("votequorum-exporter doctor");
 });
 
-test("the Alertmanager in /etc/default receives an alert when quorum is lost", async () => {
+test("the Alertmanager in /etc/default and root's mailbox are told when quorum is lost", async () => {
+  await using mailbox = await startMailServer({ port: 25 }, cluster.node(1));
   await debian.run(`
-    echo 'ARGS="--alertmanager.url=${url}"' >/etc/default/votequorum-exporter
+    echo 'ARGS="--alertmanager.url=${url} --notify.url=smtp://localhost?to=root"' >/etc/default/votequorum-exporter
     systemctl restart votequorum-exporter`);
   await showsQuorum();
   await cluster.node(1).cut();
   await until("Alertmanager has the alert", () => alerts.length > 0);
   assert.equal(alerts[0]?.labels["alertname"], "CorosyncQuorumLost");
+  const { to, headers } = await until("a mail", () => mailbox.mails()[0]);
+  assert.deepEqual(
+    [to, headers["subject"]],
+    [["root@localhost"], "lab: node1 has lost quorum"],
+  );
   await cluster.node(1).heal();
   assert.equal(losses(await showsQuorum()), 1);
 });

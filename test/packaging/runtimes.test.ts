@@ -17,6 +17,7 @@ import { runCommand, launchCommand } from "../../lab/launcher.ts";
 import type { Machine } from "../../lab/machine.ts";
 import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
 import { run } from "../../lab/process.ts";
+import { type MailServer, startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
 
 const ETC = "/etc/votequorum-exporter";
@@ -67,8 +68,11 @@ async function tryNodes(cluster: Cluster): Promise<void> {
         .flatMap(({ alerts }) => alerts)
         .find(({ labels }) => labels["alertname"] === name),
     );
+  await using askedMailbox = await startMailServer({ port: 25 }, asked);
+  await using victimMailbox = await startMailServer({ port: 25 }, victim);
   const flags = [
     `--web.config.file=${ETC}/web.yml`,
+    "--notify.url=smtp://localhost?to=root",
     `--alertmanager.url=${alertmanager.url}`,
   ];
   await prints(asked, `--config.check ${flags.join(" ")}`, 0, /is valid/);
@@ -104,10 +108,12 @@ async function tryNodes(cluster: Cluster): Promise<void> {
   await prints(asked, "why --help", 0, /--since/);
   await prints(asked, "test-alert", 0, /^ok /);
   await notified("CorosyncTestAlert");
+  await mailed(askedMailbox, "lab: test from node1");
 
   await victim.cut();
   const page = await notified("CorosyncQuorumLost");
   assert.equal(page.labels["node_name"], victim.name);
+  await mailed(victimMailbox, "lab: node3 has lost quorum");
   await prints(asked, "status --cluster", 2, /no quorum on node3/);
   await prints(asked, "ok-to-stop", 1, /^NO:/);
 
@@ -122,6 +128,12 @@ async function tryNodes(cluster: Cluster): Promise<void> {
     assert.equal(await exporter.service.stop(), 0);
     assert.doesNotMatch(exporter.service.stderr, /Warning:|\n +at /);
   }
+}
+
+async function mailed({ mails }: MailServer, subject: string): Promise<void> {
+  await until(`the mail "${subject}"`, () =>
+    mails().some(({ headers }) => headers["subject"] === subject),
+  );
 }
 
 async function tryQnetd({ hub, hubAddress }: Cluster): Promise<void> {
