@@ -1,6 +1,8 @@
 // Examples of GET /api/v1/status.
 import { explainFailure } from "../../src/corosync/errors.ts";
 import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
+import { noQuorum } from "../../src/health/outages.ts";
+import { toFindings } from "../../src/health/table.ts";
 import type { RecordedChange } from "../../src/quorum/change.ts";
 
 const names = ["pve1", "pve2", "pve3", "pve4", "pve5"];
@@ -37,6 +39,7 @@ export const partition: StatusDocument = {
   ...quorate,
   summary: "no quorum, 2 of 5 votes, 3 needed",
   quorum: quorumOf(["pve1", "pve2"]),
+  findings: toFindings([noQuorum]),
   links: linksTo(["pve1", "pve2"]),
   counters: { quorumLost: 3, lastQuorumLoss: "2026-02-03T02:10:31.000Z" },
   alertmanagers: [
