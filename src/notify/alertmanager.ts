@@ -79,8 +79,8 @@ export function startAlertmanager(
     const key = keyOf(alert);
     const latest = versionOf(alert);
     const known = deliveries.find((each) => each.key === key);
-    const hasRelapsed =
-      latest?.endsAtMs !== undefined && (alert.condition ?? "gone") !== "gone";
+    const isEnd = (latest ?? known?.latest)?.endsAtMs !== undefined;
+    const hasRelapsed = isEnd && (alert.condition ?? "gone") !== "gone";
     if (known !== undefined) known.hasRelapsed = hasRelapsed;
     if (latest === undefined || isDeepStrictEqual(latest, known?.latest))
       return undefined;
@@ -136,13 +136,17 @@ export function startAlertmanager(
     const { labels, isAwaited, endsAtMs = 0 } = latest;
     // A previous process may have sent it.
     if (await api.hasAlert(labels)) return true;
-    if (!isAwaited || now().realtimeMs - endsAtMs >= RESEND_RESOLVED_FOR_MS)
-      return false;
+    if (!isAwaited) return false;
     // A restarted Alertmanager has forgotten the alert but not whom it notified, and needs it to report it as resolved.
-    const acceptedBy =
-      accepted.kind === "resolved" ? accepted.processName : undefined;
-    if (acceptedBy !== undefined && acceptedBy === (await api.processName()))
-      return false;
+    if (accepted.kind === "resolved") {
+      if (now().realtimeMs - endsAtMs >= RESEND_RESOLVED_FOR_MS) return false;
+      const { processName } = accepted;
+      if (
+        processName !== undefined &&
+        processName === (await api.processName())
+      )
+        return false;
+    }
     // While other nodes have this alert open, it would repeat their notification.
     return !(await api.hasAlert(labels, "node_name"));
   }
@@ -223,16 +227,19 @@ function versionOf({
   text,
   phase,
   beganAt,
+  life,
   acceptedLabels,
   isForAlertmanagers,
 }: Alert): Version | undefined {
   if (text === undefined || !isForAlertmanagers) return undefined;
+  // Even if no Alertmanager has accepted this incident, one may have reported the previous one, and not its end.
+  const hasFired = acceptedLabels !== undefined || life !== undefined;
   return {
     ...text,
     startsAtMs: beganAt.realtimeMs,
     endsAtMs: phase.kind === "resolved" ? phase.endsAtMs : undefined,
     isFiring: phase.kind === "firing",
-    isAwaited: phase.kind === "resolved" && acceptedLabels !== undefined,
+    isAwaited: phase.kind === "resolved" && hasFired,
   };
 }
 

@@ -87,6 +87,29 @@ const examples: Readonly<Record<string, History>> = {
       ["clock ahead", [2], 20, 250],
       ["stop exporter", [2], 80, 100],
     ),
+  "a restarted Alertmanager is told the end, although it missed the next loss":
+    historyOf(
+      3,
+      ["cut", [3], 10, 30],
+      ["restarts", RECEIVERS, 40, 200],
+      ["cut", [3], 110, 130],
+      ["stop exporter", [3], 135, 140],
+    ),
+  "a restarted Alertmanager is told the end, however long it was away":
+    historyOf(
+      3,
+      ["cut", [3], 10, 30],
+      ["restarts", RECEIVERS, 40, 900],
+      ["stop exporter", [3], 120, 130],
+    ),
+  "an end that could not be delivered waits while the node starts without quorum":
+    historyOf(
+      3,
+      ["cut", [3], 10, 30],
+      ["refuses", RECEIVERS, 40, 400],
+      ["stop corosync", [3], 110, 130],
+      ["cut", [3], 120, 600],
+    ),
   "an outdated journal does not pass off a new loss as reported": historyOf(
     3,
     ["cut", [3], 10, 30],
