@@ -21,8 +21,18 @@ export function updateLog(
   view: View,
   nowMs: number,
 ): MessageLog {
+  const isBackAfterCalm = ({ subject }: Sent) =>
+    view.sightings.some((each) => each.subject === subject) &&
+    problems.some(
+      (each) => each.subject === subject && nowMs - each.lastSeenMs >= CALM_MS,
+    );
   return prune(
-    { problems: followProblems(problems, view, nowMs), sent },
+    {
+      problems: followProblems(problems, view, nowMs),
+      sent: sent.filter(
+        (each) => !isAnnouncement(each) || !isBackAfterCalm(each),
+      ),
+    },
     nowMs,
   );
 }

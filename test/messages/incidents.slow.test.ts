@@ -212,3 +212,14 @@ test("exporters that cannot ask each other all send", async () => {
   const { titles } = await play(3, [fault("reset", [3], 100)], "nowhere");
   assert.deepEqual(titles.slice(0, 2), [DOWN, DOWN]);
 });
+
+test("a node that missed the all-clear of the others reports its next outage", async () => {
+  const faults = [
+    fault("cut", [1, 2, 3], 30),
+    // It has to wait for its own all-clear again.
+    fault("stop corosync", [1], 5, { afterSeconds: 130 }),
+    fault("crash corosync", [1, 2, 3], 300),
+  ];
+  const { titles } = await play(3, faults, "nowhere");
+  assert.ok(titles.includes("5 prod: node1 has no working corosync"));
+});
