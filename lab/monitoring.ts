@@ -9,6 +9,7 @@ import type { Cluster } from "./cluster.ts";
 import type { Network } from "./network.ts";
 import type { Labels } from "./samples.ts";
 import { createService, type Service } from "./service.ts";
+import { until } from "./until.ts";
 
 export interface Monitoring {
   readonly webhook: Webhook;
@@ -89,8 +90,21 @@ export async function startMonitoring(
     },
     [`--rules.alert.resend-delay=${60_000 / speed}ms`],
   );
+  for (const { url } of alertmanagers) await untilSettled(url, count);
   const flags = alertmanagers.map(({ url }) => `--alertmanager.url=${url}`);
   return { webhook, alertmanagers, prometheus, flags };
+}
+
+/** Until then it holds back notifications, so the next in line would repeat the first. */
+async function untilSettled(url: string, peers: number): Promise<void> {
+  await until(`the gossip of ${url} has settled`, async () => {
+    const { cluster } = (await (
+      await fetch(`${url}/api/v2/status`)
+    ).json()) as {
+      readonly cluster: { readonly status: string; readonly peers: unknown[] };
+    };
+    return cluster.status === "ready" && cluster.peers.length === peers;
+  });
 }
 
 function shorten(text: string, speed: number): string {
