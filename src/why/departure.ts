@@ -131,6 +131,7 @@ function decidingOutage(
       outage.endMs >
         (lastTokenMs ?? 0) - (isFreeze(outage) ? 0 : TOLERANCE_MS) &&
       wasEndSeen(outage, departure, lastTokenMs) &&
+      !isUnannouncedShutdown(outage, departure, timeline) &&
       canExplain(outage, drop, timeline),
   );
 }
@@ -147,6 +148,30 @@ function wasEndSeen(
   return (
     startMs > (lastTokenMs ?? droppedMs - timers.detectionMs) - LAST_SIGN_MS
   );
+}
+
+/** A clean shutdown does not cost the token, so something else had struck the node before. */
+function isUnannouncedShutdown(
+  outage: Outage,
+  { token, isOnlyOne }: Departure,
+  timeline: Timeline,
+): boolean {
+  const isClean =
+    outage.kind === "shut-down" ||
+    (outage.kind === "ended" &&
+      outage.hasCrashed !== true &&
+      shutdownAfter(outage, timeline) !== undefined);
+  return isClean && token === "lost" && isOnlyOne;
+}
+
+/** Stopping corosync is the first step of a shutdown. */
+export function shutdownAfter(
+  { node, startMs, endMs }: Outage,
+  { outages }: Timeline,
+): Outage | undefined {
+  return outages
+    .of(node, startMs, Math.min(endMs, startMs + LAST_SIGN_MS))
+    .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 
 function canExplain(

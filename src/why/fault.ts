@@ -14,7 +14,12 @@ import {
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Separation, Timeline } from "./timeline.ts";
-import { JITTER_MS, pauseExcessMs, type Timers } from "./timers.ts";
+import {
+  JITTER_MS,
+  pauseExcessMs,
+  pingTimeoutMs,
+  type Timers,
+} from "./timers.ts";
 
 /** It starts when it happened, which can be a minute before anybody noticed. */
 export interface Fault extends Period {
@@ -131,16 +136,23 @@ export function timeoutFault(
 ): Fault {
   const fault = separationFault(cause, separations);
   const { noticedMs } = fault;
-  const { areKnown, detectionMs } = timeline.timersAt(noticedMs);
+  const timers = timeline.timersAt(noticedMs);
+  const { areKnown, detectionMs } = timers;
   const lastTokenMs =
     lastTokenBefore(separations, timeline) ??
     noticedMs - (areKnown ? detectionMs : 0);
   const linksDownMs = minOf(separations, ({ links }) =>
     links.kind === "down" ? links.downMs : Infinity,
   );
+  // The token may have stopped for an earlier fault, while these links still worked.
+  const linksWorkedMs = minOf(separations, ({ links }) =>
+    links.kind === "down" && areKnown
+      ? links.lastUpMs - pingTimeoutMs(timers)
+      : -Infinity,
+  );
   return {
     ...fault,
-    startMs: Math.min(lastTokenMs, linksDownMs),
+    startMs: Math.min(Math.max(lastTokenMs, linksWorkedMs), linksDownMs),
     blockedMs: noticedMs - lastTokenMs,
   };
 }

@@ -2,7 +2,7 @@
 // dropped the node for it.
 import type { Cause } from "../api/incidents.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
-import { outagesAround } from "./departure.ts";
+import { outagesAround, shutdownAfter } from "./departure.ts";
 import { createFault, dateOutage, type Fault } from "./fault.ts";
 import { causeOfExit } from "./node-rules.ts";
 import type { Outage, Stall } from "./observations.ts";
@@ -55,7 +55,6 @@ function isNegligible(
   );
 }
 
-/** Stopping corosync is the first step of a shutdown. */
 export function asShutdown(fault: Fault, timeline: Timeline): Fault {
   const [exit] = fault.outages;
   if (
@@ -63,15 +62,7 @@ export function asShutdown(fault: Fault, timeline: Timeline): Fault {
     (fault.cause !== "stopped" && fault.cause !== "ended")
   )
     return fault;
-  const shutdown = timeline.outages
-    .of(
-      exit.node,
-      exit.startMs,
-      Math.min(exit.endMs, exit.startMs + LAST_SIGN_MS),
-    )
-    .find(
-      ({ kind, startMs }) => kind === "shut-down" && startMs >= exit.startMs,
-    );
+  const shutdown = shutdownAfter(exit, timeline);
   return shutdown
     ? { ...fault, cause: "shut-down", outages: [exit, shutdown] }
     : fault;

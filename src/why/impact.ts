@@ -112,6 +112,21 @@ export function hadQuorum(
   );
 }
 
+/** Whether another node still had quorum, whenever one lost it or went down during that time. */
+export function hadSomebodyQuorum(
+  fromMs: number,
+  untilMs: number,
+  timeline: Timeline,
+): boolean {
+  const { answering, outages, quorumLosses } = timeline;
+  return [outages, quorumLosses]
+    .flatMap<Period>((index) => index.during(fromMs, untilMs))
+    .filter(({ startMs }) => startMs > fromMs)
+    .every(({ startMs }) =>
+      answering.some((node) => hadQuorum(node, startMs, startMs, timeline)),
+    );
+}
+
 /** Whether the journal of each node shows that it was down or without quorum. */
 export function hadNobodyQuorum(
   atMs: number,

@@ -14,6 +14,7 @@ import {
   findSplitBrains,
   hadNobodyQuorum,
   hadQuorum,
+  hadSomebodyQuorum,
   type QuorumMove,
   type SplitBrain,
 } from "./impact.ts";
@@ -196,11 +197,16 @@ function wasQuorumKept(
       .filter((each) => !isReportedBy(each, node));
     return nodesOf(unnoticed).length >= timeline.nodeIds.length;
   };
-  return timeline.answering.some(
+  const wasKeptAtFirst = timeline.answering.some(
     (node) =>
       hadQuorum(node, fromMs, untilMs, timeline) &&
       !hasJustBooted(node) &&
       !isLeftBehind(node),
+  );
+  // The others can lose it later, in an incident of their own.
+  return (
+    wasKeptAtFirst &&
+    hadSomebodyQuorum(untilMs, lastEnd(quorumLosses), timeline)
   );
 }
 

@@ -88,7 +88,7 @@ export function trackLosses(
       const last = losses.at(-1);
       if (last?.endMs === Infinity) {
         const isWatched = last.reports.some(
-          ({ by, atMs }) => atMs >= lastStart(by),
+          ({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by),
         );
         if (isWatched && !isReportedBy(last, report.by)) {
           last.reports.push(report);

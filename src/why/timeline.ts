@@ -89,6 +89,8 @@ export type LinkState =
       readonly kind: "down" | "down-later";
       /** When the last one was first read as down. */
       readonly downMs: number;
+      /** When it was last read as up. -Infinity if that is not recorded. */
+      readonly lastUpMs: number;
       readonly lastFailure: Loss;
     };
 
@@ -267,6 +269,7 @@ function linkState(
   return {
     kind: upMs > atMs ? "down-later" : "down",
     downMs: report ? last.startMs : Math.max(last.startMs, atMs),
+    lastUpMs: report?.sinceMs ?? -Infinity,
     lastFailure: last,
   };
 }

@@ -58,6 +58,11 @@ export function linkUpMs({ tokenMs }: Timers): number {
   return tokenMs + TOLERANCE_MS;
 }
 
+/** How long a dead link is still read as up, with corosync's default `knet_ping_timeout`. */
+export function pingTimeoutMs({ tokenMs }: Timers): number {
+  return tokenMs / 2;
+}
+
 /** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
 export function rejoinMs({ detectionMs }: Timers): number {
   return detectionMs + TOLERANCE_MS;

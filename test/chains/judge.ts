@@ -188,7 +188,10 @@ function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
   if (fault.cause === "vanished" && !nodeIds.every(wasAbsent))
     yield "names a node that stayed";
   if (fault.cause === "interrupted" || fault.cause === "stalled") {
-    if (first.every((each) => wasDropped(each, truth)))
+    // Without these words, a node may have left for a later fault.
+    const saysNoneLeft =
+      fault.message?.includes("without any node leaving") ?? true;
+    if (saysNoneLeft && first.every((each) => wasDropped(each, truth)))
       yield "a node did leave";
   } else if (fault.cause !== "expected") yield* endErrors(claim, truth);
 }

@@ -194,3 +194,56 @@ test("what is not over comes before an earlier loss of quorum", () => {
   });
   assert.equal(main?.faults[0].cause, "stopped");
 });
+
+test("a cut is dated by its links if the token had stopped for an earlier fault", () => {
+  const linksDown = (...peers: readonly string[]): Lines =>
+    peers.map((nodeName) => [
+      143,
+      "link-down",
+      { nodeName, link: 0, since: 138 },
+    ]);
+  const drops = (...peers: readonly string[]): Lines =>
+    peers.map((nodeName) => [
+      166,
+      "node-left",
+      { nodeName, isTokenLost: true },
+    ]);
+  const seen = merged(stall(100, 166), linksDown("n3"), drops("n3", "n4"));
+  const n3 = merged(
+    stall(100, 166),
+    linksDown("n1", "n2"),
+    drops("n1", "n2", "n4"),
+  );
+  const n4: Lines = [[100, "corosync-lost", ended]];
+  const cut = incidentsOf({ n1: seen, n2: seen, n3, n4 }, totemOf(30))
+    .flatMap(({ faults }) => faults)
+    .find(({ cause }) => cause === "isolated");
+  // Its links were up at 138 s, and knet notices a failure within 15 s.
+  assert.equal(cut?.startMs, START_MS + 123_000);
+});
+
+test("a clean shutdown that the others noticed only by their timeouts is no crash", () => {
+  const n3 = merged([[93, "corosync-lost", ended]], boot(94, 150, true));
+  const seen = merged(stall(93, 100), [
+    [98, "link-down", { nodeName: "n3", link: 0 }],
+    [100, "node-left", { nodeName: "n3", isTokenLost: true }],
+    [160, "node-joined", { nodeName: "n3" }],
+    [160, "link-up", { nodeName: "n3", link: 0 }],
+  ]);
+  const [fault, another] = faultsOf({ n1: seen, n2: seen, n3 });
+  assert.deepEqual(
+    [fault?.cause, fault?.boots.map(({ kind }) => kind), another],
+    ["vanished", ["shut-down"], undefined],
+  );
+});
+
+test("other nodes have not kept quorum if they lose it before the first is back", () => {
+  const forGood = (seconds: number, peer: string) =>
+    before(seconds + 1, cutOff(seconds, peer));
+  const [first] = incidentsOf({
+    n1: merged(gone, forGood(300, "n2")),
+    n2: merged(gone, forGood(300, "n1")),
+    n3: out,
+  });
+  assert.deepEqual([first?.quorumLost, first?.isKept], [[3], false]);
+});
