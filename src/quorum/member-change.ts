@@ -13,16 +13,18 @@ const LONGEST_GATHERING_MS = 20_000;
 /** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
 const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 
-/** Whether totem has gathered members again, and votequorum has not called back since the last read. */
+/** Whether totem has gathered members again, and votequorum has not called back since. Only a callback ends that. */
 export function isGathering(
   { isGathering, stats, statsAt, calledBackAt }: State,
   next: CmapStats,
 ): boolean {
   const before = stats?.totem.gathers;
   // The counter falls when the statistics are cleared.
-  if (before === undefined || (next.totem.gathers ?? 0) <= before)
-    return isGathering;
-  return calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0) - next.lagMs;
+  const hasGathered =
+    before !== undefined && (next.totem.gathers ?? 0) > before;
+  const isUnannounced =
+    calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0) - next.lagMs;
+  return isGathering || (hasGathered && isUnannounced);
 }
 
 /** Adds the time until `at`, for which `before` was the state. */

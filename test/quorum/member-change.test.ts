@@ -163,3 +163,20 @@ test("a membership change that corosync 2 counts only after it has ended is not 
   );
   assert.equal(blockedSinceMs(state, 60_000), undefined);
 });
+
+test("a late read of cmap does not end a change that a poll has shown", () => {
+  const { state } = run(
+    [
+      gathered(1500, 5),
+      nodelist(2000, members),
+      quorum(2000, true),
+      poll(2000, members),
+      poll(3000, members),
+      poll(4000, [1, 2]),
+      gathered(4500, 7),
+      poll(5000, [1, 2]),
+    ],
+    healthy,
+  );
+  assert.equal(current(state, at(5000))?.isSyncing, true);
+});
