@@ -12,6 +12,7 @@ import { test, type TestContext } from "node:test";
 import { readAlertmanagerFile } from "../../src/config/alertmanager-config.ts";
 import { createClient, type HttpResponse } from "../../src/net/client.ts";
 import { folderOf, makeCertificate } from "../http/serve.ts";
+import { needs } from "../needs.ts";
 
 async function listen(t: TestContext, server: Server): Promise<number> {
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -97,50 +98,54 @@ test("redirects 307 and 308 are followed with body and login, unless follow_redi
   assert.equal((await request()).status, 308);
 });
 
-test("proxy_url is used for http and https, with its own login", async (t) => {
-  const folder = folderOf(t);
-  makeCertificate(folder, "am");
-  const read = (name: string) => readFileSync(join(folder, name));
-  const tls = { cert: read("am.pem"), key: read("am.key") };
-  const port = await listen(t, https.createServer(tls, echo));
-  const asked: string[] = [];
-  const proxy = http.createServer((request, response) => {
-    asked.push(`${request.method} ${request.url}`);
-    echo(request, response);
-  });
-  proxy.on("connect", (request: IncomingMessage, socket: Socket) => {
-    asked.push(`CONNECT ${request.url}`);
-    if (request.headers["proxy-authorization"] === undefined) {
-      socket.end("HTTP/1.1 407 Login\r\n\r\n");
-      return;
-    }
-    const server = connect(port, "127.0.0.1", () => {
-      socket.write("HTTP/1.1 200 OK\r\n\r\n");
-      server.pipe(socket).pipe(server);
+test(
+  "proxy_url is used for http and https, with its own login",
+  needs("openssl"),
+  async (t) => {
+    const folder = folderOf(t);
+    makeCertificate(folder, "am");
+    const read = (name: string) => readFileSync(join(folder, name));
+    const tls = { cert: read("am.pem"), key: read("am.key") };
+    const port = await listen(t, https.createServer(tls, echo));
+    const asked: string[] = [];
+    const proxy = http.createServer((request, response) => {
+      asked.push(`${request.method} ${request.url}`);
+      echo(request, response);
     });
-  });
-  const address = `127.0.0.1:${await listen(t, proxy)}`;
-  const proxy_url = `http://dave:s%C3%A4@${address}`;
+    proxy.on("connect", (request: IncomingMessage, socket: Socket) => {
+      asked.push(`CONNECT ${request.url}`);
+      if (request.headers["proxy-authorization"] === undefined) {
+        socket.end("HTTP/1.1 407 Login\r\n\r\n");
+        return;
+      }
+      const server = connect(port, "127.0.0.1", () => {
+        socket.write("HTTP/1.1 200 OK\r\n\r\n");
+        server.pipe(socket).pipe(server);
+      });
+    });
+    const address = `127.0.0.1:${await listen(t, proxy)}`;
+    const proxy_url = `http://dave:s%C3%A4@${address}`;
 
-  const plain = { url: "http://am.example:9093", proxy_url };
-  const { headers } = await post(clientOf(folder, plain));
-  const login = Buffer.from("dave:sä").toString("base64");
-  assert.equal(headers["proxy-authorization"], `Basic ${login}`);
-  assert.equal(headers.authorization, undefined);
-  assert.equal(headers.host, "am.example:9093");
+    const plain = { url: "http://am.example:9093", proxy_url };
+    const { headers } = await post(clientOf(folder, plain));
+    const login = Buffer.from("dave:sä").toString("base64");
+    assert.equal(headers["proxy-authorization"], `Basic ${login}`);
+    assert.equal(headers.authorization, undefined);
+    assert.equal(headers.host, "am.example:9093");
 
-  const tls_config = { ca_file: "am.pem", server_name: "localhost" };
-  const secret = { url: "https://am.example", proxy_url, tls_config };
-  const answer = await post(clientOf(folder, secret));
-  assert.equal(answer.headers["proxy-authorization"], undefined);
-  const without = { ...secret, proxy_url: `http://${address}` };
-  await assert.rejects(post(clientOf(folder, without)), /proxy answered 407/);
-  assert.deepEqual(asked, [
-    "POST http://am.example:9093/api/v2/alerts",
-    "CONNECT am.example:443",
-    "CONNECT am.example:443",
-  ]);
-});
+    const tls_config = { ca_file: "am.pem", server_name: "localhost" };
+    const secret = { url: "https://am.example", proxy_url, tls_config };
+    const answer = await post(clientOf(folder, secret));
+    assert.equal(answer.headers["proxy-authorization"], undefined);
+    const without = { ...secret, proxy_url: `http://${address}` };
+    await assert.rejects(post(clientOf(folder, without)), /proxy answered 407/);
+    assert.deepEqual(asked, [
+      "POST http://am.example:9093/api/v2/alerts",
+      "CONNECT am.example:443",
+      "CONNECT am.example:443",
+    ]);
+  },
+);
 
 test("TLS trusts the system's authorities, or a ca_file that has only an intermediate one", async (t) => {
   const folder = folderOf(t, {

@@ -4,10 +4,11 @@ import { spawnSync } from "node:child_process";
 import { createPrivateKey } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { UsageError } from "../../src/config/usage-error.ts";
 import { readWebConfig } from "../../src/config/web-config.ts";
 import { folderOf, makeCertificate } from "../http/serve.ts";
+import { needs } from "../needs.ts";
 
 const files = "cert_file: server.pem, key_file: server.key";
 const hash = "$2y$10$2UXri9cIDdgeKjBo4Rlpx.U3ZLDV8X1IxKmsfOvhcM5oXQt/mLmXq";
@@ -141,7 +142,8 @@ const cases: readonly {
   },
 ];
 
-test("a web config is accepted or refused like by exporter-toolkit, with a one-line error", async (t) => {
+/** The path of a web config, beside the files that the cases name. */
+function prepareFiles(t: TestContext): string {
   const folder = folderOf(t);
   makeCertificate(folder, "server");
   makeCertificate(folder, "other");
@@ -150,39 +152,61 @@ test("a web config is accepted or refused like by exporter-toolkit, with a one-l
   const lock = { cipher: "aes-256-cbc", passphrase: "a" };
   const locked = key.export({ type: "pkcs8", format: "pem", ...lock });
   writeFileSync(join(folder, "locked.key"), locked);
-  const path = join(folder, "web.yml");
-  for (const { text, error, isNew } of cases) {
-    writeFileSync(path, text);
-    const refusal = await readWebConfig(path).then(
-      () => undefined,
-      (reason: unknown) => reason,
-    );
-    if (error === undefined) {
-      assert.equal(refusal, undefined, text);
-    } else {
-      assert.ok(refusal instanceof UsageError, text);
-      assert.match(refusal.message, error);
-      assert.doesNotMatch(refusal.message, /\n|\$2y/);
-    }
-    if (isNew) continue;
-    const promtool = spawnSync("promtool", ["check", "web-config", path]);
-    assert.equal(
-      promtool.status === 0,
-      error === undefined,
-      `promtool: ${text}`,
-    );
-  }
-});
+  return join(folder, "web.yml");
+}
 
-test("certificate and key can be inline in the web config", async (t) => {
-  const folder = folderOf(t);
-  makeCertificate(folder, "server");
-  const read = (name: string) => readFileSync(join(folder, name), "utf8");
-  const tls = { cert: read("server.pem"), key: read("server.key") };
-  const path = join(folder, "web.yml");
-  writeFileSync(path, JSON.stringify({ tls_server_config: tls }));
-  assert.equal((await readWebConfig(path)).tls?.options.cert, tls.cert);
-});
+test(
+  "a web config is accepted, or refused with a one-line error",
+  needs("openssl"),
+  async (t) => {
+    const path = prepareFiles(t);
+    for (const { text, error } of cases) {
+      writeFileSync(path, text);
+      const refusal = await readWebConfig(path).then(
+        () => undefined,
+        (reason: unknown) => reason,
+      );
+      if (error === undefined) {
+        assert.equal(refusal, undefined, text);
+      } else {
+        assert.ok(refusal instanceof UsageError, text);
+        assert.match(refusal.message, error);
+        assert.doesNotMatch(refusal.message, /\n|\$2y/);
+      }
+    }
+  },
+);
+
+test(
+  "exporter-toolkit accepts and refuses the same web configs",
+  needs("openssl", "prometheus"),
+  (t) => {
+    const path = prepareFiles(t);
+    for (const { text, error } of cases.filter(({ isNew }) => !isNew)) {
+      writeFileSync(path, text);
+      const promtool = spawnSync("promtool", ["check", "web-config", path]);
+      assert.equal(
+        promtool.status === 0,
+        error === undefined,
+        `promtool: ${text}`,
+      );
+    }
+  },
+);
+
+test(
+  "certificate and key can be inline in the web config",
+  needs("openssl"),
+  async (t) => {
+    const folder = folderOf(t);
+    makeCertificate(folder, "server");
+    const read = (name: string) => readFileSync(join(folder, name), "utf8");
+    const tls = { cert: read("server.pem"), key: read("server.key") };
+    const path = join(folder, "web.yml");
+    writeFileSync(path, JSON.stringify({ tls_server_config: tls }));
+    assert.equal((await readWebConfig(path)).tls?.options.cert, tls.cert);
+  },
+);
 
 test("users are read as written, and a header can have several lines", async (t) => {
   const names = [

@@ -20,6 +20,7 @@ import { createClient } from "../../src/net/client.ts";
 import { createPager, type Pager } from "../../src/notify/pager.ts";
 import { startAlertmanager } from "../../src/notify/alertmanager.ts";
 import { makeCertificate } from "../http/serve.ts";
+import { needs } from "../needs.ts";
 import { at, cmap, healthy, membership, run } from "../quorum/events.ts";
 import { firingAlert, realDeps, resolved } from "./receivers.ts";
 
@@ -156,54 +157,58 @@ test("while Alertmanager does not answer, no question about another alert delays
   assert.deepEqual([...new Set(methods)], ["POST"]);
 });
 
-test("tls_config and basic_auth work like in Prometheus, and a changed password is used without a restart", async (t) => {
-  const { cert: ca } = certify("node1");
-  const server = https.createServer(
-    { ...certify("am.example"), ca, requestCert: true },
-    (request, response) => {
-      const login = Buffer.from("node1:new").toString("base64");
-      const isRight = request.headers.authorization === `Basic ${login}`;
-      if (isRight) takeIt(request, response);
-      else response.writeHead(401).end();
-    },
-  );
-  const port = await listen(t, server);
-  writeFileSync(join(folder, "password"), "old\n");
-  const ca_file = "am.example.pem";
-  const server_name = "am.example";
-  const own = { cert_file: "node1.pem", key_file: "node1.key" };
-  const settings = {
-    right: { ...own, ca_file, server_name },
-    "unknown authority": { ...own, server_name },
-    "wrong name": { ...own, ca_file },
-    "no client certificate": { ca_file, server_name },
-    "not verified": { ...own, insecure_skip_verify: true },
-  };
-  const { pager } = await page(
-    t,
-    Object.entries(settings).map(([name, tls_config]) => ({
-      url: `https://127.0.0.1:${port}/${encodeURIComponent(name)}`,
-      basic_auth: { username: "node1", password_file: "password" },
-      tls_config,
-    })),
-  );
-  const errors = () => pager.alertmanagers().map(({ error }) => error);
-  await until("five errors", () => !errors().includes(null));
-  assert.match(errors()[0] ?? "", /401/);
-  // While a file is missing, the exporter keeps running and uses the old content.
-  rmSync(join(folder, "password"));
-  const failed = () => pager.alertmanagers()[0]?.failed ?? 0;
-  const before = failed();
-  await until("two more attempts", () => failed() >= before + 2);
-  writeFileSync(join(folder, "password"), "new\n");
-  const areWell = [true, false, false, false, true];
-  await until("two are well", () =>
-    isDeepStrictEqual(
-      errors().map((error) => error === null),
-      areWell,
-    ),
-  );
-});
+test(
+  "tls_config and basic_auth work like in Prometheus, and a changed password is used without a restart",
+  needs("openssl"),
+  async (t) => {
+    const { cert: ca } = certify("node1");
+    const server = https.createServer(
+      { ...certify("am.example"), ca, requestCert: true },
+      (request, response) => {
+        const login = Buffer.from("node1:new").toString("base64");
+        const isRight = request.headers.authorization === `Basic ${login}`;
+        if (isRight) takeIt(request, response);
+        else response.writeHead(401).end();
+      },
+    );
+    const port = await listen(t, server);
+    writeFileSync(join(folder, "password"), "old\n");
+    const ca_file = "am.example.pem";
+    const server_name = "am.example";
+    const own = { cert_file: "node1.pem", key_file: "node1.key" };
+    const settings = {
+      right: { ...own, ca_file, server_name },
+      "unknown authority": { ...own, server_name },
+      "wrong name": { ...own, ca_file },
+      "no client certificate": { ca_file, server_name },
+      "not verified": { ...own, insecure_skip_verify: true },
+    };
+    const { pager } = await page(
+      t,
+      Object.entries(settings).map(([name, tls_config]) => ({
+        url: `https://127.0.0.1:${port}/${encodeURIComponent(name)}`,
+        basic_auth: { username: "node1", password_file: "password" },
+        tls_config,
+      })),
+    );
+    const errors = () => pager.alertmanagers().map(({ error }) => error);
+    await until("five errors", () => !errors().includes(null));
+    assert.match(errors()[0] ?? "", /401/);
+    // While a file is missing, the exporter keeps running and uses the old content.
+    rmSync(join(folder, "password"));
+    const failed = () => pager.alertmanagers()[0]?.failed ?? 0;
+    const before = failed();
+    await until("two more attempts", () => failed() >= before + 2);
+    writeFileSync(join(folder, "password"), "new\n");
+    const areWell = [true, false, false, false, true];
+    await until("two are well", () =>
+      isDeepStrictEqual(
+        errors().map((error) => error === null),
+        areWell,
+      ),
+    );
+  },
+);
 
 test("a clock difference of more than a minute is logged once and not corrected", async (t) => {
   const bodies: string[] = [];

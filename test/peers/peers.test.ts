@@ -14,6 +14,7 @@ import { askNodes, type NodeAnswer } from "../../src/peers/peers.ts";
 import { readCommandLine } from "../../src/config/command-line.ts";
 import { flagTable } from "../../src/config/flag-table.ts";
 import { folderOf, makeCertificate } from "../http/serve.ts";
+import { needs } from "../needs.ts";
 import { type Seen, statusOf } from "../cluster/statuses.ts";
 
 const LOGIN = `Basic ${btoa("bob:s3cret")}`;
@@ -235,49 +236,57 @@ test("a peer without TLS is accepted on a cluster with TLS only as long as the c
   );
 });
 
-test("--url keeps its login and path, and switches to TLS if the port requires it", async (t) => {
-  const tls = certify(t, "IP:127.0.0.2");
-  const paths: unknown[] = [];
-  const server = https
-    .createServer(tls, guarded())
-    .on("request", ({ url }) => paths.push(url));
-  const port = await listen(t, server);
-  const url = `http://bob:s3cret@127.0.0.2:${port}/quorum/`;
-  const { exporter } = await find(t, {
-    url,
-    client: { tls_config: { ca: tls.cert } },
-  });
-  assert.equal(exporter?.target.name, `https://127.0.0.2:${port}`);
-  assert.deepEqual(paths, ["/quorum/api/v1/status"]);
-});
+test(
+  "--url keeps its login and path, and switches to TLS if the port requires it",
+  needs("openssl"),
+  async (t) => {
+    const tls = certify(t, "IP:127.0.0.2");
+    const paths: unknown[] = [];
+    const server = https
+      .createServer(tls, guarded())
+      .on("request", ({ url }) => paths.push(url));
+    const port = await listen(t, server);
+    const url = `http://bob:s3cret@127.0.0.2:${port}/quorum/`;
+    const { exporter } = await find(t, {
+      url,
+      client: { tls_config: { ca: tls.cert } },
+    });
+    assert.equal(exporter?.target.name, `https://127.0.0.2:${port}`);
+    assert.deepEqual(paths, ["/quorum/api/v1/status"]);
+  },
+);
 
-test("of several addresses, the failure that got furthest is reported", async (t) => {
-  const tls = certify(t, "IP:127.0.0.3");
-  const nodes = [
-    { nodeId: 1, name: "#1", addresses: [] },
-    // Nothing listens at the first, and the certificate is not for the second.
-    {
-      nodeId: 2,
-      name: "#2",
-      addresses: ["127.0.0.4", "127.0.0.2", "127.0.0.3"],
-    },
-  ];
-  const port = await listen(
-    t,
-    http.createServer(answers(statusOf(1, { config: { nodes } }))),
-    "127.0.0.1",
-  );
-  for (const host of ["127.0.0.2", "127.0.0.3"])
-    await listen(t, https.createServer(tls, guarded()), host, port);
-  const codeWith = async (client: object) =>
-    (await askAll(t, { url: `http://127.0.0.1:${port}`, client }))[1]?.failure
-      ?.code;
-  assert.equal(await codeWith({}), "unknown-ca");
-  assert.equal(
-    await codeWith({ tls_config: { ca: tls.cert } }),
-    "login-required",
-  );
-});
+test(
+  "of several addresses, the failure that got furthest is reported",
+  needs("openssl"),
+  async (t) => {
+    const tls = certify(t, "IP:127.0.0.3");
+    const nodes = [
+      { nodeId: 1, name: "#1", addresses: [] },
+      // Nothing listens at the first, and the certificate is not for the second.
+      {
+        nodeId: 2,
+        name: "#2",
+        addresses: ["127.0.0.4", "127.0.0.2", "127.0.0.3"],
+      },
+    ];
+    const port = await listen(
+      t,
+      http.createServer(answers(statusOf(1, { config: { nodes } }))),
+      "127.0.0.1",
+    );
+    for (const host of ["127.0.0.2", "127.0.0.3"])
+      await listen(t, https.createServer(tls, guarded()), host, port);
+    const codeWith = async (client: object) =>
+      (await askAll(t, { url: `http://127.0.0.1:${port}`, client }))[1]?.failure
+        ?.code;
+    assert.equal(await codeWith({}), "unknown-ca");
+    assert.equal(
+      await codeWith({ tls_config: { ca: tls.cert } }),
+      "login-required",
+    );
+  },
+);
 
 test("an exporter that does not know which node it is does not answer for the others", async (t) => {
   const status = statusOf(1, {

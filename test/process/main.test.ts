@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { folderOf, makeCertificate, until } from "../http/serve.ts";
+import { needs } from "../needs.ts";
 
 const HANG_GUARD = { timeout: 120_000 };
 
@@ -110,7 +111,7 @@ test(
 
 test(
   "the link in an alert opens the status page, also with TLS",
-  HANG_GUARD,
+  { ...HANG_GUARD, ...needs("openssl") },
   async (t) => {
     let alerts = "[]";
     const alertmanager = createServer((request, response) => {
