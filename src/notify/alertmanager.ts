@@ -266,9 +266,13 @@ function isUndeliveredPage({ latest, accepted }: Delivery): boolean {
   );
 }
 
-function pauseMs({ latest, failure }: Delivery, nowMs: number): number {
+function pauseMs(
+  { latest, accepted, failure }: Delivery,
+  nowMs: number,
+): number {
   if (failure !== undefined) return backoffMs(failure.count, LONGEST_RETRY_MS);
   // Alertmanager can be restarted before it has reported that an alert is resolved.
   const isRecent = nowMs - (latest.endsAtMs ?? nowMs) <= RESEND_MS;
-  return isRecent ? RESEND_MS : CHECK_MS;
+  const isOwed = latest.isAwaited && accepted.kind !== "resolved";
+  return isRecent || isOwed ? RESEND_MS : CHECK_MS;
 }

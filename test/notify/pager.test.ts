@@ -92,6 +92,22 @@ test("Alertmanager gets an end once, and after a restart again unless alerts of 
   assert.equal(alertmanager.posts.length, 0);
 });
 
+test("an end that had to wait for the alerts of other nodes follows them within a minute", async () => {
+  using node = await Simulation.start();
+  const { alertmanager } = node;
+  await node.setMembers(ALONE);
+  await node.setMembers(ALL);
+  node.killExporter();
+  alertmanager.restart();
+  alertmanager.areOthersFiring = true;
+  await node.startExporter();
+  await node.pass(3 * MINUTE);
+  assert.equal(alertmanager.posts.length, 0);
+  alertmanager.areOthersFiring = false;
+  await node.pass(MINUTE + SECOND);
+  assert.equal(alertmanager.outcome(), "1 page, ended");
+});
+
 test("an Alertmanager that accepts the alert and drops it is reported as not delivering", async () => {
   using node = await Simulation.start();
   node.alertmanager.isFull = true;
