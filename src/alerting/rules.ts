@@ -83,13 +83,15 @@ function quorumLost(situation: Situation): Observation {
   const wasOpen = isAlertOpen(LOSS, situation);
   const isUntold =
     outage.isLasting && !wasOpen && !isAlertOpen(STUCK, situation);
+  // An open alert takes the place of CorosyncMembershipStuck.
+  const isStuck = wasOpen && quorum?.blockedSince !== undefined;
   const isLeftToRules =
     lostAt === undefined && (wasOpen || isUntold) && !isBlocked(situation);
   return {
     name: LOSS.name,
     peers: [],
     beganAt: lostAt ?? (isUntold ? outage.since : undefined),
-    condition: isLost || outage.isLasting ? "present" : "gone",
+    condition: isLost || isStuck || outage.isLasting ? "present" : "gone",
     isForAlertmanagers: !isLeftToRules,
     coveredBy: coverOfLoss(situation),
   };

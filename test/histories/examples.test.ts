@@ -110,6 +110,11 @@ const examples: Readonly<Record<string, History>> = {
       ["stop corosync", [3], 110, 130],
       ["cut", [3], 120, 600],
     ),
+  "a hang that turns into a stuck membership pages": historyOf(
+    3,
+    ["freeze corosync", [1, 2, 3], 10, 136],
+    ["hang in sync", [2], 20, 220],
+  ),
   "an outdated journal does not pass off a new loss as reported": historyOf(
     3,
     ["cut", [3], 10, 30],
