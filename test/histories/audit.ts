@@ -1,5 +1,6 @@
 // Applies the judge to the soak: real corosync and exporters, a real webhook and a real Alertmanager.
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { Cluster } from "../../lab/cluster.ts";
@@ -12,7 +13,12 @@ import {
   TOLD_WITHIN_MS,
 } from "./judge.ts";
 import { startReceivers } from "./real-receivers.ts";
-import type { Condition, Moment, NodeFacts } from "./recording.ts";
+import {
+  type Condition,
+  describeRecording,
+  type Moment,
+  type NodeFacts,
+} from "./recording.ts";
 
 export interface Audit extends Disposable {
   /** For each exporter. */
@@ -30,6 +36,8 @@ export interface Verdict {
   readonly summary: string;
 }
 
+/** To find out how a violation came about. */
+const HISTORY_FILE = "build/soak-history.txt";
 const SAMPLE_MS = 100;
 /** For corosync to notice that a fault has begun or ended. */
 const MARGIN_MS = 15_000;
@@ -102,7 +110,9 @@ export async function startAudit(cluster: Cluster): Promise<Audit> {
       hasFailure = true;
       await hit("cut", witnesses.length, PAGES_WITHIN_MS + MARGIN_MS);
       const { told } = receivers;
-      const violations = judge({ moments, receivers: told, endMs: nowMs() });
+      const recording = { moments, receivers: told, endMs: nowMs() };
+      await writeFile(HISTORY_FILE, describeRecording(recording));
+      const violations = judge(recording);
       return {
         wrong: violations.map(({ rule, text }) => `${rule}: ${text}`),
         summary: told

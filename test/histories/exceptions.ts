@@ -69,10 +69,17 @@ export function isMistakenForReset(
   recording: Recording,
   { id, sender, ms }: Word,
 ): boolean {
+  const facts = during(recording, 0, ms).map((each) => factsOf(each, sender));
+  const wasKilledBefore = (index: number) => {
+    const before = facts.slice(0, index + 1);
+    return before
+      .slice(before.findLastIndex(({ exporter }) => exporter !== undefined) + 1)
+      .some(({ isExporterKilled }) => isExporterKilled);
+  };
   return (
     id.endsWith("CorosyncNodeReset") &&
-    during(recording, 0, ms)
-      .map((moment) => factsOf(moment, sender))
-      .some((node) => node.isExporterKilled && node.corosync === "stopped")
+    facts.some(
+      ({ corosync }, index) => corosync === "stopped" && wasKilledBefore(index),
+    )
   );
 }
