@@ -238,6 +238,8 @@ test("an invalid client file ends doctor with one line and exit code 3, without 
 test("doctor and status --cluster say why a peer cannot be queried, and doctor fails if the setup is wrong", async (t) => {
   const folder = folderOf(t, {
     web: `basic_auth_users:\n  bob: ${hashSync("secret", 4)}\n`,
+    // The first login starts a thread, which takes seconds on a busy host.
+    client: "timeout: 9s\n",
   });
   const { port } = await serve(t, {}, { status: () => seenBy(1) });
   await serve(
@@ -262,7 +264,12 @@ test("doctor and status --cluster say why a peer cannot be queried, and doctor f
     /^- Cannot query pve2: a login is required. Set basic_auth/m,
   );
 
-  const admitted = await run(doctor, env, url.replace("//", "//bob:secret@"));
+  const admitted = await run(
+    doctor,
+    env,
+    url.replace("//", "//bob:secret@"),
+    `--http.config.file=${folder}/client`,
+  );
   assert.equal(admitted.exitCode, 0);
   assert.match(admitted.text, /^ok +The commands can query pve2$/m);
   assert.match(

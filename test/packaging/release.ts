@@ -3,8 +3,17 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { run } from "../../lab/process.ts";
 
+/** Clusters that run side by side share one build. */
+const launchers = new Map<string, Promise<string>>();
+
 /** Returns its launcher. */
-export async function buildRelease(commit: string): Promise<string> {
+export function buildRelease(commit: string): Promise<string> {
+  const launcher = launchers.get(commit) ?? build(commit);
+  launchers.set(commit, launcher);
+  return launcher;
+}
+
+async function build(commit: string): Promise<string> {
   const folder = resolve(`build/releases/${commit}`);
   if (!existsSync(`${folder}/dist/main.js`)) {
     await run(`mkdir -p ${folder}
