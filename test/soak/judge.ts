@@ -32,7 +32,9 @@ export function judgeScrape(
     untilMs: untilMs + LAG_MS,
   });
   const wrong: string[] = [];
-  if (!possible.some((each) => Number(each.quorate) === quorate)) {
+  // Then the callback may never come, and the scrape has the flag of getinfo, which the listener does not see.
+  const isStuck = Number(scrape.value("votequorum_sync_blocked_seconds")) > 0;
+  if (!isStuck && !possible.some((each) => Number(each.quorate) === quorate)) {
     wrong.push(`quorate ${String(quorate)}`);
   }
   // Otherwise the scrape says itself that members and votes are provisional.
