@@ -295,9 +295,10 @@ function beginSilence(
 ): void {
   const node = reading.node(by);
   // It has exited while it hung.
-  if (node.silence && node.silence === node.freeze && code !== "TIMEOUT")
+  if (node.silence && node.silence === node.freeze && code !== "TIMEOUT") {
     node.silence.endMs = atMs;
-  else if (node.silence) return;
+    forgetHangOfExit(reading, node, atMs);
+  } else if (node.silence) return;
   const period = { nodes: [by], startMs: atMs, endMs: Infinity };
   endStall(node, atMs);
   if (call === "votequorum_initialize" || code === "CS_ERR_ACCESS") {
@@ -317,6 +318,16 @@ function beginSilence(
   else delete node.freeze;
 }
 
+/** A corosync that is exiting can leave a poll unanswered. */
+function forgetHangOfExit(
+  { outages }: Reading,
+  { freeze, silence }: NodeReading,
+  exitMs: number,
+): void {
+  if (freeze && freeze === silence && exitMs - freeze.startMs < JITTER_MS)
+    outages.splice(outages.lastIndexOf(freeze), 1);
+}
+
 function endSilence(node: NodeReading, atMs: number): void {
   if (node.silence) node.silence.endMs = atMs;
   node.starts.push(atMs);
@@ -328,8 +339,9 @@ function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
   const node = reading.node(by);
   const period = endingAt(
     entry,
-    wasStopped ? sinceMs : Math.max(sinceMs, lastSeenByOthers(reading, by)),
+    wasStopped ? sinceMs : Math.max(sinceMs, lastSeenByOthers(reading, entry)),
   );
+  if (wasStopped) forgetHangOfExit(reading, node, sinceMs);
   const wasDown = node.silence !== undefined && node.silence !== node.freeze;
   delete node.freeze;
   const stop = wasDown ? "shut-down" : "rebooted";
@@ -341,10 +353,15 @@ function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
   });
 }
 
-/** A node that joined and failed again before it recorded a boot has outlived its own last sign of life. */
-function lastSeenByOthers(reading: Reading, node: NodeId): number {
+/** A node that joined before its host booted, or failed again before it recorded that, has outlived its last sign of life. */
+function lastSeenByOthers(
+  reading: Reading,
+  { by: node, atMs, change }: Entry,
+): number {
   const { welcome } = reading.node(node);
   if (welcome === undefined) return 0;
+  const bootedMs = atMs - (change.monotonicSeconds ?? Infinity) * 1000;
+  if (welcome.atMs < bootedMs) return welcome.atMs;
   const hasFailedAgain =
     reading.contact.lostSince(welcome.by, node) !== undefined ||
     reading.node(welcome.by).stall !== undefined ||

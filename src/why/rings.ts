@@ -149,7 +149,10 @@ function sharedRings(
  */
 function agreedTime(sightings: readonly Sighting[]): number {
   const placed = sightings.filter(({ cursor }) => cursor.stretch.isPlaced);
-  const counted = (placed.length > 0 ? placed : sightings)
+  const inOrder = sightings.filter(({ cursor }) => !isBehind(cursor.stretch));
+  const counted = (
+    [placed, inOrder].find(({ length }) => length > 0) ?? sightings
+  )
     .map(timeOf)
     .sort((a, b) => a - b);
   const readings = [...counted, ...sightings.map(({ entry }) => entry.wallMs)];
@@ -165,6 +168,11 @@ function agreedTime(sightings: readonly Sighting[]): number {
     if (2 * support > readings.length) break;
   }
   return best.atMs;
+}
+
+/** Whether the clock showed a time before the last sign of life of the previous boot. */
+function isBehind({ first: { atMs, sinceMs = atMs } }: Stretch): boolean {
+  return atMs < sinceMs;
 }
 
 function timeOf({ cursor, entry }: Sighting): number {

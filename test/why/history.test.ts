@@ -247,3 +247,17 @@ test("other nodes have not kept quorum if they lose it before the first is back"
   });
   assert.deepEqual([first?.quorumLost, first?.isKept], [[3], false]);
 });
+
+test("a node that joined before its host booted was not reset before that", () => {
+  const n3: Lines = [
+    [
+      250,
+      "host-booted",
+      { since: 90, wasStopped: false, monotonicSeconds: 20 },
+    ],
+  ];
+  const reset = faultsOf({ n1: left, n2: left, n3 }).find(({ outages }) =>
+    outages.some(({ kind }) => kind === "reset"),
+  );
+  assert.equal(reset?.startMs, START_MS + 160_000);
+});
