@@ -83,3 +83,18 @@ export function isMistakenForReset(
     )
   );
 }
+
+/** A node that returns and leaves again while the sender's exporter is down seems to have been away all the time. */
+export function isReturnUnseen(
+  recording: Recording,
+  { id, sender, peers, ms }: Word,
+): boolean {
+  const lastTogether = during(recording, 0, ms)
+    .map((moment) => factsOf(moment, sender))
+    .findLast(({ members }) => peers.every((peer) => members.includes(peer)));
+  return (
+    id.includes("CorosyncNodeLost") &&
+    lastTogether !== undefined &&
+    lastTogether.exporter === undefined
+  );
+}

@@ -4,6 +4,7 @@ import {
   isLeftToLowerIds,
   isLeftToPrometheus,
   isMistakenForReset,
+  isReturnUnseen,
 } from "./exceptions.ts";
 import { during, factsOf, periods } from "./periods.ts";
 import type { Moment, NodeFacts, Recording, Told, Word } from "./recording.ts";
@@ -214,7 +215,9 @@ function noise(recording: Recording, { words }: Told): readonly string[] {
   return words
     .filter(
       (word) =>
-        word.ms < plannedUntilMs && !isMistakenForReset(recording, word),
+        word.ms < plannedUntilMs &&
+        !isMistakenForReset(recording, word) &&
+        !isReturnUnseen(recording, word),
     )
     .map(({ id, ms }) => `${id} ${at(ms)}`);
 }
