@@ -517,13 +517,14 @@ export const incidents: readonly Incident[] = [
   },
   {
     name: "retransmits",
-    what: "a node misses every tenth large packet, while pings get through",
+    what: "a node misses a tenth of the large packets, while pings get through",
     cluster: defaultTimers,
     steps: [
       "traffic 1",
       "on 3 nft add table inet fault",
       "on 3 nft 'add chain inet fault input { type filter hook input priority 0; }'",
-      "on 3 nft add rule inet fault input udp dport 5405 meta length gt 400 numgen inc mod 10 0 drop",
+      // At random: if it is always the same message that is dropped, the node fails to receive, and leaves.
+      "on 3 nft add rule inet fault input udp dport 5405 meta length gt 800 numgen random mod 10 0 drop",
       untilEarlyWarning,
     ],
     pages: 0,
