@@ -22,11 +22,13 @@ export const noDepartures: Departures = { life: undefined, vanished: [] };
 export function followDepartures(
   before: Departures,
   changes: readonly Change[],
-  { life, sync, connection }: State,
+  { life, sync, isGathering, connection }: State,
 ): FollowedDepartures {
   const earlier = before.life === life ? before.vanished : [];
   const vanished = changes.reduce(addVanished, earlier);
-  const isSettled = sync === "none" && connection.kind === "answering";
+  // A poll can show who has left before the first callback, while the old quorum still stands.
+  const isSettled =
+    sync === "none" && !isGathering && connection.kind === "answering";
   return isSettled
     ? { departures: noDepartures, vanished }
     : { departures: { life, vanished }, vanished: [] };

@@ -36,3 +36,15 @@ test("a node has vanished even if the token's return is reported before the new 
 test("a token loss that all members survived does not turn the next clean stop into a failure", () => {
   assert.deepEqual(vanishedAfter([...loss, poll(2_300, [1, 2, 3])]), []);
 });
+
+test("nodes that a poll shows as gone are reported only when corosync has declared the new quorum", () => {
+  const polled = run(
+    [poll(1_500, [1, 2, 3]), poll(1_600, [1, 2, 3]), ...loss, poll(2_300, [1])],
+    healthy,
+  );
+  const early = followDepartures(noDepartures, polled.changes, polled.state);
+  assert.deepEqual(early.vanished, []);
+  const { changes, state } = run(membership(2_400, [1]), polled.state);
+  const { vanished } = followDepartures(early.departures, changes, state);
+  assert.deepEqual([vanished.length, state.known.quorate], [2, false]);
+});
