@@ -147,9 +147,12 @@ test(
   },
 );
 
-test("TLS trusts the system's authorities, or a ca_file that has only an intermediate one", async (t) => {
-  const folder = folderOf(t, {
-    "make.sh": `
+test(
+  "TLS trusts the system's authorities, or a ca_file that has only an intermediate one",
+  needs("openssl"),
+  async (t) => {
+    const folder = folderOf(t, {
+      "make.sh": `
 new="-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
 openssl req -x509 $new -subj /CN=root -keyout root.key -out root.pem
 sign() {
@@ -160,18 +163,19 @@ sign() {
 sign between root basicConstraints=critical,CA:TRUE
 sign am between subjectAltName=IP:127.0.0.1
 cat am.pem between.pem >chain.pem`,
-  });
-  execFileSync("sh", ["-e", "make.sh"], { cwd: folder, stdio: "ignore" });
-  const read = (name: string) => readFileSync(join(folder, name));
-  const tls = { cert: read("chain.pem"), key: read("am.key") };
-  const port = await listen(t, https.createServer(tls, echo));
-  const url = `https://127.0.0.1:${port}`;
-  for (const ca_file of ["root.pem", "between.pem", "am.pem"]) {
-    await post(clientOf(folder, { url, tls_config: { ca_file } }));
-  }
-  await assert.rejects(post(clientOf(folder, { url })), /certificate/);
-  // Where the system's authorities are, for OpenSSL and Go.
-  process.env["SSL_CERT_FILE"] = join(folder, "root.pem");
-  t.after(() => delete process.env["SSL_CERT_FILE"]);
-  await post(clientOf(folder, { url }));
-});
+    });
+    execFileSync("sh", ["-e", "make.sh"], { cwd: folder, stdio: "ignore" });
+    const read = (name: string) => readFileSync(join(folder, name));
+    const tls = { cert: read("chain.pem"), key: read("am.key") };
+    const port = await listen(t, https.createServer(tls, echo));
+    const url = `https://127.0.0.1:${port}`;
+    for (const ca_file of ["root.pem", "between.pem", "am.pem"]) {
+      await post(clientOf(folder, { url, tls_config: { ca_file } }));
+    }
+    await assert.rejects(post(clientOf(folder, { url })), /certificate/);
+    // Where the system's authorities are, for OpenSSL and Go.
+    process.env["SSL_CERT_FILE"] = join(folder, "root.pem");
+    t.after(() => delete process.env["SSL_CERT_FILE"]);
+    await post(clientOf(folder, { url }));
+  },
+);
