@@ -183,6 +183,8 @@ test("corosync does not wait for a slow start, and that start is not given up", 
   await debian.run(`
     systemctl stop corosync
     systemctl start --no-block votequorum-exporter
+    # While this still runs for the exporter, systemd would not run it again for corosync.
+    systemctl start votequorum-exporter-uidgid
     systemctl start corosync`);
   await removeFault();
   await showsQuorum();
