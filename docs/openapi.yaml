@@ -726,6 +726,7 @@ components:
         - link-up
         - link-down
         - corosync-lost
+        - corosync-exited
         - corosync-back
         - corosync-paused
         - host-booted
@@ -1091,10 +1092,35 @@ components:
               maximum: 10000000000
               description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
-              const: corosync-back
-            hadCrashed:
+              const: corosync-exited
+            hasCrashed:
               type: boolean
-              description: "After an exit: whether it left its PID file behind. Missing if not known"
+              description: Whether it left its PID file behind. Missing if that has become doubtful
+          required:
+            - id
+            - time
+            - kind
+          description: What is known about the exit that corosync-lost reported. A later one replaces it
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: corosync-back
           required:
             - id
             - time

@@ -215,8 +215,11 @@ thread_local Connection* Connection::current = nullptr;
 
 // Time until the next attempt, if connecting has failed with this code for so long. Soon at first, because the packages
 // grant access just after corosync has started. Later rarely, because corosync logs each refused connection.
+// CS_ERR_LIBRARY means that nothing listens, and a corosync that runs for only a few seconds must not be missed.
 double RetryMs(cs_error_t code, double failing_ms) {
-  const double longest_ms = code == CS_ERR_ACCESS ? 10'000 : 3'000;
+  const double longest_ms = code == CS_ERR_ACCESS    ? 10'000
+                            : code == CS_ERR_LIBRARY ? 1'000
+                                                     : 3'000;
   return std::clamp(failing_ms / 20, 250.0, longest_ms);
 }
 

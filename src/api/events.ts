@@ -125,14 +125,18 @@ export const eventSchemas: EventSchemas = {
     call: described("The C function that failed", v.string()),
     code: described("Such as CS_ERR_LIBRARY or TIMEOUT", v.string()),
   }),
-  "corosync-back": event("corosync-back", {
-    hadCrashed: v.exactOptional(
-      described(
-        "After an exit: whether it left its PID file behind. Missing if not known",
-        v.boolean(),
+  "corosync-exited": described(
+    "What is known about the exit that corosync-lost reported. A later one replaces it",
+    event("corosync-exited", {
+      hasCrashed: v.exactOptional(
+        described(
+          "Whether it left its PID file behind. Missing if that has become doubtful",
+          v.boolean(),
+        ),
       ),
-    ),
-  }),
+    }),
+  ),
+  "corosync-back": event("corosync-back", {}),
   "corosync-paused": event("corosync-paused", {
     seconds: described("How long it got no CPU time, until `time`", amount),
   }),

@@ -158,6 +158,7 @@ function findChanges(
     : { at, since: before.countedUntil };
   return [
     ...connectionChanges(before, after, at),
+    ...exitChanges(before, after, event),
     ...changed(from.quorate, to.quorate, (_, isQuorate) => {
       return { kind: isQuorate ? "quorum-gained" : "quorum-lost", ...seen };
     }),
@@ -181,18 +182,7 @@ function connectionChanges(
   { isLost, connection }: State,
   at: Instant,
 ): readonly Change[] {
-  if (!isLost) {
-    const hadCrashed = before.exit?.hasCrashed;
-    return before.isLost
-      ? [
-          {
-            kind: "corosync-back",
-            at,
-            ...(hadCrashed !== undefined && { hadCrashed }),
-          },
-        ]
-      : [];
-  }
+  if (!isLost) return before.isLost ? [{ kind: "corosync-back", at }] : [];
   const hasHangEnded =
     before.connection.kind === "timeout" && connection.kind === "disconnected";
   if (before.isLost && !hasHangEnded) return [];
@@ -200,6 +190,24 @@ function connectionChanges(
   const { call, code } =
     connection.kind === "disconnected" ? connection : timeout;
   return [{ kind: "corosync-lost", at, call, code }];
+}
+
+/** Recorded as soon as it is known, because corosync may never be back in this boot. */
+function exitChanges(
+  before: State,
+  { exit }: State,
+  { kind, at }: CorosyncEvent,
+): readonly Change[] {
+  const hasCrashed = exit?.hasCrashed;
+  if (kind !== "disconnected" || hasCrashed === before.exit?.hasCrashed)
+    return [];
+  return [
+    {
+      kind: "corosync-exited",
+      at,
+      ...(hasCrashed !== undefined && { hasCrashed }),
+    },
+  ];
 }
 
 function memberChanges(

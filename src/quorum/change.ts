@@ -28,11 +28,13 @@ export type ChangeFacts =
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & Failure)
+  /** What the PID file shows about the exit that `corosync-lost` reported. A later one replaces it. */
   | {
-      readonly kind: "corosync-back";
-      /** After an exit: whether it left its PID file behind. Missing if not known. */
-      readonly hadCrashed?: boolean;
+      readonly kind: "corosync-exited";
+      /** Missing if that has become doubtful. */
+      readonly hasCrashed?: boolean;
     }
+  | { readonly kind: "corosync-back" }
   /** corosync got no CPU time for this long, until `at`. */
   | { readonly kind: "corosync-paused"; readonly seconds: number }
   /** The first start of the exporter in this boot. `since` is the last sign of life in the previous boot. */
@@ -107,6 +109,7 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
   "link-down": { level: "warn", message: "Link down" },
   // The warning with the reason comes from corosync/.
   "corosync-lost": { level: "info", message: "corosync stopped answering" },
+  "corosync-exited": { level: "info", message: "corosync has exited" },
   "corosync-back": { level: "info", message: "corosync answers again" },
   "corosync-paused": { level: "warn", message: "corosync got no CPU time" },
   "host-booted": { level: "info", message: "The host has booted" },

@@ -160,6 +160,7 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "expected-votes-changed":
       if (change.to > change.from) forgetAbsenceOfNewNodes(replay, atMs);
       break;
+    case "corosync-exited":
     case "corosync-paused":
     case "total-votes-changed":
     case "totem-configured":

@@ -18,7 +18,7 @@ export interface Outage extends Period {
   /** Whether its beginning is only a guess. */
   readonly isUndated?: boolean;
   /** Of an exit, if the node knows. */
-  readonly hasCrashed?: boolean;
+  readonly hasCrashed?: boolean | undefined;
 }
 
 /** A time in which a node saw no token. */
@@ -63,7 +63,7 @@ interface NodeReading {
   /** Of corosync and of the exporter. */
   readonly starts: number[];
   /** Set while corosync does not answer. */
-  silence?: Open<Period> & { hasCrashed?: boolean };
+  silence?: Open<Period> & { hasCrashed?: boolean | undefined };
   /** Set from the start of the exporter until it has reached corosync. */
   waitingSinceMs?: number;
   /** Set while the token is lost. */
@@ -196,9 +196,10 @@ function readEntry(reading: Reading, entry: Entry): void {
     case "corosync-lost":
       beginSilence(reading, entry, change);
       break;
+    case "corosync-exited":
+      if (node.silence) node.silence.hasCrashed = change.hasCrashed;
+      break;
     case "corosync-back":
-      if (node.silence && change.hadCrashed !== undefined)
-        node.silence.hasCrashed = change.hadCrashed;
       endSilence(node, atMs);
       break;
     case "host-booted":

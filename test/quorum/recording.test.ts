@@ -67,23 +67,22 @@ test("a step of the clock does not change the length of an event", () => {
   assert.equal(monotonicSeconds, 9);
 });
 
-test("the PID file tells a crash from a clean stop, unless it proves neither", () => {
+test("the PID file tells a crash from a clean stop, unless it proves neither, before corosync is back", () => {
   /** @param pidFile whether it is there at the exit, and then every 4 s */
-  function hadCrashed(...pidFile: readonly boolean[]): boolean | undefined {
+  function verdicts(
+    ...pidFile: readonly boolean[]
+  ): readonly (boolean | undefined)[] {
     const attempts = pidFile.map((hasCrashed, index) => ({
       ...disconnected(2000 + 4000 * index),
       hasCrashed,
     }));
-    const { changes } = run(
-      [...attempts, connected(60_000, "boot/2"), poll(60_000, [1])],
-      healthy,
-    );
-    return changes.find((change) => change.kind === "corosync-back")
-      ?.hadCrashed;
+    return run(attempts, healthy)
+      .changes.filter((change) => change.kind === "corosync-exited")
+      .map(({ hasCrashed }) => hasCrashed);
   }
-  assert.equal(hadCrashed(true, true, true, true), true);
-  assert.equal(hadCrashed(true, false, false, true), false);
-  assert.equal(hadCrashed(true, true), undefined);
-  assert.equal(hadCrashed(false, false, false, true), undefined);
-  assert.equal(hadCrashed(true, true, true, true, false), undefined);
+  assert.deepEqual(verdicts(true, true, true, true, true), [true]);
+  assert.deepEqual(verdicts(true, false, false, true), [false]);
+  assert.deepEqual(verdicts(true, true), []);
+  assert.deepEqual(verdicts(false, false, false, true), []);
+  assert.deepEqual(verdicts(true, true, true, true, false), [true, undefined]);
 });

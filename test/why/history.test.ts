@@ -53,12 +53,12 @@ test("a stop soon after a reset is not a second reset", () => {
 test("an exit of a node that is cut off is told, with its cause if the node knows it", () => {
   for (const [known, cause] of [
     [{}, "ended"],
-    [{ hadCrashed: true }, "crashed"],
-    [{ hadCrashed: false }, "stopped"],
+    [{ hasCrashed: true }, "crashed"],
+    [{ hasCrashed: false }, "stopped"],
   ] as const) {
     const n3 = merged(out, [
       [130, "corosync-lost", ended],
-      [145, "corosync-back", known],
+      [141, "corosync-exited", known],
     ]);
     assert.deepEqual(told(n3, gone), ["isolated: n3", `${cause}: n3`]);
   }
