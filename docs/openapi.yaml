@@ -721,6 +721,7 @@ components:
         - total-votes-changed
         - node-joined
         - node-left
+        - ring-renewed
         - qdevice-vote-gained
         - qdevice-vote-lost
         - link-up
@@ -923,6 +924,35 @@ components:
             - kind
             - nodeId
             - nodeName
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: ring-renewed
+            ringId:
+              type: string
+              description: As corosync prints it
+          required:
+            - id
+            - time
+            - kind
+            - ringId
+          description: A new ring has formed with the same members
         - type: object
           properties:
             id:

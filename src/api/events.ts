@@ -117,6 +117,12 @@ export const eventSchemas: EventSchemas = {
       ),
     ),
   }),
+  "ring-renewed": described(
+    "A new ring has formed with the same members",
+    event("ring-renewed", {
+      ringId: described("As corosync prints it", v.string()),
+    }),
+  ),
   "qdevice-vote-gained": event("qdevice-vote-gained", {}),
   "qdevice-vote-lost": event("qdevice-vote-lost", {}),
   "link-up": event("link-up", { ...peer, link: count }),

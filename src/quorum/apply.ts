@@ -220,14 +220,15 @@ function memberChanges(
   if (from === undefined || to === undefined || from === to) return [];
   const { at } = event;
   const isWatched = isAnswering(before, at);
+  const ring = isWatched ? ringOf(event) : undefined;
   const member = (nodeId: number) => ({
     nodeId,
     nodeName: before.names[nodeId] ?? nodeName(before.config, nodeId),
     at,
-    ...(isWatched ? ringOf(event) : { since: before.countedUntil }),
+    ...(isWatched ? ring : { since: before.countedUntil }),
   });
   const token = tokenAtDeparture(before.token, after.token, isWatched);
-  return [
+  const changes = [
     ...from
       .filter((nodeId) => !to.includes(nodeId))
       .map((nodeId): Change => ({
@@ -239,10 +240,14 @@ function memberChanges(
       .filter((nodeId) => !from.includes(nodeId))
       .map((nodeId): Change => ({ kind: "node-joined", ...member(nodeId) })),
   ];
+  return changes.length === 0 && ring
+    ? [{ kind: "ring-renewed", at, ...ring }]
+    : changes;
 }
 
-function ringOf(event: CorosyncEvent): { readonly ringId?: string } {
-  if (event.kind !== "nodelist" || event.ringSequence === undefined) return {};
+function ringOf(event: CorosyncEvent): { readonly ringId: string } | undefined {
+  if (event.kind !== "nodelist" || event.ringSequence === undefined)
+    return undefined;
   return {
     ringId: `${event.ringNodeId.toString(16)}.${event.ringSequence.toString(16)}`,
   };

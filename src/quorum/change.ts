@@ -23,6 +23,8 @@ export type ChangeFacts =
       /** A stopping corosync announces that it leaves. A node that fails takes the token with it. Missing if not known. */
       readonly isTokenLost?: boolean;
     } & Member)
+  /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
+  | { readonly kind: "ring-renewed"; readonly ringId: string }
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
   /** A knet link to another node. */
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
@@ -100,6 +102,7 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
   "total-votes-changed": { level: "info", message: "Total votes changed" },
   "node-joined": { level: "info", message: "Node joined" },
   "node-left": { level: "warn", message: "Node left" },
+  "ring-renewed": { level: "debug", message: "New ring, same members" },
   "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
   "qdevice-vote-lost": {
     level: "warn",

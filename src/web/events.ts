@@ -114,6 +114,8 @@ function detailsOf(change: RecordedChange, nodes: Nodes): string {
       return `${peerName(change, nodes)}, link ${change.link}`;
     case "corosync-lost":
       return `${change.call}, ${change.code}`;
+    case "ring-renewed":
+      return change.ringId;
     case "corosync-exited":
       if (change.hasCrashed === undefined) return "stopped or crashed";
       return change.hasCrashed ? "crashed or killed" : "stopped cleanly";

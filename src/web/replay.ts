@@ -162,6 +162,7 @@ function apply(replay: Replay, change: RecordedChange): void {
       break;
     case "corosync-exited":
     case "corosync-paused":
+    case "ring-renewed":
     case "total-votes-changed":
     case "totem-configured":
     case "ring-degraded":

@@ -251,6 +251,7 @@ function readEntry(reading: Reading, entry: Entry): void {
       break;
     case "total-votes-changed": // Follows from the members and the quorum device.
     case "corosync-paused": // See recordedPauses().
+    case "ring-renewed": // See rings.ts.
     case "totem-configured": // See timers.ts.
       break;
     default:

@@ -124,10 +124,10 @@ function sharedRings(
     let previousId: string | undefined;
     cursor.stretch.entries.forEach((entry, index) => {
       const { change } = entry;
-      if (change.kind !== "node-joined" && change.kind !== "node-left") return;
-      if (change.ringId === undefined || change.ringId === previousId) return;
-      previousId = change.ringId;
-      getOrAdd(rings, change.ringId, () => []).push({ cursor, index, entry });
+      const ringId = "ringId" in change ? change.ringId : undefined;
+      if (ringId === undefined || ringId === previousId) return;
+      previousId = ringId;
+      getOrAdd(rings, ringId, () => []).push({ cursor, index, entry });
     });
   }
   // IDs are used again if all nodes lose the file in which corosync keeps them.

@@ -6,7 +6,6 @@ import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {
   at,
   cmap,
-  connected,
   disconnected,
   healthy,
   nodelist,
@@ -54,6 +53,18 @@ test("nothing is said about a token that was overdue, not sampled or not watched
 test("only a membership that was seen to form has its ring ID", () => {
   assert.equal(departure([]).ringId, "1.2c");
   assert.equal(departure([], sampled, 60_000).ringId, undefined);
+});
+
+test("a new ring with the same members is recorded, because others may have dropped the node meanwhile", () => {
+  const renewals = (ms: number) =>
+    run(
+      [{ ...nodelist(ms, [1, 2, 3]), ringSequence: 44 }],
+      sampled,
+    ).changes.filter((change) => change.kind === "ring-renewed");
+  assert.deepEqual(renewals(3000), [
+    { kind: "ring-renewed", at: at(3000), ringId: "1.2c" },
+  ]);
+  assert.deepEqual(renewals(60_000), []);
 });
 
 test("a step of the clock does not change the length of an event", () => {
