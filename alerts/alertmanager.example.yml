@@ -68,6 +68,10 @@ inhibit_rules:
   - source_matchers: ['alertname="CorosyncPeerVanished"']
     target_matchers: ['alertname="CorosyncNodeLost"']
     equal: [cluster_name, peer_name]
+  # A link that flaps only every few minutes is reported as degraded first. That ticket stays the only one.
+  - source_matchers: ['alertname="CorosyncLinkDegraded"']
+    target_matchers: ['alertname="CorosyncLinkFlapping"']
+    equal: [cluster_name, peer_name, link]
 
 receivers:
   - name: pager

@@ -82,9 +82,9 @@ const incidents: readonly Incident[] = [
   },
   {
     name: "link-flapping",
-    what: "one of two links that goes down again and again is a ticket",
+    what: "one of two links that goes down every few minutes is one ticket, although it both loses pings and flaps",
     cluster: { nodes: 3, twoRings: true },
-    steps: [...flappingLink("ring1", 10, { down: 1, up: 4 }), "wait 20"],
+    steps: [...flappingLink("ring1", 8, { down: 1.5, up: 9 }), "wait 20"],
     pages: 0,
     tickets: 1,
   },
