@@ -69,7 +69,7 @@ export function watchCorosync(
 
   function pump(): void {
     if (thread === undefined) return;
-    const events = thread.take().map(withCrash);
+    const events = thread.take().map(withPidFile);
     if (events.length === 0) return;
     for (const event of events) follow(event);
     apply(events);
@@ -125,7 +125,9 @@ export function watchCorosync(
   };
 }
 
-function withCrash(event: CorosyncEvent): CorosyncEvent {
+function withPidFile(event: CorosyncEvent): CorosyncEvent {
+  if (event.kind === "connected")
+    return { ...event, hasPidFile: existsSync(PID_FILE) };
   return event.kind === "disconnected" && event.code === "CS_ERR_LIBRARY"
     ? { ...event, hasCrashed: existsSync(PID_FILE) }
     : event;

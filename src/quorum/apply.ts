@@ -44,6 +44,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         }),
         life: event.life,
         connectedAt: at,
+        hadPidFile: event.hasPidFile === true,
         connection: { kind: "connected" },
         sync: "none",
       };
@@ -80,11 +81,13 @@ function applyEvent(state: State, event: CorosyncEvent): State {
       return {
         ...state,
         isLost,
-        exit: followExit(
-          state.exit,
-          event,
-          ["answering", "timeout"].includes(state.connection.kind),
-        ),
+        exit: followExit(state.exit, event, {
+          wasConnected: ["answering", "timeout"].includes(
+            state.connection.kind,
+          ),
+          hadPidFile: state.hadPidFile === true,
+        }),
+        hadPidFile: false,
         // All links are down when corosync starts, which is not a failure.
         stats: undefined,
         token: unseenToken,

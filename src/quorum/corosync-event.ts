@@ -28,7 +28,12 @@ export interface NodeInfo {
 export type CorosyncEvent = { readonly at: Instant } &
   /** Tracking has started. `life` identifies the corosync process: it changes when corosync or the host restarts. */
   (
-    | { readonly kind: "connected"; readonly life: string }
+    | {
+        readonly kind: "connected";
+        readonly life: string;
+        /** If not, the exporter cannot see corosync's PID file, as in a container. */
+        readonly hasPidFile?: boolean;
+      }
     /** Quorum callback: a sync has ended, or the quorum state changed. */
     | {
         readonly kind: "quorum";

@@ -2,10 +2,16 @@
 // while they are in one ring with it.
 import type { CorosyncEvent } from "./corosync-event.ts";
 
-/** An exit at which the PID file was still there. Without that, the exporter may just be unable to see the file. */
+/** The exit of a corosync whose PID file the exporter was able to see. */
 export interface Exit {
   readonly monotonicMs: number;
   readonly hasCrashed?: boolean;
+}
+
+interface Before {
+  readonly wasConnected: boolean;
+  /** When the connection was made. */
+  readonly hadPidFile: boolean;
 }
 
 /** A clean stop takes about a second after it has closed its connections. */
@@ -17,10 +23,15 @@ export function followExit(
     at,
     hasCrashed: hasPidFile,
   }: Extract<CorosyncEvent, { kind: "disconnected" }>,
-  wasConnected: boolean,
+  { wasConnected, hadPidFile }: Before,
 ): Exit | undefined {
-  if (wasConnected)
-    return hasPidFile === true ? { monotonicMs: at.monotonicMs } : undefined;
+  if (wasConnected) {
+    const { monotonicMs } = at;
+    if (hasPidFile === true) return { monotonicMs };
+    // A poll that is under way fails only seconds after the exit.
+    const isRemoved = hadPidFile && hasPidFile === false;
+    return isRemoved ? { monotonicMs, hasCrashed: false } : undefined;
+  }
   if (
     exit === undefined ||
     exit.hasCrashed === false ||

@@ -72,6 +72,8 @@ export interface State extends LifeState, StateOptions {
   /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
   readonly isLost: boolean;
   readonly exit?: Exit | undefined;
+  /** Whether corosync's PID file was there when the current connection was made. */
+  readonly hadPidFile?: boolean;
   /** Identifies the corosync process. */
   readonly life: string | undefined;
   /** When the last connection to corosync was made. */

@@ -5,6 +5,7 @@ import type { Outage } from "./observations.ts";
 import { concerns, lengthOf, nodesOf } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import {
+  isDated,
   isFreeze,
   type Separation,
   type Timeline,
@@ -81,7 +82,7 @@ export function findDeparture(
     : seen;
 }
 
-function tokenBefore(drops: readonly Separation[]): Departure["token"] {
+export function tokenBefore(drops: readonly Separation[]): Departure["token"] {
   const recorded = drops.flatMap(({ reports }) =>
     reports.map(({ change }) =>
       change.kind === "node-left" ? change.isTokenLost : undefined,
@@ -128,6 +129,7 @@ function decidingOutage(
     Math.min(firstSignMs, lastTokenMs ?? Infinity),
   ).find(
     (outage) =>
+      isDated(outage) &&
       outage.endMs >
         (lastTokenMs ?? 0) - (isFreeze(outage) ? 0 : TOLERANCE_MS) &&
       wasEndSeen(outage, departure, lastTokenMs) &&
@@ -180,6 +182,7 @@ function canExplain(
   timeline: Timeline,
 ): boolean {
   const { tokenMs, detectionMs } = timeline.timersAt(drop.startMs);
+  if (outage.startMs >= drop.endMs) return false;
   const wasOver = outage.endMs < drop.startMs;
   if (wasOver && outage.startMs < drop.togetherSinceMs) return false;
   if (wasOver && isFreeze(outage) && lengthOf(outage) < tokenMs / 2 - JITTER_MS)

@@ -201,7 +201,7 @@ export function dateOutage(
 
 /** The nodes that booted in this way after a fault. */
 export function bootedAfter(
-  { boots }: Fault,
+  { boots }: Pick<Fault, "boots">,
   kind: Outage["kind"],
 ): readonly NodeId[] {
   return nodesOf(boots.filter((boot) => boot.kind === kind));

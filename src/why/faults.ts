@@ -18,15 +18,17 @@ import { joinRepeated, joinSimultaneous } from "./repeats.ts";
 import { stayedApart, untilBack } from "./returns.ts";
 import type { Separation, Timeline } from "./timeline.ts";
 import { TOLERANCE_MS } from "./timers.ts";
+import { withUndated } from "./undated.ts";
 
 export function findFaults(timeline: Timeline): readonly Fault[] {
   const dropped = joinSimultaneous(explainSeparations(timeline), timeline).map(
     (fault) => removedFromConfig(lostAllOthers(fault, timeline), timeline),
   );
   const histories = withOutages(dropped, timeline);
-  let faults = joinRepeated(joinSimultaneous(histories, timeline)).map(
+  const dated = joinRepeated(joinSimultaneous(histories, timeline)).map(
     (fault) => untilBack(fault, timeline),
   );
+  let faults = withUndated(dated, timeline);
   for (const rule of [stayedApart, ...remainingRules]) {
     faults = [...faults, ...rule({ faults: indexPeriods(faults), timeline })];
   }
@@ -57,7 +59,7 @@ function explainSeparations(timeline: Timeline): readonly Fault[] {
   ];
 }
 
-/** Separations that began at about the same time. Two nodes that part again begin the next group. */
+/** Separations that began at about the same time. Two nodes that have met since then, and part again, begin the next group. */
 function breakups({
   separations,
 }: Timeline): readonly (readonly Separation[])[] {
@@ -65,7 +67,7 @@ function breakups({
     const groups: [Separation, ...Separation[]][] = [];
     for (const separation of close) {
       const group = groups.at(-1);
-      if (group && separation.previousStartMs < group[0].startMs)
+      if (group && separation.togetherSinceMs <= group[0].startMs)
         group.push(separation);
       else groups.push([separation]);
     }

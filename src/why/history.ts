@@ -2,9 +2,9 @@
 // dropped the node for it.
 import type { Cause } from "../api/incidents.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
-import { outagesAround, shutdownAfter } from "./departure.ts";
+import { outagesAround, shutdownAfter, tokenBefore } from "./departure.ts";
 import { createFault, dateOutage, type Fault } from "./fault.ts";
-import { causeOfExit } from "./node-rules.ts";
+import { ownCause } from "./node-rules.ts";
 import type { Outage, Stall } from "./observations.ts";
 import {
   concerns,
@@ -14,7 +14,7 @@ import {
   sortByStart,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import { isBoot, type Timeline, wasWatching } from "./timeline.ts";
+import { isBoot, isDated, type Timeline, wasWatching } from "./timeline.ts";
 import {
   JITTER_MS,
   LAST_SIGN_MS,
@@ -31,11 +31,13 @@ export function withOutages(
 ): readonly Fault[] {
   const index = indexPeriods(dropped);
   const ofCorosync = untold(dropped, timeline)
+    .filter(isDated)
     .filter(
       (outage) => !isBoot(outage) && !isNegligible(outage, index, timeline),
     )
     .map((outage) => asShutdown(outageFault(outage, timeline), timeline));
   const ofHosts = untold([...dropped, ...ofCorosync], timeline)
+    .filter(isDated)
     .filter(isBoot)
     .map((boot) => outageFault(boot, timeline));
   return attachBoots([...dropped, ...ofCorosync, ...ofHosts]);
@@ -79,13 +81,7 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
     const latest = boot && index.of(boot.node, boot.startMs, boot.endMs).at(-1);
     const fault = latest && told.get(latest);
     if (!boot || !latest || !fault || !wasOut(boot, fault)) continue;
-    const earlier = fault.outages.filter(
-      (each) => each.node === boot.node && isBoot(each),
-    );
-    // Without a time, it is better told as a sequel, unless it would look like the same boot.
-    if (
-      earlier.some(({ kind }) => boot.isUndated !== true || kind === boot.kind)
-    )
+    if (fault.outages.some((each) => each.node === boot.node && isBoot(each)))
       continue;
     told.delete(own);
     told.set(latest, {
@@ -97,7 +93,7 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
   return [...told.values()];
 }
 
-function untold(
+export function untold(
   faults: readonly Fault[],
   { outages }: Timeline,
 ): readonly Outage[] {
@@ -112,7 +108,7 @@ function wasOut({ node, endMs }: Outage, { separations }: Fault): boolean {
   );
 }
 
-function outageFault(outage: Outage, timeline: Timeline): Fault {
+export function outageFault(outage: Outage, timeline: Timeline): Fault {
   const { kind, startMs } = outage;
   const timers = timeline.timersAt(startMs);
   // The others know better when the token stopped.
@@ -122,7 +118,6 @@ function outageFault(outage: Outage, timeline: Timeline): Fault {
     startMs: dateOutage(outage, stall?.startMs, timers),
     outages: [outage],
   };
-  if (outage.isUndated === true) return { ...fault, doubt: "undated" };
   if (isDenied(outage, timeline))
     return { ...fault, cause: "vanished", doubt: "not-missed" };
   if (
@@ -145,7 +140,7 @@ function causeOfOutage(
       return outage.hasCrashed === undefined &&
         wouldStopBeNoticed(outage, timeline)
         ? "crashed"
-        : causeOfExit(outage);
+        : ownCause(outage);
     case "rebooted":
       return stall === undefined && !wereOthersReset(outage, timeline)
         ? "shut-down"
@@ -207,7 +202,9 @@ function wouldStopBeNoticed(exit: Outage, timeline: Timeline): boolean {
       .during(startMs, startMs + timers.detectionMs + TOLERANCE_MS)
       .some(
         (each) =>
-          each.startMs > startMs - JITTER_MS && each.nodes.includes(node),
+          each.startMs > startMs - JITTER_MS &&
+          each.nodes.includes(node) &&
+          tokenBefore([each]) !== "kept",
       );
   return (
     !wasRingBroken &&

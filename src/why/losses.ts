@@ -9,6 +9,8 @@ export interface Loss extends Period {
   readonly reports: readonly Entry[];
   /** The nodes that found it without having seen it begin. */
   readonly foundBy?: readonly NodeId[] | undefined;
+  /** Whether it ends only because the next one begins. */
+  readonly isContinued?: boolean;
 }
 
 /** All losses of one node, or of one pair. */
@@ -35,6 +37,7 @@ interface OpenLoss extends Loss {
   endMs: number;
   readonly reports: Entry[];
   foundBy?: readonly NodeId[] | undefined;
+  isContinued?: boolean;
 }
 
 interface OpenHistory extends LossHistory {
@@ -95,6 +98,7 @@ export function trackLosses(
           return;
         }
         last.endMs = hiddenEnd(last) ?? report.atMs;
+        last.isContinued = last.endMs === report.atMs;
       }
       losses.push({
         nodes,

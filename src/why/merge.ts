@@ -9,6 +9,7 @@ import {
   findStretches,
   isBootEntry,
   isMonotonic,
+  isWithOthers,
   moveStretch,
   type Stretch,
 } from "./stretches.ts";
@@ -40,8 +41,10 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
     for (const entry of stretch.entries) entries.push(entry);
   }
   const timersAt = readTimers(entries, cluster);
-  const standstills = resolveSlips(slips, all, timersAt);
+  const standstills = resolveSlips(slips, journals, timersAt);
   for (const stretches of journals) {
+    // The clocks of later boots are better known now.
+    if (slips.length > 0) guessEarlierClocks(stretches, all);
     keepAfterEarlierBoots(
       stretches,
       keepBeforeLaterBoots(stretches, nowMs),
@@ -66,9 +69,12 @@ function guessEarlierClocks(
   let others: readonly Trouble[] | undefined;
   let carriedMs: number | undefined;
   for (const stretch of [...stretches].reverse()) {
-    const { first, by } = stretch;
-    const guesses =
-      carriedMs === undefined ? [] : [carriedMs, 0, first.wallMs - first.atMs];
+    const { first, by, isPlaced } = stretch;
+    let guesses: readonly number[] = [];
+    if (carriedMs !== undefined && !isPlaced) {
+      moveStretch(stretch, stretch.wallEndMs - stretch.endMs);
+      guesses = [carriedMs, 0, first.wallMs - first.atMs];
+    }
     if (guesses.some((ms) => ms !== 0)) {
       others ??= sortByStart(
         all.filter((each) => each.by !== by).flatMap(troublesIn),
@@ -152,7 +158,9 @@ function keepAfterEarlierBoots(
       const roomMs = (next?.atMs ?? Infinity) - stretch.endMs;
       const waitMs = untilWelcomed(stretch, all);
       moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
-      if (next && waitMs >= roomMs) next.isSinceGuessed = true;
+      if (next && waitMs >= roomMs) {
+        for (const entry of [...entries.slice(1), next]) entry.isUndated = true;
+      }
     }
     // These were read from the clock of the previous boot.
     for (const entry of entries) {
@@ -168,11 +176,7 @@ function untilWelcomed(
   { by, entries }: Stretch,
   all: readonly Stretch[],
 ): number {
-  const own = entries.find(
-    ({ change }) =>
-      change.kind === "node-joined" ||
-      (change.kind === "observation-started" && change.members.length > 1),
-  );
+  const own = entries.find(isWithOthers);
   if (own === undefined) return Infinity;
   const isWelcome = ({ change, atMs }: Entry) =>
     change.kind === "node-joined" && change.nodeId === by && atMs >= own.atMs;

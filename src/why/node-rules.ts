@@ -113,11 +113,13 @@ function corosyncCrashed(departure: Departure): Verdict {
 }
 
 function corosyncExited({ outage }: Departure): Verdict {
-  return outage?.kind === "ended" ? causeOfExit(outage) : undefined;
+  return outage?.kind === "ended" ? ownCause(outage) : undefined;
 }
 
 /** By the node's own record alone. */
-export function causeOfExit({ hasCrashed }: Outage): Cause {
+export function ownCause({ kind, hasCrashed }: Outage): Cause {
+  if (kind === "rebooted") return "shut-down";
+  if (kind !== "ended") return kind;
   if (hasCrashed === undefined) return "ended";
   return hasCrashed ? "crashed" : "stopped";
 }

@@ -292,7 +292,7 @@ function isStale(reading: Reading, by: NodeId, peer: NodeId): boolean {
 
 function beginSilence(
   reading: Reading,
-  { by, atMs }: Entry,
+  { by, atMs, isUndated = false }: Entry,
   { call, code }: Failure,
 ): void {
   const node = reading.node(by);
@@ -313,6 +313,7 @@ function beginSilence(
     ...period,
     node: by,
     kind: code === "TIMEOUT" ? "hung" : "ended",
+    isUndated,
   };
   node.silence = outage;
   reading.outages.push(outage);
@@ -351,7 +352,7 @@ function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
     ...period,
     node: by,
     kind: wasStopped ? stop : "reset",
-    isUndated: entry.isSinceGuessed === true,
+    isUndated: entry.isUndated === true,
   });
 }
 

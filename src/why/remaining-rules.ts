@@ -75,14 +75,28 @@ function tokenStalled(known: Known): readonly Fault[] {
 }
 
 function linkFailed(known: Known): readonly Fault[] {
-  const { all } = known.timeline.linkFailures;
+  const all = known.timeline.linkFailures.all.filter(
+    (failure) => !mayFollowPause(failure, known.timeline),
+  );
   return unexplained(all, faultBehindLinkFailure, known).map(linkFault);
 }
 
 function qdeviceNotVoting(known: Known): readonly Fault[] {
-  const losses = known.timeline.qdeviceLosses.all.filter(isReported);
+  const losses = known.timeline.qdeviceLosses.all
+    .filter(isReported)
+    .filter((loss) => !mayFollowPause(loss, known.timeline));
   return unexplained(losses, faultBehindQdeviceLoss, known).map((group) =>
     createFault("qdevice", group),
+  );
+}
+
+/** A node that runs again has lost its links and the quorum device for a moment. */
+function mayFollowPause(
+  { nodes, startMs }: Period,
+  { undatedPauses }: Timeline,
+): boolean {
+  return nodes.some(
+    (node) => undatedPauses.of(node, startMs, startMs).length > 0,
   );
 }
 

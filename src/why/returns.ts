@@ -146,10 +146,10 @@ function whileBothRan(
   const haveLinksFailed = (part: Period) =>
     lasts(part, linkUpMs(timers)) &&
     linksOf(nodes)(part.startMs + linkUpMs(timers)).kind === "down";
-  // While totem is busy with a membership change, it lets nobody in.
+  // While totem is busy with a membership change, it lets nobody in. That can take a token timeout without a stall.
   const stalls = timeline.stalls.during(startMs, endMs);
   const hasWaitedInVain = (part: Period) =>
-    without(part, stalls).some((idle) => lasts(idle, rejoinMs(timers)));
+    without(part, stalls).some((idle) => lasts(idle, linkUpMs(timers)));
   return without(loss, explained)
     .filter(timers.links.length > 0 ? haveLinksFailed : hasWaitedInVain)
     .slice(0, 1);

@@ -51,9 +51,11 @@ export function alignByRings(
     atMs: nowMs,
   }));
   const slips: Slip[] = [];
-  for (const ring of sharedRings(cursors)) {
+  const rings = sharedRings(cursors);
+  const onceRight = agreeingStretches(rings);
+  for (const ring of rings) {
     const sightings = ring.filter(({ cursor, index }) => index < cursor.index);
-    const formedMs = agreedTime(sightings);
+    const formedMs = agreedTime(sightings, onceRight);
     for (const sighting of sightings) {
       const slip = align(sighting, formedMs);
       if (slip) slips.push(slip);
@@ -143,18 +145,32 @@ function sharedRings(
     .map(({ ring }) => ring);
 }
 
-/**
- * The time that most clocks support, as they were read then or counted back from now. Among equals it is the earliest
- * of the latter, because a clock that stood still makes everything before seem late.
- */
-function agreedTime(sightings: readonly Sighting[]): number {
+/** Those whose clock agreed with that of the next member in some ring. */
+function agreeingStretches(
+  rings: readonly (readonly Sighting[])[],
+): ReadonlySet<Stretch> {
+  const stretches = new Set<Stretch>();
+  for (const ring of rings) {
+    let previous: Sighting | undefined;
+    for (const sighting of ring) {
+      if (previous && agree(previous.entry.atMs, sighting.entry.atMs))
+        stretches.add(previous.cursor.stretch).add(sighting.cursor.stretch);
+      previous = sighting;
+    }
+  }
+  return stretches;
+}
+
+/** The time that most clocks support, as they were read then or counted back from now. */
+function agreedTime(
+  sightings: readonly Sighting[],
+  onceRight: ReadonlySet<Stretch>,
+): number {
   const placed = sightings.filter(({ cursor }) => cursor.stretch.isPlaced);
-  const inOrder = sightings.filter(({ cursor }) => !isBehind(cursor.stretch));
-  const counted = (
-    [placed, inOrder].find(({ length }) => length > 0) ?? sightings
-  )
-    .map(timeOf)
-    .sort((a, b) => a - b);
+  const counted =
+    placed.length > 0
+      ? earliestFirst(placed)
+      : timesOfEarlierBoots(sightings, onceRight);
   const readings = [...counted, ...sightings.map(({ entry }) => entry.wallMs)];
   // Clocks that agree when counted back have all been set, if they read something else then.
   const isConfirmed = counted.some((ms, index) =>
@@ -168,6 +184,25 @@ function agreedTime(sightings: readonly Sighting[]): number {
     if (2 * support > readings.length) break;
   }
   return best.atMs;
+}
+
+/** Counted back from a later time, a clock that stood still makes everything before seem late. */
+function earliestFirst(sightings: readonly Sighting[]): readonly number[] {
+  return sightings.map(timeOf).sort((a, b) => a - b);
+}
+
+/** If nothing ties the ring to the present. The most likely time is first. */
+function timesOfEarlierBoots(
+  sightings: readonly Sighting[],
+  onceRight: ReadonlySet<Stretch>,
+): readonly number[] {
+  const trusted = sightings.filter(({ cursor }) =>
+    onceRight.has(cursor.stretch),
+  );
+  // A clock that was right before can only have fallen behind since.
+  if (trusted.length > 0) return trusted.map(timeOf).sort((a, b) => b - a);
+  const inOrder = sightings.filter(({ cursor }) => !isBehind(cursor.stretch));
+  return earliestFirst(inOrder.length > 0 ? inOrder : sightings);
 }
 
 /** Whether the clock showed a time before the last sign of life of the previous boot. */

@@ -1,17 +1,34 @@
 // Finds when a clock lost time. A virtual machine whose clocks stop with it records nothing about its pause: it shows
-// only in that the others missed the node for as long as its clock has fallen behind.
+// only in that the others did not see the node for as long as its clock has fallen behind.
 import type { ChangeKind } from "../quorum/change.ts";
 import {
+  firstStart,
   getOrAdd,
-  indexPeriods,
+  lastEnd,
   lengthOf,
   type Period,
   type PeriodIndex,
+  indexPeriods,
+  without,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Slip } from "./rings.ts";
-import { type Draft, moveEntry, type Stretch } from "./stretches.ts";
-import { JITTER_MS, rejoinMs, type TimersAt, tokenHoldMs } from "./timers.ts";
+import { sightingsIn } from "./sightings.ts";
+import {
+  type Draft,
+  isWithOthers,
+  moveEntry,
+  type Stretch,
+} from "./stretches.ts";
+import {
+  JITTER_MS,
+  pingTimeoutMs,
+  rejoinMs,
+  type Timers,
+  type TimersAt,
+  tokenHoldMs,
+  TOLERANCE_MS,
+} from "./timers.ts";
 
 export interface Standstill extends Period {
   readonly node: NodeId;
@@ -30,67 +47,153 @@ const signsOfLife: readonly ChangeKind[] = [
   "node-left",
   "corosync-lost",
   "corosync-paused",
+  "exporter-started",
   "host-booted",
 ];
 
 /** Also moves the entries that came before the loss of time to where they belong. */
 export function resolveSlips(
   slips: readonly Slip[],
-  stretches: readonly Stretch[],
+  journals: readonly (readonly Stretch[])[],
   timersAt: TimersAt,
 ): readonly Standstill[] {
-  const absences = new Map<NodeId, PeriodIndex<Period>>();
+  const unseen = new Map<NodeId, PeriodIndex<Period>>();
+  const misdated = indexPeriods(slips.filter(isCertain).map(periodOf));
   return slips.flatMap((slip) => {
     const { stretch, lostMs, assumes } = slip;
-    const missed = getOrAdd(absences, stretch.by, () =>
-      indexPeriods(stretches.flatMap((each) => absencesIn(each, stretch.by))),
+    const times = getOrAdd(unseen, stretch.by, () =>
+      indexPeriods(timesUnseen(stretch.by, journals, misdated, timersAt)),
     );
-    const standstill = findStandstill(slip, missed, timersAt);
+    const standstill = findStandstill(slip, times, timersAt(slip.untilMs));
     for (const entry of beforeLoss(slip, standstill)) moveEntry(entry, -lostMs);
     if (assumes === "end" && !standstill) stretch.endMs -= lostMs;
     return standstill ?? [];
   });
 }
 
-function findStandstill(
-  { entries, lostMs, untilMs, assumes, stretch: { by: node } }: Slip,
-  absences: PeriodIndex<Period>,
+/** The time between the two comparisons. */
+function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
+  const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
+  return { nodes: [stretch.by], startMs, endMs: untilMs };
+}
+
+/** Whether only a standstill can explain it. */
+function isCertain(slip: Slip): boolean {
+  return (
+    slip.assumes === "nothing" &&
+    slip.lostMs > MAX_DRIFT * lengthOf(periodOf(slip))
+  );
+}
+
+/**
+ * The longest times in which the node can have been paused. They can overlap.
+ * @param misdated when other nodes stood still too, as on one hypervisor
+ */
+function timesUnseen(
+  node: NodeId,
+  journals: readonly (readonly Stretch[])[],
+  misdated: PeriodIndex<Period>,
   timersAt: TimersAt,
+): readonly Period[] {
+  const sightings = journals.flatMap((journal) => {
+    const witness = journal[0]?.by ?? node;
+    if (witness === node) return [];
+    return sightingsIn(journal, node, timersAt).filter(
+      ({ startMs }) => misdated.of(witness, startMs, startMs).length === 0,
+    );
+  });
+  const always = { nodes: [node], startMs: -Infinity, endMs: Infinity };
+  return without(always, sightings).filter(
+    ({ startMs }, index, all) => startMs !== all[index + 1]?.startMs,
+  );
+}
+
+function findStandstill(
+  slip: Slip,
+  unseen: PeriodIndex<Period>,
+  timers: Timers,
 ): Standstill | undefined {
+  const { lostMs, assumes, stretch } = slip;
   if (lostMs < 0) return undefined;
-  const fromMs = (entries[0]?.atMs ?? untilMs) - lostMs;
-  const timers = timersAt(untilMs);
-  const recorded = (startMs: number, endMs: number) =>
-    entries
-      .filter(({ atMs }) => atMs > startMs && atMs < endMs)
-      .map(({ change }) => change);
-  // Without the loss of time, it would have met a node that was missing it.
-  const isProvenBy = ({ nodes, startMs, endMs }: Period) =>
-    endMs < Infinity &&
-    recorded(startMs, endMs - JITTER_MS).some(
-      (change) =>
-        change.kind === "node-joined" && nodes.includes(change.nodeId),
-    );
-  const wasSilent = ({ startMs }: Period) =>
-    !recorded(startMs, startMs + lostMs).some(({ kind }) =>
-      signsOfLife.includes(kind),
-    );
-  const longEnough = absences
-    .during(fromMs, untilMs - lostMs + (assumes === "end" ? 0 : JITTER_MS))
-    .filter(({ startMs }) => startMs > fromMs - tokenHoldMs(timers))
-    .filter((absence) => lengthOf(absence) > lostMs - JITTER_MS)
-    .sort((a, b) => lengthOf(a) - lengthOf(b));
-  const isCertain =
-    assumes === "nothing"
-      ? lostMs > MAX_DRIFT * (untilMs - fromMs)
-      : assumes === "beginning" && longEnough.some(isProvenBy);
-  const best = longEnough.find((absence) => isCertain || wasSilent(absence));
-  if (best === undefined) return undefined;
-  const isDated = lengthOf(best) < lostMs + rejoinMs(timers);
-  if (!isDated && !isCertain) return undefined;
-  const startMs = Math.max(best.startMs, fromMs + 1);
-  const endMs = isDated ? startMs + lostMs : Math.min(best.endMs, untilMs);
-  return { node, nodes: [node], startMs, endMs, isDated };
+  const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
+  const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
+  // A host that went down was missed from about its last sign of life on.
+  const shortestMs =
+    assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - JITTER_MS;
+  const longEnough = unseen
+    .during(fromMs, untilMs)
+    .filter((time) => isProven || wasSilentlyMissed(time, slip, timers))
+    .map(({ nodes, startMs, endMs }) => ({
+      nodes,
+      startMs: Math.max(startMs, fromMs + 1),
+      endMs: Math.min(endMs, untilMs),
+    }))
+    .filter((time) => lengthOf(time) > shortestMs);
+  const fitting = longEnough.filter((time) => isFilledBy(slip, time, timers));
+  const ofNode = { node: stretch.by, nodes: [stretch.by] };
+  const [only, another] = fitting;
+  if (only && !another) {
+    const { startMs } = only;
+    return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
+  }
+  // A clock that was right is not set forward for nothing.
+  if (longEnough.length === 0 || (!isProven && assumes !== "end"))
+    return undefined;
+  const possible = only ? fitting : longEnough;
+  return {
+    ...ofNode,
+    startMs: firstStart(possible),
+    endMs: lastEnd(possible),
+    isDated: false,
+  };
+}
+
+/** Whether the node was with others when they saw it only if its clock was right at first. */
+function contradictsOthers(
+  { assumes, entries, lostMs }: Slip,
+  unseen: PeriodIndex<Period>,
+): boolean {
+  const together = entries.find(isWithOthers);
+  const wasUnseen = (atMs: number) =>
+    unseen
+      .during(atMs, atMs)
+      .some(({ startMs, endMs }) => startMs < atMs && endMs > atMs + JITTER_MS);
+  return (
+    assumes === "beginning" &&
+    together !== undefined &&
+    wasUnseen(together.atMs) &&
+    !wasUnseen(together.atMs - lostMs)
+  );
+}
+
+/** What it takes to believe in a standstill if the clock may also have drifted, or been wrong. */
+function wasSilentlyMissed(
+  { startMs }: Period,
+  slip: Slip,
+  { tokenMs }: Timers,
+): boolean {
+  return (
+    startMs > periodOf(slip).startMs &&
+    slip.lostMs > tokenMs + JITTER_MS &&
+    isSilent(slip, startMs - TOLERANCE_MS, startMs + slip.lostMs - JITTER_MS)
+  );
+}
+
+/** Whether the lost time explains all of a time in which the node was not seen. */
+function isFilledBy(slip: Slip, time: Period, timers: Timers): boolean {
+  const restMs = lengthOf(time) - slip.lostMs;
+  // Joining can take much longer than the links do. But a node that saw a failure may have run in that time.
+  const limitMs = isSilent(slip, time.endMs - restMs, time.endMs)
+    ? rejoinMs(timers)
+    : pingTimeoutMs(timers) + TOLERANCE_MS;
+  return restMs < limitMs;
+}
+
+function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
+  return !entries.some(
+    ({ atMs, change }) =>
+      atMs > fromMs && atMs < untilMs && signsOfLife.includes(change.kind),
+  );
 }
 
 /** An assumption that no standstill bears out is dropped. */
@@ -111,43 +214,4 @@ function beforeLoss(
       : (entries[index + 1]?.atMs ?? untilMs) - atMs,
   );
   return entries.slice(0, silences.indexOf(Math.max(...silences)) + 1);
-}
-
-/** The times in which another node missed the token, and then this node or nobody. */
-function absencesIn({ by, entries }: Stretch, node: NodeId): readonly Period[] {
-  if (by === node) return [];
-  const nodes = [node, by];
-  const absences = new Set<Period>();
-  let stall: { nodes: NodeId[]; startMs: number; endMs: number } | undefined;
-  let absence: typeof stall;
-  for (const { change, atMs, sinceMs: startMs = atMs } of entries) {
-    if (change.kind === "token-late") {
-      absences.add({
-        nodes,
-        startMs,
-        endMs: startMs + change.gapSeconds * 1000,
-      });
-    } else if (change.kind === "token-lost") {
-      stall = { nodes, startMs, endMs: Infinity };
-      absences.add(stall);
-    } else if (change.kind === "token-back" && stall) {
-      stall.endMs = atMs;
-    } else if (
-      change.kind === "node-left" &&
-      change.isTokenLost === true &&
-      stall
-    ) {
-      absences.delete(stall);
-      if (change.nodeId !== node) continue;
-      absence = { ...stall, endMs: Infinity };
-      absences.add(absence);
-    } else if (
-      change.kind === "node-joined" &&
-      change.nodeId === node &&
-      absence
-    ) {
-      absence.endMs = Math.min(absence.endMs, atMs);
-    }
-  }
-  return [...absences];
 }

@@ -9,15 +9,15 @@ export interface Entry {
   readonly atMs: number;
   readonly sinceMs: number | undefined;
   readonly change: RecordedChange;
-  /** Of a boot: the clock before it was wrong by an unknown amount. */
-  readonly isSinceGuessed?: boolean;
+  /** The clock was wrong by an unknown amount. Of a boot, this is about the end of the previous one. */
+  readonly isUndated?: boolean;
 }
 
 /** An entry whose times are still being corrected. */
 export interface Draft extends Entry {
   atMs: number;
   sinceMs: number | undefined;
-  isSinceGuessed?: boolean;
+  isUndated?: boolean;
   /** As it was recorded. */
   readonly wallMs: number;
 }
@@ -137,6 +137,13 @@ export function moveStretch(stretch: Stretch, ms: number): void {
 
 export function isBootEntry({ change }: Entry): boolean {
   return change.kind === "host-booted";
+}
+
+export function isWithOthers({ change }: Entry): boolean {
+  return (
+    change.kind === "node-joined" ||
+    (change.kind === "observation-started" && change.members.length > 1)
+  );
 }
 
 export function isMonotonic({ change }: Entry): boolean {

@@ -6,8 +6,10 @@ import { explainDegradation } from "./degradation-text.ts";
 import { bootedAfter, canBeNetwork, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
+import { ownCause } from "./node-rules.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { affectsQuorum } from "./selection.ts";
+import { isDated } from "./timeline.ts";
 import { LAST_SIGN_MS } from "./timers.ts";
 import {
   doubtWordings,
@@ -136,6 +138,8 @@ export function explainFault(
   if (times > 1)
     sentences.push(`This happened at least ${times} times in a row.`);
 
+  if (doubt !== "undated") sentences.push(...undatedSentences(fault, subject));
+
   const degradation = isDecided
     ? undefined
     : explainDegradation(fault.degradations, nameOf);
@@ -145,7 +149,8 @@ export function explainFault(
   }
   sentences.push(...new Set(facts.map(({ message }) => message)));
 
-  const reset = bootedAfter(fault, "reset").filter(
+  const boots = fault.boots.filter(isDated);
+  const reset = bootedAfter({ boots }, "reset").filter(
     (node) => !factsAbout(node).some(isFencing),
   );
   if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
@@ -163,10 +168,10 @@ export function explainFault(
     );
     nextSteps.push(`${FENCING_HISTORY} for who fenced ${nodes}`);
   }
-  const rebooted = bootedAfter(fault, "rebooted");
+  const rebooted = bootedAfter({ boots }, "rebooted");
   if (rebooted.length > 0)
     sentences.push(`Later ${subject(rebooted).nodes} booted.`);
-  const shutDown = bootedAfter(fault, "shut-down");
+  const shutDown = bootedAfter({ boots }, "shut-down");
   if (shutDown.length > 0) {
     const { nodes, was } = subject(shutDown);
     sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
@@ -180,6 +185,25 @@ export function explainFault(
     nextSteps,
     quotes: facts.flatMap(({ quotes }) => quotes),
   };
+}
+
+function undatedSentences(
+  { outages }: Fault,
+  subject: (nodes: readonly NodeId[]) => Subject,
+): readonly string[] {
+  return outages
+    .filter((outage) => !isDated(outage))
+    .map((outage) => {
+      const { kind, nodes } = outage;
+      const what =
+        kind === "rebooted"
+          ? `${subject(nodes).nodes} booted`
+          : wordings[ownCause(outage)](subject(nodes)).summary;
+      const isAgain = outages.some(
+        (each) => isDated(each) && each.kind === kind,
+      );
+      return `At some point in that time, ${what}${isAgain ? " again" : ""}.`;
+    });
 }
 
 function isFencing({ kind }: LogFact): boolean {

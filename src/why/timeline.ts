@@ -70,8 +70,7 @@ export interface Series extends Loss {
 export interface Separation extends Loss {
   /** When it began. */
   readonly links: LinkState;
-  /** When the previous separation of the two began and ended; 0 without one. */
-  readonly previousStartMs: number;
+  /** When the previous separation of the two ended; 0 without one. */
   readonly togetherSinceMs: number;
 }
 
@@ -102,7 +101,12 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   const { entries, standstills, timersAt } = merged;
   const observed = observe(merged, cluster);
   const contactLosses = indexPeriods(allLosses(observed.contactLosses));
-  const outages = indexPeriods(observed.outages);
+  const undatedPauses = indexPeriods(
+    standstills.filter(({ isDated }) => !isDated),
+  );
+  const outages = indexPeriods(
+    observed.outages.map((outage) => undatedBy(undatedPauses, outage)),
+  );
   const linksOf = indexLinks(observed.linkLosses, timersAt);
   return {
     nodeIds: cluster.nodeIds,
@@ -123,12 +127,20 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     separations: indexPeriods(findSeparations(observed, linksOf)),
     contactLosses,
     reunionsOf: indexReunions(contactLosses),
-    undatedPauses: indexPeriods(standstills.filter(({ isDated }) => !isDated)),
+    undatedPauses,
     linkFailures: indexPeriods(findLinkFailures(observed)),
     quorumLosses: indexPeriods(allLosses(observed.quorumLosses)),
     qdeviceLosses: indexPeriods(allLosses(observed.qdeviceLosses)),
     linksOf,
   };
+}
+
+/** What a node recorded around a pause of unknown time can have come before or after it. */
+function undatedBy(pauses: PeriodIndex<Period>, outage: Outage): Outage {
+  const { node, startMs } = outage;
+  const isNear =
+    !isBoot(outage) && pauses.of(node, startMs, startMs).length > 0;
+  return isNear ? { ...outage, isUndated: true } : outage;
 }
 
 function recording(
@@ -147,6 +159,7 @@ function indexReunions(losses: PeriodIndex<Loss>): Timeline["reunionsOf"] {
       sortByStart(
         losses
           .of(node, -Infinity, Infinity)
+          .filter(({ isContinued }) => isContinued !== true)
           .map((loss) => ({ startMs: loss.endMs, loss })),
       ),
     );
@@ -191,7 +204,6 @@ function findSeparations(
         startMs,
         endMs,
         reports,
-        previousStartMs: all[index - 1]?.startMs ?? 0,
         links: linksAt(startMs),
         togetherSinceMs: all[index - 1]?.endMs ?? 0,
       }));
@@ -293,6 +305,10 @@ function wasFrozen(
 
 export function isFreeze({ kind }: Outage): boolean {
   return kind === "hung" || kind === "paused";
+}
+
+export function isDated({ isUndated }: Outage): boolean {
+  return isUndated !== true;
 }
 
 export function isBoot({ kind }: Outage): boolean {

@@ -12,13 +12,19 @@ interface Meaning {
 }
 
 export const NETWORK: readonly Action[] = ["cut", "separate"];
-const PAUSES: readonly Action[] = ["pause", "pause with clock"];
+export const PAUSES: readonly Action[] = ["pause", "pause with clock"];
 export const FREEZES: readonly Action[] = [...PAUSES, "freeze corosync"];
 const STOPS: readonly Action[] = ["stop corosync", "shut down"];
 export const EXITS: readonly Action[] = [
   ...STOPS,
   "kill corosync",
   "power off",
+];
+/** The exporter does not answer while these last. */
+export const SILENCING: readonly Action[] = [
+  ...PAUSES,
+  "power off",
+  "shut down",
 ];
 /** Whatever can take a node out of the cluster. */
 export const OUTAGES: readonly Action[] = [...NETWORK, ...FREEZES, ...EXITS];

@@ -94,6 +94,27 @@ for (const [lie, changes] of Object.entries(lies)) {
   test(`wrong: ${lie}`, () => assert.equal(verdictOf(changes), "wrong"));
 }
 
+test("a power failure may be dated to a pause only if the node has not run in between", () => {
+  function verdictAfterPauseUntil(untilMs: number): string {
+    const injections: Truth["injections"] = [
+      { action: "pause", nodeId: 3, fromMs: 0, doneMs: 0, untilMs },
+      {
+        action: "power off",
+        nodeId: 3,
+        fromMs: 30_000,
+        doneMs: 30_000,
+        untilMs: 60_000,
+      },
+    ];
+    const faults: FaultDocument[] = [{ ...cut, cause: "reset" }];
+    return judge({ ...truth, injections }, [
+      { startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true },
+    ]).verdict;
+  }
+  assert.equal(verdictAfterPauseUntil(30_000), "open");
+  assert.equal(verdictAfterPauseUntil(29_000), "wrong");
+});
+
 test("a seed decides its chain", () => {
   assert.deepEqual(randomChain(7), randomChain(7));
   assert.notDeepEqual(randomChain(7), randomChain(8));

@@ -3,7 +3,15 @@ import type {
   FaultDocument,
   IncidentDocument,
 } from "../../src/api/incidents.ts";
-import { EXITS, FREEZES, meanings, NETWORK, OUTAGES } from "./causes.ts";
+import {
+  EXITS,
+  FREEZES,
+  meanings,
+  NETWORK,
+  OUTAGES,
+  PAUSES,
+  SILENCING,
+} from "./causes.ts";
 import {
   type Injection,
   injectionText,
@@ -42,6 +50,8 @@ interface Claim extends Span {
 const TOLERANCE_MS = 12_000;
 /** corosync's callbacks pass through states that last less. */
 const TRANSIENT_MS = 2000;
+/** A node that was repaired runs for a second before its next fault. */
+const AT_ONCE_MS = 500;
 
 export function judge(
   truth: Truth,
@@ -56,8 +66,8 @@ export function judge(
         (text) => `${claimText(claim)}: ${text}`,
       ),
     ),
-    ...incidents.flatMap((incident) =>
-      [...impactErrors(incident, truth)].map(
+    ...incidents.flatMap((incident, index) =>
+      [...impactErrors(incident, incidents[index + 1], truth)].map(
         (text) => `"${incident.headline}": ${text}`,
       ),
     ),
@@ -108,7 +118,9 @@ function claimOf(fault: FaultDocument, truth: Truth): Claim {
   const fitting = truth.injections.filter(
     ({ action, nodeId }) =>
       actions.includes(action) &&
-      (doneTo === "any node" || nodeIds.includes(nodeId)),
+      (doneTo === "any node" ||
+        fault.cause === "split" ||
+        nodeIds.includes(nodeId)),
   );
   const first = fitting.filter((each) =>
     overlap(onsetOf(each, truth), instant(span.fromMs), TOLERANCE_MS),
@@ -142,7 +154,22 @@ function onsetOf(injection: Injection, truth: Truth): Span {
     EXITS.includes(action) && injection.untilMs !== undefined;
   return isHidden && !isRecordedByNode
     ? spanOf(injection)
-    : { fromMs, untilMs: doneMs };
+    : { fromMs: lastRanMs(injection, truth), untilMs: doneMs };
+}
+
+/** For a host that is powered off while it is paused, the boot has ended with the pause. */
+function lastRanMs(
+  { action, nodeId, fromMs }: Injection,
+  { injections }: Truth,
+): number {
+  const pause = injections.find(
+    (each) =>
+      action === "power off" &&
+      each.nodeId === nodeId &&
+      PAUSES.includes(each.action) &&
+      Math.abs(spanOf(each).untilMs - fromMs) < AT_ONCE_MS,
+  );
+  return pause?.fromMs ?? fromMs;
 }
 
 function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
@@ -157,7 +184,9 @@ function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
     (id) => !all.some(({ nodeId }) => nodeId === id),
   );
   const allowed = { each: 0, "all but one": 1, "any node": Infinity }[doneTo];
-  if (spared.length > allowed) yield `not done to node ${spared.join(", ")}`;
+  const isOtherSide = fault.cause === "split" && wereAlone(claim, truth);
+  if (spared.length > allowed && !isOtherSide)
+    yield `not done to node ${spared.join(", ")}`;
 
   const onsets = all.filter(
     ({ fromMs }, index) =>
@@ -191,9 +220,33 @@ function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
     // Without these words, a node may have left for a later fault.
     const saysNoneLeft =
       fault.message?.includes("without any node leaving") ?? true;
-    if (saysNoneLeft && first.every((each) => wasDropped(each, truth)))
-      yield "a node did leave";
+    if (saysNoneLeft && hasNodeLeft(claim, truth)) yield "a node did leave";
   } else if (fault.cause !== "expected") yield* endErrors(claim, truth);
+}
+
+function hasNodeLeft(span: Span, { views }: Truth): boolean {
+  const latest = new Map<number, readonly number[] | undefined>();
+  return views.some(({ nodeId, atMs, members }) => {
+    const before = latest.get(nodeId);
+    latest.set(nodeId, members);
+    return (
+      atMs > span.fromMs + TRANSIENT_MS &&
+      atMs < span.untilMs + TRANSIENT_MS &&
+      before?.some((id) => members?.includes(id) === false)
+    );
+  });
+}
+
+/** "They could only reach each other" is true of both sides of a split. */
+function wereAlone(claim: Claim, truth: Truth): boolean {
+  const { nodeIds } = claim;
+  return spansOf(
+    truth,
+    nodeIds[0] ?? 0,
+    ({ members }) =>
+      members?.length === nodeIds.length &&
+      nodeIds.every((id) => members.includes(id)),
+  ).some((span) => overlap(span, claim));
 }
 
 function* endErrors(
@@ -264,6 +317,7 @@ function toldTooOften(claims: readonly Claim[]): readonly string[] {
 
 function* impactErrors(
   incident: IncidentDocument,
+  next: IncidentDocument | undefined,
   truth: Truth,
 ): Generator<string> {
   const claims = incident.faults.map((fault) => claimOf(fault, truth));
@@ -320,11 +374,17 @@ function* impactErrors(
   if (incident.impact === "split-brain" && !isSplit)
     yield "no two sides had quorum";
 
+  // A later incident that reports the loss answers for it.
+  const nextMs =
+    next?.isKept === false
+      ? (next.faults[0]?.startMs ?? Infinity) - truth.startMs
+      : Infinity;
   const withoutAny = spansWhere(truth, (views) =>
     views.every(({ quorate }) => quorate !== true),
   ).find(
     (span) =>
       span.fromMs > 0 &&
+      span.fromMs < nextMs - TRANSIENT_MS &&
       lengthMs(span) > TOLERANCE_MS &&
       overlap(span, whole, -TRANSIENT_MS),
   );
@@ -332,14 +392,26 @@ function* impactErrors(
     yield `no node had quorum ${spanText(withoutAny.fromMs, withoutAny.untilMs)}`;
 }
 
-/** A cut or a pause that ends before corosync drops the node need not be told. */
+/** A cut or a pause that ends before corosync drops the node need not be told, nor a cut while the node does not run. */
 function hadEffect(injection: Injection, truth: Truth): boolean {
   const { action } = injection;
+  if (NETWORK.includes(action) && isWithinFreeze(injection, truth))
+    return false;
   if (NETWORK.includes(action) || FREEZES.includes(action))
     return wasDropped(injection, truth);
   if (action === "cut link 1" || action === "stop qnetd")
     return lengthMs(spanOf(injection)) > truth.detectionMs;
   return EXITS.includes(action);
+}
+
+function isWithinFreeze(cut: Injection, { injections }: Truth): boolean {
+  return injections.some(
+    (freeze) =>
+      FREEZES.includes(freeze.action) &&
+      freeze.nodeId === cut.nodeId &&
+      freeze.fromMs < cut.fromMs &&
+      spanOf(freeze).untilMs > spanOf(cut).untilMs,
+  );
 }
 
 /** Whether others ran without the node while it lasted. It does not count while corosync was down on the node anyway. */
@@ -375,10 +447,13 @@ function tellsAsLasting(
   { action, nodeId }: Injection,
 ): boolean {
   const isNamed = nodeIds.includes(nodeId) || fault.cause === "alone";
+  // Nobody can see what else happens to a node that has left and does not answer.
+  const isSeenFromOutside =
+    fault.cause === "seems-stopped" && SILENCING.includes(action);
   return (
     untilMs === Infinity &&
     isNamed &&
-    meanings[fault.cause].actions.includes(action)
+    (meanings[fault.cause].actions.includes(action) || isSeenFromOutside)
   );
 }
 

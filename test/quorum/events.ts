@@ -28,13 +28,18 @@ export function at(ms: number): Instant {
   return { realtimeMs: 1_800_000_000_000 + ms, monotonicMs: ms };
 }
 
-export function connected(ms: number, life = "boot/1"): CorosyncEvent {
-  return { kind: "connected", at: at(ms), life };
+export function connected(ms: number, life = "boot/1") {
+  return { kind: "connected", at: at(ms), life } satisfies CorosyncEvent;
 }
 
-export function disconnected(ms: number): CorosyncEvent {
+export function disconnected(ms: number) {
   const call = "votequorum_dispatch";
-  return { kind: "disconnected", at: at(ms), call, code: "CS_ERR_LIBRARY" };
+  return {
+    kind: "disconnected",
+    at: at(ms),
+    call,
+    code: "CS_ERR_LIBRARY",
+  } satisfies CorosyncEvent;
 }
 
 export function nodelist(ms: number, members: readonly number[]) {

@@ -6,6 +6,7 @@ import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import {
   at,
   cmap,
+  connected,
   disconnected,
   healthy,
   nodelist,
@@ -96,4 +97,17 @@ test("the PID file tells a crash from a clean stop, unless it proves neither, be
   assert.deepEqual(verdicts(true, true), []);
   assert.deepEqual(verdicts(false, false, false, true), []);
   assert.deepEqual(verdicts(true, true, true, true, false), [true, undefined]);
+});
+
+test("a PID file that is already gone at the exit shows a clean stop, if it was there before", () => {
+  const verdicts = (hasPidFile: boolean) =>
+    run([
+      { ...connected(0), hasPidFile },
+      poll(0, [1]),
+      { ...disconnected(2000), hasCrashed: false },
+    ])
+      .changes.filter((change) => change.kind === "corosync-exited")
+      .map(({ hasCrashed }) => hasCrashed);
+  assert.deepEqual(verdicts(true), [false]);
+  assert.deepEqual(verdicts(false), []);
 });

@@ -60,14 +60,15 @@ function told(
   n1: Lines,
   n2: Lines,
   clocks: Clocks,
-  wallOfN1 = right,
+  clocksOfN1: Clocks = { wall: right, monotonic: right },
+  transport = "udpu",
 ): readonly string[] {
   const records = new Map([
-    [1, recordOf(n1, { wall: wallOfN1, monotonic: right })],
+    [1, recordOf(n1, clocksOfN1)],
     [2, recordOf(n2, clocks)],
   ]);
   const cluster = {
-    ...clusterOf({ n1: null, n2: null }, totemOf(3, "udpu")),
+    ...clusterOf({ n1: null, n2: null }, totemOf(3, transport)),
     records,
     nowMs: START_MS + NOW * 1000,
   };
@@ -164,6 +165,70 @@ test("the pause is still found after the next boot", () => {
   );
 });
 
+test("a clock that is still behind when all nodes lose power does not make two faults of that", () => {
+  const boots = (peer: string) =>
+    merged(
+      [[355, "host-booted", { since: 295, wasStopped: false }]],
+      meets(360, peer),
+    );
+  const n2 = merged(
+    begins("n1"),
+    [[160, "ring-renewed", { ringId: "1.160" }]],
+    boots("n1"),
+  );
+  const untilBoot = (clock: typeof right): Clocks => ({
+    wall: (at) => (at < 350 ? clock(at) : at),
+    monotonic: (at) => (at < 350 ? clock(at) : at - 350),
+  });
+  assert.deepEqual(
+    told(merged(seen, boots("n2")), n2, untilBoot(stopping), untilBoot(right)),
+    ["paused 100-160", "power-failure 295-360"],
+  );
+});
+
+test("a pause is found although the only other node was not watching when it began", () => {
+  const n1 = merged(
+    begins("n2"),
+    [
+      [130, "exporter-started", { since: 101 }],
+      [130, "node-left", { since: 101, nodeName: "n2" }],
+      [130, "observation-started", { since: 101, quorate: true, members: [1] }],
+    ],
+    meets(160, "n2"),
+  );
+  assert.match(
+    told(n1, begins("n1"), { wall: stopping, monotonic: stopping }).join(),
+    /^paused (9\d|100)-160$/,
+  );
+});
+
+test("an exit is given no time if it can have come before or after a pause, unless a link shows which", () => {
+  const n2 = merged(
+    begins("n1"),
+    [
+      [159, "corosync-lost", ended],
+      [298, "corosync-back"],
+    ],
+    meets(300, "n1"),
+  );
+  const link = { nodeName: "n2", link: 0 };
+  const n1 = merged(begins("n2"), misses("n2", 100, 300), [
+    [104, "link-down", { ...link, since: 99 }],
+    [300, "link-up", { ...link, since: 295 }],
+  ]);
+  const clocks = { wall: stopping, monotonic: stopping };
+  const toldWith = (more: Lines) =>
+    told(merged(n1, more), n2, clocks, undefined, "knet");
+  assert.deepEqual(toldWith([]), ["vanished 100-300"]);
+  assert.deepEqual(
+    toldWith([
+      [162, "link-up", { ...link, since: 157 }],
+      [162, "link-down", { ...link, since: 157 }],
+    ]),
+    ["paused 100-300", "ended 159-300"],
+  );
+});
+
 test("a pause for a part of an absence leaves its cause open", () => {
   const n1 = merged(begins("n2"), misses("n2", 100, 400));
   const n2 = merged(begins("n1"), misses("n1", 158, 400));
@@ -175,9 +240,8 @@ test("a pause for a part of an absence leaves its cause open", () => {
 test("clocks that are all set forward have not stood still", () => {
   const wall = (at: number) => (at < 900 ? at - 58 : at);
   const n2 = merged(begins("n1"), misses("n1", 100, 160));
-  assert.deepEqual(told(seen, n2, { wall, monotonic: right }, wall), [
-    "apart 100-160",
-  ]);
+  const clocks = { wall, monotonic: right };
+  assert.deepEqual(told(seen, n2, clocks, clocks), ["apart 100-160"]);
 });
 
 test("a reset by a clock that was never compared with another gets no time", () => {

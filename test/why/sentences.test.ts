@@ -76,6 +76,14 @@ test("a doubt is said", () => {
     assert.match(message(cause, { doubt }), expected);
 });
 
+test("an outage of unknown time is told without one", () => {
+  const hang: Outage = { ...period, node: 3, kind: "hung", isUndated: true };
+  assert.match(
+    message("vanished", { doubt: "stood-still", outages: [hang] }),
+    / At some point in that time, corosync on n3 hung\.$/,
+  );
+});
+
 test("a later boot says no more than is known about it", () => {
   const after = (cause: Cause, kind: Outage["kind"]) =>
     message(cause, { boots: [{ ...period, node: 3, kind }] });

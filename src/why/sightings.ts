@@ -1,0 +1,101 @@
+// When other nodes saw that a node was running. Whatever they did not see can hide a pause.
+import type { Period } from "./periods.ts";
+import type { NodeId } from "./records.ts";
+import type { Entry, Stretch } from "./stretches.ts";
+import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
+
+/**
+ * A pause of the node has ended by `startMs`, or begins after `endMs`. The two are in reverse order if the node is only
+ * known to have run at some moment between them.
+ */
+export type Sighting = Period;
+
+/** What a node records about its own joining or leaving follows within this time. */
+const FOLLOW_UP_MS = 1000;
+
+/** @param journal of another node, oldest first */
+export function sightingsIn(
+  journal: readonly Stretch[],
+  node: NodeId,
+  timersAt: TimersAt,
+): readonly Sighting[] {
+  return journal.flatMap((stretch) => [
+    ...stretch.entries.flatMap((entry) => glimpse(entry, node, timersAt) ?? []),
+    ...timesInRing(
+      stretch.entries,
+      stretch === journal.at(-1) ? Infinity : stretch.endMs,
+      node,
+      timersAt,
+    ),
+  ]);
+}
+
+function glimpse(
+  { change, atMs, sinceMs = atMs }: Entry,
+  node: NodeId,
+  timersAt: TimersAt,
+): Sighting | undefined {
+  if (!("nodeId" in change) || change.nodeId !== node) return undefined;
+  const ranAfter = (endMs: number) => ({ nodes: [node], startMs: atMs, endMs });
+  if (change.kind === "link-up") return ranAfter(sinceMs);
+  if (change.kind === "link-down")
+    return ranAfter(sinceMs - pingTimeoutMs(timersAt(atMs)));
+  const tookPart =
+    change.kind === "node-joined" ||
+    (change.kind === "node-left" && change.isTokenLost === false);
+  return tookPart ? ranAfter(sinceMs + FOLLOW_UP_MS) : undefined;
+}
+
+/** The times in which the node was a member, and the token circulated. */
+function timesInRing(
+  entries: readonly Entry[],
+  lastSignMs: number,
+  node: NodeId,
+  timersAt: TimersAt,
+): readonly Sighting[] {
+  const sightings: Sighting[] = [];
+  let isMember = false;
+  let startMs: number | undefined;
+  function end(endMs: number): void {
+    // After a stall or a gap, the list of members can be out of date for a moment.
+    if (startMs !== undefined && endMs > startMs + JITTER_MS)
+      sightings.push({ nodes: [node], startMs, endMs });
+    startMs = undefined;
+  }
+  /** The token may have stopped before, without that being recorded. */
+  function loseSight(atMs: number): void {
+    end(atMs - timersAt(atMs).detectionMs);
+    isMember = false;
+  }
+
+  for (const { change, atMs, sinceMs = atMs } of entries) {
+    if (change.kind === "token-lost") {
+      end(sinceMs);
+    } else if (change.kind === "token-late" && startMs !== undefined) {
+      const gapMs = change.gapSeconds * 1000;
+      const backMs = Math.max(
+        startMs,
+        change.count > 1 ? atMs : sinceMs + gapMs,
+      );
+      end(Math.min(sinceMs, atMs - gapMs));
+      sightings.push({ nodes: [node], startMs: backMs, endMs: backMs });
+      startMs = backMs;
+    } else if (change.kind === "token-back" && isMember) {
+      startMs ??= atMs;
+    } else if (change.kind === "node-joined" && change.nodeId === node) {
+      isMember = true;
+      startMs ??= atMs;
+    } else if (change.kind === "node-left" && change.nodeId === node) {
+      if (change.isTokenLost === false) end(atMs);
+      loseSight(sinceMs);
+    } else if (change.kind === "corosync-lost") {
+      loseSight(atMs);
+    } else if (change.kind === "observation-started") {
+      loseSight(sinceMs);
+      isMember = change.members.includes(node);
+      if (isMember) startMs = atMs;
+    }
+  }
+  loseSight(lastSignMs);
+  return sightings;
+}
