@@ -23,7 +23,12 @@ import {
   lengthOf,
   without,
 } from "./periods.ts";
-import { type LinkFailure, type Timeline, unwatched } from "./timeline.ts";
+import {
+  beginsInPause,
+  type LinkFailure,
+  type Timeline,
+  unwatched,
+} from "./timeline.ts";
 import { JITTER_MS, linkUpMs, LAST_SIGN_MS, TOLERANCE_MS } from "./timers.ts";
 
 type Rule = (known: Known) => readonly Fault[];
@@ -74,9 +79,10 @@ function tokenStalled(known: Known): readonly Fault[] {
   }));
 }
 
+/** A node that runs again after a pause has lost its links and the quorum device for a moment. */
 function linkFailed(known: Known): readonly Fault[] {
   const all = known.timeline.linkFailures.all.filter(
-    (failure) => !mayFollowPause(failure, known.timeline),
+    (failure) => !beginsInPause(failure, known.timeline.undatedPauses),
   );
   return unexplained(all, faultBehindLinkFailure, known).map(linkFault);
 }
@@ -84,19 +90,9 @@ function linkFailed(known: Known): readonly Fault[] {
 function qdeviceNotVoting(known: Known): readonly Fault[] {
   const losses = known.timeline.qdeviceLosses.all
     .filter(isReported)
-    .filter((loss) => !mayFollowPause(loss, known.timeline));
+    .filter((loss) => !beginsInPause(loss, known.timeline.undatedPauses));
   return unexplained(losses, faultBehindQdeviceLoss, known).map((group) =>
     createFault("qdevice", group),
-  );
-}
-
-/** A node that runs again has lost its links and the quorum device for a moment. */
-function mayFollowPause(
-  { nodes, startMs }: Period,
-  { undatedPauses }: Timeline,
-): boolean {
-  return nodes.some(
-    (node) => undatedPauses.of(node, startMs, startMs).length > 0,
   );
 }
 

@@ -37,13 +37,18 @@ function glimpse(
 ): Sighting | undefined {
   if (!("nodeId" in change) || change.nodeId !== node) return undefined;
   const ranAfter = (endMs: number) => ({ nodes: [node], startMs: atMs, endMs });
-  if (change.kind === "link-up") return ranAfter(sinceMs);
-  if (change.kind === "link-down")
-    return ranAfter(sinceMs - pingTimeoutMs(timersAt(atMs)));
-  const tookPart =
-    change.kind === "node-joined" ||
-    (change.kind === "node-left" && change.isTokenLost === false);
-  return tookPart ? ranAfter(sinceMs + FOLLOW_UP_MS) : undefined;
+  switch (change.kind) {
+    case "link-up":
+      return ranAfter(sinceMs);
+    case "link-down":
+      return ranAfter(sinceMs - pingTimeoutMs(timersAt(atMs)));
+    case "node-joined":
+      return ranAfter(sinceMs + FOLLOW_UP_MS);
+    case "node-left":
+      return change.isTokenLost === false
+        ? ranAfter(sinceMs + FOLLOW_UP_MS)
+        : undefined;
+  }
 }
 
 /** The times in which the node was a member, and the token circulated. */

@@ -105,7 +105,11 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     standstills.filter(({ isDated }) => !isDated),
   );
   const outages = indexPeriods(
-    observed.outages.map((outage) => undatedBy(undatedPauses, outage)),
+    observed.outages.map((outage) =>
+      !isBoot(outage) && beginsInPause(outage, undatedPauses)
+        ? { ...outage, isUndated: true }
+        : outage,
+    ),
   );
   const linksOf = indexLinks(observed.linkLosses, timersAt);
   return {
@@ -120,7 +124,10 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     outages,
     gaps: indexPeriods(observed.gaps),
     stalls: indexPeriods(
-      observed.stalls.filter((stall) => !wasFrozen(stall, outages)),
+      observed.stalls.filter(
+        (stall) =>
+          !wasFrozen(stall, outages) && !beginsInPause(stall, undatedPauses),
+      ),
     ),
     degradations: indexPeriods(observed.degradations),
     expectedVotes: indexPeriods(observed.expectedVotes),
@@ -136,11 +143,13 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
 }
 
 /** What a node recorded around a pause of unknown time can have come before or after it. */
-function undatedBy(pauses: PeriodIndex<Period>, outage: Outage): Outage {
-  const { node, startMs } = outage;
-  const isNear =
-    !isBoot(outage) && pauses.of(node, startMs, startMs).length > 0;
-  return isNear ? { ...outage, isUndated: true } : outage;
+export function beginsInPause(
+  { nodes, startMs }: Period,
+  undatedPauses: PeriodIndex<Period>,
+): boolean {
+  return nodes.some(
+    (node) => undatedPauses.of(node, startMs, startMs).length > 0,
+  );
 }
 
 function recording(

@@ -269,8 +269,11 @@ function* endErrors(
       ),
     ),
   ].sort((a, b) => a.fromMs - b.fromMs);
+  // corosync can still drop a node just after its repair.
+  const droppedMs =
+    Math.max(...all.map(({ fromMs }) => fromMs)) + truth.detectionMs;
   for (const trouble of troubles) {
-    if (trouble.fromMs <= calmMs + TRANSIENT_MS)
+    if (trouble.fromMs <= Math.max(calmMs, droppedMs) + TRANSIENT_MS)
       calmMs = Math.max(calmMs, trouble.untilMs);
   }
   // The listeners do not see links, which knet uses again only after several pings.
