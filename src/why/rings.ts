@@ -37,7 +37,7 @@ interface Sighting {
 }
 
 /** A busy host records a ring up to so much later than the others. */
-const AGREEMENT_MS = 2_000;
+export const AGREEMENT_MS = 2_000;
 
 /** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
 export function alignByRings(

@@ -19,15 +19,17 @@ export function sightingsIn(
   node: NodeId,
   timersAt: TimersAt,
 ): readonly Sighting[] {
-  return journal.flatMap((stretch) => [
-    ...stretch.entries.flatMap((entry) => glimpse(entry, node, timersAt) ?? []),
-    ...timesInRing(
-      stretch.entries,
-      stretch === journal.at(-1) ? Infinity : stretch.endMs,
-      node,
-      timersAt,
-    ),
-  ]);
+  const sightings: Sighting[] = [];
+  for (const stretch of journal) {
+    const { entries, endMs } = stretch;
+    for (const entry of entries) {
+      const sighting = glimpse(entry, node, timersAt);
+      if (sighting) sightings.push(sighting);
+    }
+    const lastSignMs = stretch === journal.at(-1) ? Infinity : endMs;
+    sightings.push(...timesInRing(entries, lastSignMs, node, timersAt));
+  }
+  return sightings;
 }
 
 function glimpse(

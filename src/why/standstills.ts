@@ -12,7 +12,7 @@ import {
   without,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import type { Slip } from "./rings.ts";
+import { AGREEMENT_MS, type Slip } from "./rings.ts";
 import { sightingsIn } from "./sightings.ts";
 import {
   type Draft,
@@ -79,10 +79,9 @@ function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
 
 /** Whether only a standstill can explain it. */
 function isCertain(slip: Slip): boolean {
-  return (
-    slip.assumes === "nothing" &&
-    slip.lostMs > MAX_DRIFT * lengthOf(periodOf(slip))
-  );
+  // Each of the two comparisons has its margin.
+  const noiseMs = 2 * AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
+  return slip.assumes === "nothing" && slip.lostMs > noiseMs;
 }
 
 /**
@@ -172,10 +171,13 @@ function wasSilentlyMissed(
   slip: Slip,
   { tokenMs }: Timers,
 ): boolean {
+  const untilMs = startMs + slip.lostMs - JITTER_MS;
+  // A node that runs records nothing either, until its token times out.
+  const wouldHaveNoticed = untilMs > startMs + tokenMs + JITTER_MS;
   return (
     startMs > periodOf(slip).startMs &&
-    slip.lostMs > tokenMs + JITTER_MS &&
-    isSilent(slip, startMs - TOLERANCE_MS, startMs + slip.lostMs - JITTER_MS)
+    wouldHaveNoticed &&
+    isSilent(slip, startMs - TOLERANCE_MS, untilMs)
   );
 }
 
