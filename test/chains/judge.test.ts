@@ -115,6 +115,35 @@ test("a power failure may be dated to a pause only if the node has not run in be
   assert.equal(verdictAfterPauseUntil(29_000), "wrong");
 });
 
+test("a split may name either side, but no other nodes", () => {
+  const split: Truth = {
+    ...truth,
+    nodes: 4,
+    injections: [1, 2].map((nodeId) => ({
+      action: "separate",
+      nodeId,
+      fromMs: 0,
+      doneMs: 0,
+      untilMs: 60_000,
+    })),
+    views: [
+      ...together(-20_000, [1, 2, 3, 4]),
+      ...together(8000, [1, 2]),
+      ...together(8000, [3, 4]),
+      ...together(62_000, [1, 2, 3, 4]),
+    ],
+  };
+  function verdictNaming(...nodes: string[]): string {
+    const faults: FaultDocument[] = [{ ...cut, cause: "split", nodes }];
+    return judge(split, [
+      { startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true },
+    ]).verdict;
+  }
+  assert.equal(verdictNaming("node1", "node2"), "right");
+  assert.equal(verdictNaming("node3", "node4"), "right");
+  assert.equal(verdictNaming("node2", "node3"), "wrong");
+});
+
 test("a seed decides its chain", () => {
   assert.deepEqual(randomChain(7), randomChain(7));
   assert.notDeepEqual(randomChain(7), randomChain(8));
