@@ -240,8 +240,7 @@ test("a pause for a part of an absence leaves its cause open", () => {
 test("a clock that drifts has not stood still, also if the drift shows all at once", () => {
   // Each difference is within the margin of a busy host, but not their sum.
   const clock = (at: number) => at + (at < 150 ? 3.4 : at < 500 ? 1.9 : 0);
-  const parts = (peer: string) =>
-    merged(begins(peer), misses(peer, 100, 160));
+  const parts = (peer: string) => merged(begins(peer), misses(peer, 100, 160));
   const clocks = { wall: clock, monotonic: clock };
   assert.match(told(parts("n2"), parts("n1"), clocks).join(), /^apart [\d-]+$/);
 });
