@@ -130,7 +130,10 @@ function findStandstill(
     .filter((time) => lengthOf(time) > shortestMs);
   const fitting = longEnough.filter((time) => isFilledBy(slip, time, timers));
   const ofNode = { node: stretch.by, nodes: [stretch.by] };
-  const [only, another] = fitting;
+  const [only, another] =
+    fitting.length > 1
+      ? fitting.filter((time) => hidesOwnOutages(time, slip, unseen))
+      : fitting;
   if (only && !another) {
     const { startMs } = only;
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
@@ -138,7 +141,7 @@ function findStandstill(
   // A clock that was right is not set forward for nothing.
   if (longEnough.length === 0 || (!isProven && assumes !== "end"))
     return undefined;
-  const possible = only ? fitting : longEnough;
+  const possible = fitting.length > 0 ? fitting : longEnough;
   return {
     ...ofNode,
     startMs: firstStart(possible),
@@ -189,6 +192,30 @@ function isFilledBy(slip: Slip, time: Period, timers: Timers): boolean {
     ? rejoinMs(timers)
     : pingTimeoutMs(timers) + TOLERANCE_MS;
   return restMs < limitMs;
+}
+
+/** Whether the pause can lie in that time without the node having been seen while its corosync was down. */
+function hidesOwnOutages(
+  time: Period,
+  { entries, lostMs, untilMs }: Slip,
+  unseen: PeriodIndex<Period>,
+): boolean {
+  const dated = (atMs: number, pausedMs: number) =>
+    atMs - lostMs < pausedMs ? atMs - lostMs : atMs;
+  return entries.every(({ change, atMs }, index) => {
+    if (change.kind !== "corosync-lost") return true;
+    const back = entries
+      .slice(index)
+      .find((each) => each.change.kind === "corosync-back");
+    // The shortest that the outage can have been.
+    const downMs = dated(atMs, time.startMs) + JITTER_MS;
+    const backMs =
+      dated(back?.atMs ?? untilMs, time.endMs - lostMs) - JITTER_MS;
+    return (
+      backMs <= downMs ||
+      unseen.during(downMs, downMs).some(({ endMs }) => endMs >= backMs)
+    );
+  });
 }
 
 function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {

@@ -135,7 +135,9 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     contactLosses,
     reunionsOf: indexReunions(contactLosses),
     undatedPauses,
-    linkFailures: indexPeriods(findLinkFailures(observed)),
+    linkFailures: indexPeriods(
+      findLinkFailures(observed, contactLosses, timersAt),
+    ),
     quorumLosses: indexPeriods(allLosses(observed.quorumLosses)),
     qdeviceLosses: indexPeriods(allLosses(observed.qdeviceLosses)),
     linksOf,
@@ -219,22 +221,42 @@ function findSeparations(
   });
 }
 
-function findLinkFailures({
-  linkLosses,
-}: Observations): readonly LinkFailure[] {
+function findLinkFailures(
+  { linkLosses }: Observations,
+  contactLosses: PeriodIndex<Loss>,
+  timersAt: TimersAt,
+): readonly LinkFailure[] {
+  const isOfMissingNode = ({ nodes, startMs, endMs }: Loss) => {
+    const untilMs = Math.min(endMs, startMs + timersAt(startMs).detectionMs);
+    return contactLosses
+      .of(nodes[0] ?? 0, startMs, untilMs)
+      .some((loss) => nodes.every((node) => loss.nodes.includes(node)));
+  };
   return [...linkLosses].flatMap(([link, histories]) =>
     histories.flatMap(({ losses }) =>
-      joinFlaps(losses).map((series) => Object.assign(series, { link })),
+      joinFlaps(losses, isOfMissingNode).map((series) =>
+        Object.assign(series, { link }),
+      ),
     ),
   );
 }
 
-/** @param losses of one pair of nodes, oldest first */
-function joinFlaps(losses: readonly Loss[]): readonly Series[] {
+/**
+ * A link that goes down with its node does not repeat an earlier failure of its own.
+ * @param losses of one pair of nodes, oldest first
+ */
+function joinFlaps(
+  losses: readonly Loss[],
+  isOfMissingNode: (loss: Loss) => boolean,
+): readonly Series[] {
   const groups: [Loss, ...Loss[]][] = [];
   for (const loss of losses.filter(isReported)) {
     const group = groups.at(-1);
-    if (group && continues(group, loss)) group.push(loss);
+    const isRepeat =
+      group !== undefined &&
+      continues(group, loss) &&
+      (!isOfMissingNode(loss) || isOfMissingNode(group[0]));
+    if (isRepeat) group.push(loss);
     else groups.push([loss]);
   }
   return groups.map((episodes) => ({

@@ -67,7 +67,7 @@ export function judge(
       ),
     ),
     ...incidents.flatMap((incident, index) =>
-      [...impactErrors(incident, incidents[index + 1], truth)].map(
+      [...impactErrors(incident, incidents.slice(index + 1), truth)].map(
         (text) => `"${incident.headline}": ${text}`,
       ),
     ),
@@ -320,7 +320,7 @@ function toldTooOften(claims: readonly Claim[]): readonly string[] {
 
 function* impactErrors(
   incident: IncidentDocument,
-  next: IncidentDocument | undefined,
+  later: readonly IncidentDocument[],
   truth: Truth,
 ): Generator<string> {
   const claims = incident.faults.map((fault) => claimOf(fault, truth));
@@ -378,10 +378,8 @@ function* impactErrors(
     yield "no two sides had quorum";
 
   // A later incident that reports the loss answers for it.
-  const nextMs =
-    next?.isKept === false
-      ? (next.faults[0]?.startMs ?? Infinity) - truth.startMs
-      : Infinity;
+  const next = later.find(({ isKept }) => !isKept);
+  const nextMs = (next?.faults[0]?.startMs ?? Infinity) - truth.startMs;
   const withoutAny = spansWhere(truth, (views) =>
     views.every(({ quorate }) => quorate !== true),
   ).find(
