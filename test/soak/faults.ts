@@ -5,6 +5,9 @@ import type { Service } from "../../lab/service.ts";
 import { draw, type RandomFault, randomFault } from "../chains/random-fault.ts";
 import { clockMs, type Witness } from "./witness.ts";
 
+/** libqb fails a poll that is under way only 2 s after corosync's exit. The exporter connects again 250 ms later. */
+const NOTICING_EXIT_MS = 2250;
+
 const networkFaults = ["cut", "separate", "flap"] as const;
 const corosyncFaults = [
   "kill corosync",
@@ -64,13 +67,16 @@ export async function inflict(
   ): Promise<void> {
     const fromMs = clockMs();
     await service[how]();
+    // Until it has noticed the exit, the exporter shows the previous corosync as up.
+    const noticedMs =
+      service === node.corosync ? clockMs() + NOTICING_EXIT_MS : fromMs;
     await sleep(durationMs);
     await service.start();
     await exporter.shows(
       "corosync",
       (each) => each.value("votequorum_up") === 1,
     );
-    witness.restarts.push({ fromMs, untilMs: clockMs() });
+    witness.restarts.push({ fromMs, untilMs: Math.max(clockMs(), noticedMs) });
   }
   async function freeze(service: Service): Promise<void> {
     service.freeze();
