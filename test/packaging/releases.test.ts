@@ -144,6 +144,12 @@ function assertKeepsFields(
     );
     return;
   }
+  if (path === ".eventKinds") {
+    // Newer versions add kinds.
+    for (const kind of released as readonly string[])
+      assert.ok((current as readonly string[]).includes(kind), kind);
+    return;
+  }
   const fields = current as Readonly<Record<string, unknown>>;
   if (Array.isArray(released))
     assert.equal(fields["length"], released.length, path);
