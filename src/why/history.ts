@@ -4,7 +4,7 @@ import type { Cause } from "../api/incidents.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
 import { outagesAround, shutdownAfter, tokenBefore } from "./departure.ts";
 import { createFault, dateOutage, type Fault } from "./fault.ts";
-import { ownCause } from "./node-rules.ts";
+import { causeOfExit } from "./node-rules.ts";
 import type { Outage, Stall } from "./observations.ts";
 import {
   concerns,
@@ -140,7 +140,7 @@ function causeOfOutage(
       return outage.hasCrashed === undefined &&
         wouldStopBeNoticed(outage, timeline)
         ? "crashed"
-        : ownCause(outage);
+        : causeOfExit(outage);
     case "rebooted":
       return stall === undefined && !wereOthersReset(outage, timeline)
         ? "shut-down"

@@ -113,13 +113,11 @@ function corosyncCrashed(departure: Departure): Verdict {
 }
 
 function corosyncExited({ outage }: Departure): Verdict {
-  return outage?.kind === "ended" ? ownCause(outage) : undefined;
+  return outage?.kind === "ended" ? causeOfExit(outage) : undefined;
 }
 
 /** By the node's own record alone. */
-export function ownCause({ kind, hasCrashed }: Outage): Cause {
-  if (kind === "rebooted") return "shut-down";
-  if (kind !== "ended") return kind;
+export function causeOfExit({ hasCrashed }: Outage): Cause {
   if (hasCrashed === undefined) return "ended";
   return hasCrashed ? "crashed" : "stopped";
 }

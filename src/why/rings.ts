@@ -30,7 +30,8 @@ interface Cursor {
   atMs: number;
 }
 
-interface Sighting {
+/** The entry in which one member recorded a ring. */
+interface RingEntry {
   readonly cursor: Cursor;
   readonly index: number;
   readonly entry: Draft;
@@ -54,10 +55,10 @@ export function alignByRings(
   const rings = sharedRings(cursors);
   const onceRight = agreeingStretches(rings);
   for (const ring of rings) {
-    const sightings = ring.filter(({ cursor, index }) => index < cursor.index);
-    const formedMs = agreedTime(sightings, onceRight);
-    for (const sighting of sightings) {
-      const slip = align(sighting, formedMs);
+    const members = ring.filter(({ cursor, index }) => index < cursor.index);
+    const formedMs = agreedTime(members, onceRight);
+    for (const member of members) {
+      const slip = align(member, formedMs);
       if (slip) slips.push(slip);
     }
   }
@@ -77,8 +78,8 @@ export function alignByRings(
   return slips;
 }
 
-function align(sighting: Sighting, formedMs: number): Slip | undefined {
-  const { cursor, index, entry } = sighting;
+function align(member: RingEntry, formedMs: number): Slip | undefined {
+  const { cursor, index, entry } = member;
   const { stretch } = cursor;
   const wasPlaced = stretch.isPlaced;
   if (!wasPlaced) {
@@ -91,7 +92,7 @@ function align(sighting: Sighting, formedMs: number): Slip | undefined {
       moveStretch(stretch, targetMs - entry.atMs);
     stretch.isPlaced = true;
   }
-  const lostMs = timeOf(sighting) - formedMs;
+  const lostMs = timeOf(member) - formedMs;
   const untilMs = wasPlaced ? cursor.atMs : stretch.endMs;
   const entries = advance(cursor, index);
   cursor.atMs = formedMs;
@@ -120,8 +121,8 @@ function advance(cursor: Cursor, index: number): readonly Draft[] {
 /** Newest first. */
 function sharedRings(
   cursors: readonly Cursor[],
-): readonly (readonly Sighting[])[] {
-  const rings = new Map<string, Sighting[]>();
+): readonly (readonly RingEntry[])[] {
+  const rings = new Map<string, RingEntry[]>();
   for (const cursor of cursors) {
     let previousId: string | undefined;
     cursor.stretch.entries.forEach((entry, index) => {
@@ -133,7 +134,7 @@ function sharedRings(
     });
   }
   // IDs are used again if all nodes lose the file in which corosync keeps them.
-  const isUnique = (ring: readonly Sighting[]) =>
+  const isUnique = (ring: readonly RingEntry[]) =>
     ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
   return [...rings]
     .filter(([, ring]) => ring.length > 1 && isUnique(ring))
@@ -147,15 +148,15 @@ function sharedRings(
 
 /** Those whose clock agreed with that of the next member in some ring. */
 function agreeingStretches(
-  rings: readonly (readonly Sighting[])[],
+  rings: readonly (readonly RingEntry[])[],
 ): ReadonlySet<Stretch> {
   const stretches = new Set<Stretch>();
   for (const ring of rings) {
-    let previous: Sighting | undefined;
-    for (const sighting of ring) {
-      if (previous && agree(previous.entry.atMs, sighting.entry.atMs))
-        stretches.add(previous.cursor.stretch).add(sighting.cursor.stretch);
-      previous = sighting;
+    let previous: RingEntry | undefined;
+    for (const member of ring) {
+      if (previous && agree(previous.entry.atMs, member.entry.atMs))
+        stretches.add(previous.cursor.stretch).add(member.cursor.stretch);
+      previous = member;
     }
   }
   return stretches;
@@ -163,15 +164,15 @@ function agreeingStretches(
 
 /** The time that most clocks support, as they were read then or counted back from now. */
 function agreedTime(
-  sightings: readonly Sighting[],
+  members: readonly RingEntry[],
   onceRight: ReadonlySet<Stretch>,
 ): number {
-  const placed = sightings.filter(({ cursor }) => cursor.stretch.isPlaced);
+  const placed = members.filter(({ cursor }) => cursor.stretch.isPlaced);
   const counted =
     placed.length > 0
       ? earliestFirst(placed)
-      : timesOfEarlierBoots(sightings, onceRight);
-  const readings = [...counted, ...sightings.map(({ entry }) => entry.wallMs)];
+      : timesOfEarlierBoots(members, onceRight);
+  const readings = [...counted, ...members.map(({ entry }) => entry.wallMs)];
   // Clocks that agree when counted back have all been set, if they read something else then.
   const isConfirmed = counted.some((ms, index) =>
     agree(ms, counted[index + 1] ?? Infinity),
@@ -187,22 +188,20 @@ function agreedTime(
 }
 
 /** Counted back from a later time, a clock that stood still makes everything before seem late. */
-function earliestFirst(sightings: readonly Sighting[]): readonly number[] {
-  return sightings.map(timeOf).sort((a, b) => a - b);
+function earliestFirst(members: readonly RingEntry[]): readonly number[] {
+  return members.map(timeOf).sort((a, b) => a - b);
 }
 
 /** If nothing ties the ring to the present. The most likely time is first. */
 function timesOfEarlierBoots(
-  sightings: readonly Sighting[],
+  members: readonly RingEntry[],
   onceRight: ReadonlySet<Stretch>,
 ): readonly number[] {
-  const trusted = sightings.filter(({ cursor }) =>
-    onceRight.has(cursor.stretch),
-  );
+  const trusted = members.filter(({ cursor }) => onceRight.has(cursor.stretch));
   // A clock that was right before can only have fallen behind since.
   if (trusted.length > 0) return trusted.map(timeOf).sort((a, b) => b - a);
-  const inOrder = sightings.filter(({ cursor }) => !isBehind(cursor.stretch));
-  return earliestFirst(inOrder.length > 0 ? inOrder : sightings);
+  const inOrder = members.filter(({ cursor }) => !isBehind(cursor.stretch));
+  return earliestFirst(inOrder.length > 0 ? inOrder : members);
 }
 
 /** Whether the clock showed a time before the last sign of life of the previous boot. */
@@ -210,6 +209,6 @@ function isBehind({ first: { atMs, sinceMs = atMs } }: Stretch): boolean {
   return atMs < sinceMs;
 }
 
-function timeOf({ cursor, entry }: Sighting): number {
+function timeOf({ cursor, entry }: RingEntry): number {
   return entry.atMs + cursor.moveMs;
 }

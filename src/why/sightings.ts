@@ -1,5 +1,5 @@
 // When other nodes saw that a node was running. Whatever they did not see can hide a pause.
-import type { Period } from "./periods.ts";
+import { type Period, type PeriodIndex, without } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Entry, Stretch } from "./stretches.ts";
 import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
@@ -8,13 +8,36 @@ import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
  * A pause of the node has ended by `startMs`, or begins after `endMs`. The two are in reverse order if the node is only
  * known to have run at some moment between them.
  */
-export type Sighting = Period;
+type Sighting = Period;
 
 /** What a node records about its own joining or leaving follows within this time. */
 const FOLLOW_UP_MS = 1000;
 
+/**
+ * The longest times in which the node can have been paused. They can overlap.
+ * @param misdated when other nodes stood still too, as on one hypervisor
+ */
+export function timesUnseen(
+  node: NodeId,
+  journals: readonly (readonly Stretch[])[],
+  misdated: PeriodIndex<Period>,
+  timersAt: TimersAt,
+): readonly Period[] {
+  const sightings = journals.flatMap((journal) => {
+    const witness = journal[0]?.by ?? node;
+    if (witness === node) return [];
+    return sightingsIn(journal, node, timersAt).filter(
+      ({ startMs }) => misdated.of(witness, startMs, startMs).length === 0,
+    );
+  });
+  const always = { nodes: [node], startMs: -Infinity, endMs: Infinity };
+  return without(always, sightings).filter(
+    ({ startMs }, index, all) => startMs !== all[index + 1]?.startMs,
+  );
+}
+
 /** @param journal of another node, oldest first */
-export function sightingsIn(
+function sightingsIn(
   journal: readonly Stretch[],
   node: NodeId,
   timersAt: TimersAt,
@@ -32,6 +55,7 @@ export function sightingsIn(
   return sightings;
 }
 
+/** An event about the node shows that it ran at some moment before. */
 function glimpse(
   { change, atMs, sinceMs = atMs }: Entry,
   node: NodeId,

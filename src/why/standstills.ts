@@ -9,11 +9,10 @@ import {
   type Period,
   type PeriodIndex,
   indexPeriods,
-  without,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import { AGREEMENT_MS, type Slip } from "./rings.ts";
-import { sightingsIn } from "./sightings.ts";
+import { timesUnseen } from "./sightings.ts";
 import {
   type Draft,
   isWithOthers,
@@ -84,29 +83,6 @@ function isCertain(slip: Slip): boolean {
   return slip.assumes === "nothing" && slip.lostMs > noiseMs;
 }
 
-/**
- * The longest times in which the node can have been paused. They can overlap.
- * @param misdated when other nodes stood still too, as on one hypervisor
- */
-function timesUnseen(
-  node: NodeId,
-  journals: readonly (readonly Stretch[])[],
-  misdated: PeriodIndex<Period>,
-  timersAt: TimersAt,
-): readonly Period[] {
-  const sightings = journals.flatMap((journal) => {
-    const witness = journal[0]?.by ?? node;
-    if (witness === node) return [];
-    return sightingsIn(journal, node, timersAt).filter(
-      ({ startMs }) => misdated.of(witness, startMs, startMs).length === 0,
-    );
-  });
-  const always = { nodes: [node], startMs: -Infinity, endMs: Infinity };
-  return without(always, sightings).filter(
-    ({ startMs }, index, all) => startMs !== all[index + 1]?.startMs,
-  );
-}
-
 function findStandstill(
   slip: Slip,
   unseen: PeriodIndex<Period>,
@@ -150,7 +126,10 @@ function findStandstill(
   };
 }
 
-/** Whether the node was with others when they saw it only if its clock was right at first. */
+/**
+ * Whether the other journals rule out that the clock was behind from the beginning: the node would then have been a
+ * member at a time at which nobody saw it.
+ */
 function contradictsOthers(
   { assumes, entries, lostMs }: Slip,
   unseen: PeriodIndex<Period>,

@@ -6,7 +6,7 @@ import { explainDegradation } from "./degradation-text.ts";
 import { bootedAfter, canBeNetwork, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
-import { ownCause } from "./node-rules.ts";
+import { causeOfExit } from "./node-rules.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { affectsQuorum } from "./selection.ts";
 import { isDated } from "./timeline.ts";
@@ -198,7 +198,9 @@ function undatedSentences(
       const what =
         kind === "rebooted"
           ? `${subject(nodes).nodes} booted`
-          : wordings[ownCause(outage)](subject(nodes)).summary;
+          : wordings[kind === "ended" ? causeOfExit(outage) : kind](
+              subject(nodes),
+            ).summary;
       const isAgain = outages.some(
         (each) => isDated(each) && each.kind === kind,
       );

@@ -7,7 +7,7 @@ import { untilBack } from "./returns.ts";
 import { isBoot, isDated, type Timeline } from "./timeline.ts";
 import { JITTER_MS } from "./timers.ts";
 
-/** Such an outage is told without a time, as part of the fault that kept its node out then. */
+/** An undated outage becomes part of the fault that kept its node out. Without such a fault, its time is guessed. */
 export function withUndated(
   faults: readonly Fault[],
   timeline: Timeline,
