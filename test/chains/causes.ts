@@ -8,7 +8,7 @@ interface Meaning {
   /** Those that it names. It leaves the others open. */
   readonly decides: readonly Action[];
   /** To which of the named nodes it was done. A broken connection has two ends, and either can be at fault. */
-  readonly doneTo: "each" | "all but one" | "any node";
+  readonly doneTo: "each" | "all but one" | "either side" | "any node";
 }
 
 export const NETWORK: readonly Action[] = ["cut", "separate"];
@@ -38,7 +38,7 @@ export const meanings: Readonly<Record<Cause, Meaning>> = {
   reset: decided(["power off"]),
   "power-failure": decided(["power off"]),
   isolated: decided(NETWORK),
-  split: decided(["separate"]),
+  split: decided(["separate"], "either side"),
   apart: decided(NETWORK, "all but one"),
   link: {
     ...open(["cut link 1", ...NETWORK], "all but one"),

@@ -119,7 +119,7 @@ function claimOf(fault: FaultDocument, truth: Truth): Claim {
     ({ action, nodeId }) =>
       actions.includes(action) &&
       (doneTo === "any node" ||
-        fault.cause === "split" ||
+        doneTo === "either side" ||
         nodeIds.includes(nodeId)),
   );
   const first = fitting.filter((each) =>
@@ -183,10 +183,13 @@ function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
   const spared = nodeIds.filter(
     (id) => !all.some(({ nodeId }) => nodeId === id),
   );
-  const allowed = { each: 0, "all but one": 1, "any node": Infinity }[doneTo];
-  const isOtherSide = fault.cause === "split" && wereAlone(claim, truth);
-  if (spared.length > allowed && !isOtherSide)
-    yield `not done to node ${spared.join(", ")}`;
+  const allowed = {
+    each: 0,
+    "all but one": 1,
+    "either side": wereAlone(claim, truth) ? Infinity : 0,
+    "any node": Infinity,
+  }[doneTo];
+  if (spared.length > allowed) yield `not done to node ${spared.join(", ")}`;
 
   const onsets = all.filter(
     ({ fromMs }, index) =>
