@@ -24,7 +24,7 @@ const releases = [
 
 /** They differ between two processes of the same version as well. */
 const VOLATILE_METRICS =
-  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_receiver_sent_|_retransmits_/;
+  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_retransmits_/;
 /** Times, measurements and sentences for people, of which only the type has to stay. */
 const VOLATILE_FIELDS =
   /\.(version|time|summary|causes|reason|advice|findings|token|sent|pending|\w+Seconds|\w+Ms)$/;

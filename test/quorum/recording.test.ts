@@ -79,7 +79,7 @@ test("a step of the clock does not change the length of an event", () => {
   assert.equal(monotonicSeconds, 9);
 });
 
-test("the PID file tells a crash from a clean stop, unless it proves neither, before corosync is back", () => {
+test("the PID file tells a crash from a clean stop, unless it proves neither", () => {
   /** @param pidFile whether it is there at the exit, and then every 4 s */
   function verdicts(
     ...pidFile: readonly boolean[]
@@ -88,7 +88,10 @@ test("the PID file tells a crash from a clean stop, unless it proves neither, be
       ...disconnected(2000 + 4000 * index),
       hasCrashed,
     }));
-    return run(attempts, healthy)
+    return run(
+      [...attempts, connected(60_000, "boot/2"), poll(60_000, [1])],
+      healthy,
+    )
       .changes.filter((change) => change.kind === "corosync-exited")
       .map(({ hasCrashed }) => hasCrashed);
   }
