@@ -1,6 +1,7 @@
 // Plays steps on a real cluster. They are the commands of the lab, and:
 //   wait SECONDS
 //   lost NODE            wait until it has no quorum
+//   ended ALERT          wait until no rule of Prometheus raises it
 //   crash|restart NODE   kill its exporter, kill and start it
 //   receiver down|up
 //   block|unblock        a membership change that hangs (udpu only)
@@ -34,7 +35,7 @@ export async function playSteps(
 }
 
 async function playStep(stage: Stage, step: string): Promise<unknown> {
-  const { cluster, exporters, receiver } = stage;
+  const { cluster, exporters, monitoring, receiver } = stage;
   const [command = "", argument = ""] = step.split(" ");
   const exporter = () =>
     exporters[Number(argument) - 1]?.service ?? assert.fail(step);
@@ -46,6 +47,12 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
         `node ${argument} has no quorum`,
         async () => !(await cluster.node(argument).quorumtool()).quorate,
       );
+    case "ended":
+      assert.ok(monitoring, step);
+      return until(`the rule ${argument} has ended`, async () => {
+        const query = `ALERTS{alertname="${argument}"}`;
+        return (await monitoring.prometheus.query(query)).length === 0;
+      });
     case "crash":
       return exporter().kill();
     case "restart":

@@ -42,6 +42,8 @@ const incidents: readonly Incident[] = [
       "lost 1",
       "wait 8",
       "off 1",
+      // At this speed the rule has fired too. A restarted Alertmanager would lack the node's alert that inhibits it.
+      "ended CorosyncQuorumLost",
       "stop alertmanagers",
       "start alertmanagers",
       "boot 1",
