@@ -50,6 +50,8 @@ export function watchCorosync(
   let hasAnswered = false;
   /** Whether votequorum cannot be reached. cmap tells whether corosync runs without it. */
   let isRefused = false;
+  /** Whether the corosync that is connected had one. */
+  let hadPidFile = false;
   start();
 
   function start(): void {
@@ -81,6 +83,7 @@ export function watchCorosync(
     cmap.follow(event);
     if (event.kind === "connected") {
       log.info("Connected to corosync");
+      hadPidFile = event.hasPidFile === true;
       awaitPoll();
     } else if (event.kind === "poll") {
       hasAnswered = true;
@@ -92,6 +95,7 @@ export function watchCorosync(
       // After a lost connection, the error of the next attempt explains more.
       if (!hasAnswered) failures.warn(event);
       hasAnswered = false;
+      hadPidFile = false;
       isRefused = event.code === "CS_ERR_LIBRARY";
     }
   }
@@ -108,9 +112,17 @@ export function watchCorosync(
     }, dueMs + timeoutMs);
   }
 
+  /** A poll that is under way when corosync exits takes up to 2 s to fail. A host that shuts down does not wait for that. */
+  function noticeStop(): void {
+    if (!hadPidFile || existsSync(PID_FILE)) return;
+    const failure = { call: "votequorum_getinfo", code: "CS_ERR_LIBRARY" };
+    apply([{ kind: "disconnected", at: now(), ...failure, hasCrashed: false }]);
+  }
+
   return {
     pump,
     async close() {
+      noticeStop();
       clearInterval(cmapTimer);
       clearTimeout(loadTimer);
       clearTimeout(pollTimer);

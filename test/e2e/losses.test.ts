@@ -103,3 +103,29 @@ test("booting a node and restarting corosync are not quorum losses", async () =>
   });
   assert.equal(losses(booted), before);
 });
+
+test("a stop of corosync is recorded although the exporter is stopped before its poll has failed", async () => {
+  const node = cluster.node(2);
+  const own = await startExporter(node);
+  await own.shows("quorum", isQuorate);
+  // Like a clean stop that leaves a poll unanswered.
+  node.corosync.freeze();
+  await own.shows(
+    "votequorum_up 0",
+    (scrape) => scrape.value("votequorum_up") === 0,
+  );
+  await node.run("rm /run/corosync.pid");
+  await own.service.stop();
+  await node.corosync.kill();
+
+  await own.service.start();
+  await own.shows("the journal", (scrape) => losses(scrape) !== undefined);
+  const answer = await own.get("/api/v1/events?kind=corosync-exited");
+  const { events } = (await answer.json()) as {
+    events: { hasCrashed?: boolean }[];
+  };
+  assert.deepEqual(
+    events.map(({ hasCrashed }) => hasCrashed),
+    [false],
+  );
+});
