@@ -56,6 +56,12 @@ const faultSchema = v.object({
   times: described("How often in a row, at least", count),
   nodeIds: v.exactOptional(v.array(count)),
   message: v.exactOptional(described("For people", v.string())),
+  undated: v.exactOptional(
+    described(
+      "What else happened at an unknown time before its end. Missing if nothing did",
+      v.array(v.object({ cause: v.picklist(causes), node: v.string() })),
+    ),
+  ),
 });
 
 const incidentSchema = v.object({
@@ -68,6 +74,12 @@ const incidentSchema = v.object({
   lostMs: described(
     "The longest loss of quorum; null if no end is recorded",
     v.nullable(amount),
+  ),
+  maxLostMs: v.exactOptional(
+    described(
+      "Only if a pause of unknown time may have come during the loss: its length with that pause",
+      amount,
+    ),
   ),
   isKept: described("Whether some node kept quorum", v.boolean()),
   impact: v.exactOptional(v.picklist(impacts)),

@@ -158,12 +158,18 @@ function isUnannouncedShutdown(
   { token, isOnlyOne }: Departure,
   timeline: Timeline,
 ): boolean {
-  const isClean =
-    outage.kind === "shut-down" ||
-    (outage.kind === "ended" &&
-      outage.hasCrashed !== true &&
-      shutdownAfter(outage, timeline) !== undefined);
-  return isClean && token === "lost" && isOnlyOne;
+  return token === "lost" && isOnlyOne && isPartOfShutdown(outage, timeline);
+}
+
+export function isPartOfShutdown(outage: Outage, timeline: Timeline): boolean {
+  const { kind, hasCrashed, startMs } = outage;
+  if (kind !== "ended") return kind === "shut-down";
+  const shutdown = shutdownAfter(outage, timeline);
+  if (shutdown === undefined) return false;
+  // systemd stops the exporter right after corosync. If it ran on, it would have seen a clean stop end.
+  return hasCrashed === undefined
+    ? shutdown.startMs < startMs + JITTER_MS
+    : !hasCrashed;
 }
 
 /** Stopping corosync is the first step of a shutdown. */

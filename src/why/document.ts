@@ -5,6 +5,7 @@ import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { explainFault, linkName } from "./text.ts";
+import { undatedParts } from "./undated.ts";
 
 /** @param labelOf the name of a node in metrics and alerts */
 export function incidentDocument(
@@ -16,6 +17,9 @@ export function incidentDocument(
     faults: incident.faults.map((fault) => faultDocument(fault, labelOf)),
     quorumLost: labels(incident.quorumLost, labelOf),
     lostMs: finiteOrNull(incident.lostMs),
+    ...(incident.maxLostMs > incident.lostMs && {
+      maxLostMs: incident.maxLostMs,
+    }),
     isKept: incident.isKept,
     impact: incident.impact.kind,
     blockedMs: finiteOrNull(incident.blockedMs),
@@ -25,6 +29,10 @@ export function incidentDocument(
 }
 
 function faultDocument(fault: Fault, labelOf: NameOf): FaultDocument {
+  const undated = undatedParts(fault).map(({ cause, node }) => ({
+    cause,
+    node: labelOf(node),
+  }));
   return {
     cause: fault.cause,
     nodes: labels(fault.nodes, labelOf),
@@ -36,6 +44,7 @@ function faultDocument(fault: Fault, labelOf: NameOf): FaultDocument {
     times: fault.times,
     nodeIds: fault.nodes,
     message: explainFault(fault, labelOf).message,
+    ...(undated.length > 0 && { undated }),
   };
 }
 

@@ -17,7 +17,7 @@ function impactText(
   incident: Incident,
   names: (nodes: readonly NodeId[]) => string,
 ): string {
-  const { impact, quorumLost, isKept, blockedMs } = incident;
+  const { impact, quorumLost, lostMs, maxLostMs, isKept, blockedMs } = incident;
   const isOnce = incident.faults.every(({ times }) => times === 1);
   switch (impact.kind) {
     case "split-brain": {
@@ -39,10 +39,14 @@ function impactText(
         impact.isEverywhere && quorumLost.length > 1
           ? "All nodes"
           : names(quorumLost);
-      const isExact = impact.isEndObserved && quorumLost.length === 1 && isOnce;
+      const isExact =
+        impact.isEndObserved &&
+        lostMs === maxLostMs &&
+        quorumLost.length === 1 &&
+        isOnce;
       const noneLeft =
         impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
-      const lost = `${who} lost quorum${forText(incident.lostMs, isExact ? "" : "up to ")}${noneLeft}`;
+      const lost = `${who} lost quorum${forText(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
       if (blockedMs === 0)
         return isKept ? `${lost}; other nodes kept it` : lost;
       const others = isKept

@@ -11,7 +11,7 @@ import {
   sortByStart,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import { isFreeze, type Timeline } from "./timeline.ts";
+import { isDated, isFreeze, type Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
 /** Two nodes each had quorum without the other. */
@@ -103,10 +103,10 @@ export function hadQuorum(
   untilMs: number,
   timeline: Timeline,
 ): boolean {
-  const { answering, outages, gaps, quorumLosses } = timeline;
+  const { answering, outages, undatedPauses, gaps, quorumLosses } = timeline;
   return (
     answering.includes(node) &&
-    [outages, gaps, quorumLosses].every(
+    [outages, undatedPauses, gaps, quorumLosses].every(
       (index) => index.of(node, fromMs, untilMs).length === 0,
     )
   );
@@ -144,7 +144,7 @@ export function findBlackouts({
   outages,
   answering,
 }: Timeline): readonly Outage[] {
-  const isDown = (outage: Outage) => !isFreeze(outage);
+  const isDown = (outage: Outage) => isDated(outage) && !isFreeze(outage);
   return outages.all.filter(isDown).flatMap((outage) => {
     const atMs = surelyDownMs(outage);
     const down = outages

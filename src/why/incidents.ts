@@ -43,6 +43,8 @@ export interface Incident {
   readonly quorumLost: readonly NodeId[];
   /** The longest loss of quorum. Infinity if no end is recorded. */
   readonly lostMs: number;
+  /** More than that if a pause of unknown time may have come during a loss. */
+  readonly maxLostMs: number;
   /** Whether some node is known to have kept quorum. */
   readonly isKept: boolean;
   /** The longest known time without a token. Infinity if it is still lost. */
@@ -142,6 +144,7 @@ function createIncident(
 ): Incident {
   const { quorumLosses, stalls } = effects;
   const isKept = wasQuorumKept(faults, effects, timeline);
+  const lengths = quorumLosses.map((loss) => possibleLength(loss, timeline));
   return {
     startMs: firstStart(quorumLosses.length > 0 ? quorumLosses : faults),
     endMs: Math.max(
@@ -151,13 +154,37 @@ function createIncident(
     faults,
     impact: worstImpact(effects, isKept, timeline),
     quorumLost: nodesOf(quorumLosses),
-    lostMs: Math.max(0, maxOf(quorumLosses, lengthOf)),
+    lostMs: Math.max(
+      0,
+      maxOf(lengths, ({ leastMs }) => leastMs),
+    ),
+    maxLostMs: Math.max(
+      0,
+      maxOf(lengths, ({ mostMs }) => mostMs),
+    ),
     isKept,
     blockedMs: Math.max(
       maxOf(stalls, lengthOf),
       maxOf(faults, ({ blockedMs }) => blockedMs),
     ),
   };
+}
+
+/** Without and with the pauses of unknown time that can lie in it. */
+function possibleLength(
+  loss: Period,
+  { undatedPauses }: Timeline,
+): { readonly leastMs: number; readonly mostMs: number } {
+  const { nodes, startMs, endMs } = loss;
+  let leastMs = lengthOf(loss);
+  let mostMs = leastMs;
+  for (const { assumedAtMs, lostMs } of nodes.flatMap((node) =>
+    undatedPauses.of(node, startMs, endMs),
+  )) {
+    if (assumedAtMs >= startMs && assumedAtMs < endMs) leastMs -= lostMs;
+    else mostMs += lostMs;
+  }
+  return { leastMs, mostMs };
 }
 
 /** Nodes and links that are no longer configured will never come back. */

@@ -1,5 +1,6 @@
 // Puts the events of all nodes on one clock. A node's own order comes from its journal and its monotonic clock; what its
 // wall clock showed counts only where nothing better is known.
+import { undateOutlivedShutdowns } from "./outlived.ts";
 import { countStarted, minOf, sortByStart } from "./periods.ts";
 import type { ClusterRecords } from "./records.ts";
 import { alignByRings } from "./rings.ts";
@@ -51,6 +52,7 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
       all,
     );
   }
+  undateOutlivedShutdowns(journals);
   return {
     entries: entries.sort((a, b) => a.atMs - b.atMs),
     standstills,

@@ -107,10 +107,12 @@ export function stayedApart(known: Known): readonly Fault[] {
     .filter(({ reports }) => !told.has(reports))
     .flatMap((loss) => whileBothRan(loss, known));
   const ofNetwork = groupByTime(running, () => TOLERANCE_MS).flatMap((pairs) =>
-    blameSides(pairs).map(({ cause, nodes }) => ({
-      ...createFault(cause, pairs),
-      nodes,
-    })),
+    blameSides([...pairs, ...alsoApart(pairs, timeline)]).map(
+      ({ cause, nodes }) => ({
+        ...createFault(cause, pairs),
+        nodes,
+      }),
+    ),
   );
   return [...ofNetwork, ...missingNow(known)].map((fault) =>
     untilBack({ ...fault, doubt: "found-late" }, timeline),
@@ -141,7 +143,7 @@ function whileBothRan(
     ...unwatched(node, startMs, endMs, timeline),
     ...faults
       .of(node, startMs, endMs)
-      .filter(({ cause }) => canBeNetwork[cause]),
+      .filter((fault) => keepsApart(fault, loss, timeline)),
   ]);
   const haveLinksFailed = (part: Period) =>
     lasts(part, linkUpMs(timers)) &&
@@ -153,6 +155,36 @@ function whileBothRan(
   return without(loss, explained)
     .filter(timers.links.length > 0 ? haveLinksFailed : hasWaitedInVain)
     .slice(0, 1);
+}
+
+/** That two nodes lost each other does not explain why a third reaches neither. */
+function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
+  if (fault.cause !== "apart") return canBeNetwork[fault.cause];
+  const third = loss.nodes.find((node) => !fault.nodes.includes(node));
+  if (third === undefined) return true;
+  const atMs = Math.min(loss.endMs, fault.endMs, timeline.nowMs) - JITTER_MS;
+  const unreached = nodesOf(timeline.contactLosses.of(third, atMs, atMs));
+  return fault.nodes.some((node) => !unreached.includes(node));
+}
+
+/** Other losses between the same nodes that lasted all that time. */
+function alsoApart(
+  pairs: readonly Period[],
+  { contactLosses, nowMs }: Timeline,
+): readonly Period[] {
+  const nodes = nodesOf(pairs);
+  const fromMs = maxOf(pairs, ({ startMs }) => startMs);
+  const untilMs = Math.min(
+    nowMs,
+    minOf(pairs, ({ endMs }) => endMs),
+  );
+  return contactLosses
+    .during(fromMs, fromMs)
+    .filter(
+      (loss) =>
+        loss.endMs > untilMs - JITTER_MS &&
+        loss.nodes.every((node) => nodes.includes(node)),
+    );
 }
 
 /** Nodes without a journal that nobody saw leave. */

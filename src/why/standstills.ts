@@ -33,7 +33,13 @@ export interface Standstill extends Period {
   readonly node: NodeId;
   /** If not, the node stood still for some part of this period. */
   readonly isDated: boolean;
+  /** The time that the clock lost. */
+  readonly lostMs: number;
+  /** Where that was put between the node's entries. */
+  readonly assumedAtMs: number;
 }
+
+type Finding = Omit<Standstill, "lostMs" | "assumedAtMs">;
 
 /** A clock that nobody disciplines is off by less than this share of the time. */
 const MAX_DRIFT = 0.0005;
@@ -58,15 +64,22 @@ export function resolveSlips(
 ): readonly Standstill[] {
   const unseen = new Map<NodeId, PeriodIndex<Period>>();
   const misdated = indexPeriods(slips.filter(isCertain).map(periodOf));
+  const unseenOf = (node: NodeId) =>
+    getOrAdd(unseen, node, () =>
+      indexPeriods(timesUnseen(node, journals, misdated, timersAt)),
+    );
   return slips.flatMap((slip) => {
     const { stretch, lostMs, assumes } = slip;
-    const times = getOrAdd(unseen, stretch.by, () =>
-      indexPeriods(timesUnseen(stretch.by, journals, misdated, timersAt)),
-    );
-    const standstill = findStandstill(slip, times, timersAt(slip.untilMs));
-    for (const entry of beforeLoss(slip, standstill)) moveEntry(entry, -lostMs);
+    const standstill =
+      lostMs < 0
+        ? undefined
+        : findStandstill(slip, unseenOf(stretch.by), timersAt(slip.untilMs));
+    const before = beforeLoss(slip, standstill);
+    for (const entry of before) moveEntry(entry, -lostMs);
     if (assumes === "end" && !standstill) stretch.endMs -= lostMs;
-    return standstill ?? [];
+    if (!standstill) return [];
+    const assumedAtMs = before.at(-1)?.atMs ?? standstill.startMs;
+    return { ...standstill, lostMs, assumedAtMs };
   });
 }
 
@@ -87,9 +100,8 @@ function findStandstill(
   slip: Slip,
   unseen: PeriodIndex<Period>,
   timers: Timers,
-): Standstill | undefined {
+): Finding | undefined {
   const { lostMs, assumes, stretch } = slip;
-  if (lostMs < 0) return undefined;
   const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
   const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
   // A host that went down was missed from about its last sign of life on.
@@ -207,7 +219,7 @@ function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
 /** An assumption that no standstill bears out is dropped. */
 function beforeLoss(
   { entries, untilMs, lostMs, assumes }: Slip,
-  standstill: Standstill | undefined,
+  standstill: Finding | undefined,
 ): readonly Draft[] {
   if (!standstill && assumes !== "nothing")
     return assumes === "end" ? entries : [];

@@ -22,6 +22,7 @@ import {
   sortByStart,
 } from "./periods.ts";
 import type { ClusterRecords, NodeId } from "./records.ts";
+import type { Standstill } from "./standstills.ts";
 import {
   FLAP_MS,
   JITTER_MS,
@@ -53,7 +54,7 @@ export interface Timeline {
   /** A node's losses of contact that ended after a time, in that order. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<Loss>;
   /** Absences in some part of which the node's clock stood still. */
-  readonly undatedPauses: PeriodIndex<Period>;
+  readonly undatedPauses: PeriodIndex<Standstill>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
   readonly quorumLosses: PeriodIndex<Loss>;
   readonly qdeviceLosses: PeriodIndex<Loss>;

@@ -1,11 +1,16 @@
 // Tells what happened at an unknown time, because the clock of the node stood still or was wrong.
+import type { Cause } from "../api/incidents.ts";
 import { groupBy } from "../groups.ts";
+import { isPartOfShutdown } from "./departure.ts";
 import type { Fault } from "./fault.ts";
 import { outageFault, untold } from "./history.ts";
-import { indexPeriods } from "./periods.ts";
+import { causeOfExit } from "./node-rules.ts";
+import type { Outage } from "./observations.ts";
+import { indexPeriods, type PeriodIndex } from "./periods.ts";
+import type { NodeId } from "./records.ts";
 import { untilBack } from "./returns.ts";
 import { isBoot, isDated, type Timeline } from "./timeline.ts";
-import { JITTER_MS } from "./timers.ts";
+import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
 /** An undated outage becomes part of the fault that kept its node out. Without such a fault, its time is guessed. */
 export function withUndated(
@@ -14,7 +19,7 @@ export function withUndated(
 ): readonly Fault[] {
   const index = indexPeriods(faults);
   const undated = groupBy(
-    untold(faults, timeline).filter((outage) => !isDated(outage)),
+    [...undatedOutages(faults, timeline), ...pausesWhileOut(index, timeline)],
     ({ node, startMs, endMs }) =>
       index.of(node, startMs, startMs + JITTER_MS).at(-1) ??
       index.of(node, startMs, endMs)[0],
@@ -32,4 +37,52 @@ export function withUndated(
     untilBack({ ...outageFault(outage, timeline), doubt: "undated" }, timeline),
   );
   return [...completed, ...guessed];
+}
+
+/** What is told as a part of a fault, without a time. A boot after an unknown end has no cause. */
+export function undatedParts({
+  outages,
+  doubt,
+}: Fault): readonly { readonly cause: Cause; readonly node: NodeId }[] {
+  if (doubt === "undated") return [];
+  return outages
+    .filter((outage) => !isDated(outage))
+    .flatMap((outage) => {
+      const { kind, node } = outage;
+      if (kind === "rebooted") return [];
+      return { cause: kind === "ended" ? causeOfExit(outage) : kind, node };
+    });
+}
+
+/** A shutdown stands for the exit with which it began. */
+function undatedOutages(
+  faults: readonly Fault[],
+  timeline: Timeline,
+): readonly Outage[] {
+  return untold(faults, timeline).filter(
+    (outage) =>
+      !isDated(outage) &&
+      (isBoot(outage) || !isPartOfShutdown(outage, timeline)),
+  );
+}
+
+/** Those for which nobody dropped the node, because one fault kept it out for long enough to hold the pause. */
+function pausesWhileOut(
+  faults: PeriodIndex<Fault>,
+  { undatedPauses }: Timeline,
+): readonly Outage[] {
+  return undatedPauses.all.flatMap<Outage>(
+    ({ node, nodes, startMs, endMs }) => {
+      const around = faults.of(node, startMs, endMs);
+      const isTold = around.some(({ doubt }) => doubt === "stood-still");
+      const isOut = around.some(
+        (fault) =>
+          fault.startMs < startMs + TOLERANCE_MS &&
+          fault.endMs > endMs - TOLERANCE_MS,
+      );
+      return isOut && !isTold
+        ? { kind: "paused", node, nodes, startMs, endMs, isUndated: true }
+        : [];
+    },
+  );
 }

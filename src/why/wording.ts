@@ -204,7 +204,7 @@ export const doubtWordings: Readonly<
           summary: `${subject.nodes} ${subject.was} found missing`,
         }
       : {
-          summary: `corosync ran on ${subject.nodes}, but did not reach ${cause === "apart" ? "the other side" : "the other nodes"}`,
+          summary: `corosync ran on ${subject.nodes}, but ${cause === "apart" ? "they did not reach each other" : "did not reach the other nodes"}`,
           detail:
             ": the ring network had failed by then, or corosync.conf or the authkey differ",
           nextSteps: [

@@ -41,6 +41,9 @@ for (const path of paths) {
       ...(fault.times > 1 ? [`${fault.times} times`] : []),
       ...fault.reset.map((name) => `reset ${name}`),
       ...fault.shutDown.map((name) => `shut down ${name}`),
+      ...(fault.undated ?? []).map(
+        ({ cause, node }) => `undated ${cause} ${node}`,
+      ),
     ];
     console.log(`  said   ${span}: ${parts.join(", ")}`);
   }

@@ -7,7 +7,7 @@ import type {
 } from "../../src/api/incidents.ts";
 import { randomChain } from "./chain.ts";
 import { judge } from "./judge.ts";
-import type { Truth } from "./recording.ts";
+import type { Injection, Truth } from "./recording.ts";
 
 const together = (atMs: number, members: readonly number[]) =>
   members.map((nodeId) => ({
@@ -82,11 +82,15 @@ const lies: Record<string, Partial<IncidentDocument>> = {
   "an early end": withCut({ endMs: 30_000 }),
   "no end": withCut({ endMs: null }),
   "a reset": withCut({ reset: ["node3"] }),
+  "a pause at some time": withCut({
+    undated: [{ cause: "paused", node: "node3" }],
+  }),
   "that no node left": withCut({ cause: "interrupted" }),
   "one crash told twice": { faults: [cut, crash, crash] },
   "silence about a node that is out": { faults: [cut] },
   "a loss of quorum on another node": { quorumLost: ["node1", "node3"] },
   "a shorter loss of quorum": { lostMs: 0 },
+  "two lengths that are both too short": { lostMs: 0, maxLostMs: 30_000 },
   "a split brain": { impact: "split-brain" },
   "that all nodes were down": { impact: "all-down" },
 };
@@ -113,6 +117,29 @@ test("a power failure may be dated to a pause only if the node has not run in be
   }
   assert.equal(verdictAfterPauseUntil(30_000), "open");
   assert.equal(verdictAfterPauseUntil(29_000), "wrong");
+});
+
+test("what is told without a time counts once, and only beside a decided cause", () => {
+  const pause = (fromMs: number): Injection => ({
+    action: "pause",
+    nodeId: 3,
+    fromMs,
+    doneMs: fromMs,
+    untilMs: fromMs + 10_000,
+  });
+  function openOf(
+    cause: FaultDocument["cause"],
+    ...pauses: Injection[]
+  ): number {
+    const undated = [{ cause: "paused", node: "node3" }] as const;
+    const { faults } = withCut({ cause, undated });
+    return judge({ ...truth, injections: [...truth.injections, ...pauses] }, [
+      { startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true },
+    ]).open.length;
+  }
+  assert.equal(openOf("isolated", pause(20_000)), 0);
+  assert.equal(openOf("isolated", pause(20_000), pause(40_000)), 1);
+  assert.equal(openOf("vanished", pause(20_000)), 2);
 });
 
 test("a split may name either side, but no other nodes", () => {

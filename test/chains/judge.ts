@@ -46,6 +46,8 @@ interface Claim extends Span {
   readonly all: readonly Injection[];
 }
 
+type UndatedPart = NonNullable<FaultDocument["undated"]>[number];
+
 /** The 10 s of docs/why.md, and the delays of a busy host. */
 const TOLERANCE_MS = 12_000;
 /** corosync's callbacks pass through states that last less. */
@@ -75,6 +77,7 @@ export function judge(
   ];
   const open: string[] = [];
   const told: { claim: Claim; injection: Injection }[] = [];
+  const usedParts = new Set<UndatedPart>();
   // "Once" does not tell of two boots.
   const isUsedUp = (claim: Claim, { action, nodeId }: Injection) =>
     EXITS.includes(action) &&
@@ -94,11 +97,15 @@ export function judge(
       )
       .filter((claim) => !isUsedUp(claim, injection));
     const deciding = telling.find((claim) => decides(claim, injection));
+    const part = claims
+      .flatMap((claim) => decidingParts(claim, injection))
+      .find((each) => !usedParts.has(each));
     const keepsOut =
       injection.untilMs === undefined && OUTAGES.includes(injection.action);
     if (keepsOut && !claims.some((claim) => tellsAsLasting(claim, injection)))
       wrong.push(`${text}: keeps the node out, and is not mentioned`);
     else if (deciding) told.push({ claim: deciding, injection });
+    else if (part) usedParts.add(part);
     else
       open.push(
         `${text}: ${telling.length > 0 ? "cause left open" : "not told"}`,
@@ -213,6 +220,11 @@ function* faultErrors(claim: Claim, truth: Truth): Generator<string> {
       );
       if (!isTrue) yield `no "${action}" of ${name} followed`;
     }
+  }
+
+  for (const part of fault.undated ?? []) {
+    if (!truth.injections.some((each) => isUndatedPart(part, claim, each)))
+      yield `no "${part.cause}" of ${part.node} in that time`;
   }
 
   const wasAbsent = (nodeId: number) =>
@@ -358,7 +370,8 @@ function* impactErrors(
     const longestMs = Math.max(0, ...inquorateOrDown.map(lengthMs));
     const shortestMs = Math.min(...losers.flatMap(inquorate).map(lengthMs));
     const marginMs = TOLERANCE_MS + unobservedMs;
-    if (lostMs > longestMs + marginMs || lostMs < shortestMs - marginMs)
+    const { maxLostMs = lostMs } = incident;
+    if (lostMs > longestMs + marginMs || maxLostMs < shortestMs - marginMs)
       yield `no loss of quorum lasted ${secondsText(lostMs)}`;
   }
 
@@ -443,6 +456,33 @@ function tellsAsSequel(claim: Claim, injection: Injection): boolean {
   return (
     names.map(idOf).includes(nodeId) &&
     overlap(claim, instant(injection.doneMs), TOLERANCE_MS)
+  );
+}
+
+/** "At some point in that time". */
+function isUndatedPart(
+  { cause, node }: UndatedPart,
+  claim: Claim,
+  injection: Injection,
+): boolean {
+  return (
+    meanings[cause].actions.includes(injection.action) &&
+    idOf(node) === injection.nodeId &&
+    overlap(claim, instant(injection.doneMs), TOLERANCE_MS)
+  );
+}
+
+/** None counts beside a fault whose own cause is open. */
+function decidingParts(
+  claim: Claim,
+  injection: Injection,
+): readonly UndatedPart[] {
+  const { cause, undated = [] } = claim.fault;
+  if (meanings[cause].decides.length === 0) return [];
+  return undated.filter(
+    (part) =>
+      isUndatedPart(part, claim, injection) &&
+      meanings[part.cause].decides.includes(injection.action),
   );
 }
 

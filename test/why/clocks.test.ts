@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import type { IncidentDocument } from "../../src/api/incidents.ts";
+import { incidentDocument } from "../../src/why/document.ts";
 import { findIncidents } from "../../src/why/incidents.ts";
 import type { NodeRecord } from "../../src/why/records.ts";
 import {
@@ -10,6 +12,7 @@ import {
   type Lines,
   merged,
   recorded,
+  shortName,
   stall,
   START_MS,
   totemOf,
@@ -56,13 +59,13 @@ function recordOf(lines: Lines, { wall, monotonic }: Clocks): NodeRecord {
   };
 }
 
-function told(
+function incidentsOf(
   n1: Lines,
   n2: Lines,
   clocks: Clocks,
   clocksOfN1: Clocks = { wall: right, monotonic: right },
   transport = "udpu",
-): readonly string[] {
+): readonly IncidentDocument[] {
   const records = new Map([
     [1, recordOf(n1, clocksOfN1)],
     [2, recordOf(n2, clocks)],
@@ -72,12 +75,21 @@ function told(
     records,
     nowMs: START_MS + NOW * 1000,
   };
-  const seconds = (ms: number) => Math.round((ms - START_MS) / 1000);
-  return findIncidents(cluster)
+  return findIncidents(cluster).map((incident) =>
+    incidentDocument(incident, shortName),
+  );
+}
+
+function told(...cluster: Parameters<typeof incidentsOf>): readonly string[] {
+  const seconds = (ms: number | null) =>
+    ms === null ? "" : Math.round((ms - START_MS) / 1000);
+  return incidentsOf(...cluster)
     .flatMap(({ faults }) => faults)
-    .map(
-      ({ cause, startMs, endMs }) =>
+    .map(({ cause, startMs, endMs, undated = [] }) =>
+      [
         `${cause} ${seconds(startMs)}-${seconds(endMs)}`,
+        ...undated.map((part) => `undated ${part.cause}`),
+      ].join(", "),
     );
 }
 
@@ -219,7 +231,7 @@ test("an exit is given no time if it can have come before or after a pause, unle
   const clocks = { wall: stopping, monotonic: stopping };
   const toldWith = (more: Lines) =>
     told(merged(n1, more), n2, clocks, undefined, "knet");
-  assert.deepEqual(toldWith([]), ["vanished 100-300"]);
+  assert.deepEqual(toldWith([]), ["vanished 100-300, undated ended"]);
   assert.deepEqual(
     toldWith([
       [162, "link-up", { ...link, since: 157 }],
@@ -235,6 +247,122 @@ test("a pause for a part of an absence leaves its cause open", () => {
   assert.deepEqual(told(n1, n2, { wall: stopping, monotonic: stopping }), [
     "vanished 100-400",
   ]);
+});
+
+test("a loss of quorum that a pause may have prolonged is given both lengths", () => {
+  function lengths(lostAt: number) {
+    const n1 = merged(begins("n2"), misses("n2", 100, 400));
+    const n2 = merged(begins("n1"), misses("n1", 158, 400), [
+      [lostAt, "quorum-lost"],
+      [400, "quorum-gained"],
+    ]);
+    const [incident] = incidentsOf(n1, n2, {
+      wall: stopping,
+      monotonic: stopping,
+    });
+    return [incident?.lostMs, incident?.maxLostMs];
+  }
+  assert.deepEqual(lengths(165), [235_000, 293_000]);
+  assert.deepEqual(lengths(390), [10_000, 68_000]);
+});
+
+test("an exit of unknown time does not show that all nodes were down at once", () => {
+  const down = (from: number, until: number): Lines => [
+    [from, "corosync-lost", ended],
+    [until, "corosync-back"],
+  ];
+  const n1 = merged(begins("n2"), misses("n2", 100, 400), down(110, 150));
+  const n2 = merged(begins("n1"), down(159, 398), meets(400, "n1"));
+  const incidents = incidentsOf(n1, n2, {
+    wall: stopping,
+    monotonic: stopping,
+  });
+  assert.deepEqual(
+    incidents.map(({ impact }) => impact),
+    ["unknown"],
+  );
+});
+
+test("a pause while corosync was stopped is told without a time", () => {
+  const n1 = merged(
+    begins("n2"),
+    [[90, "node-left", { nodeName: "n2", isTokenLost: false }]],
+    meets(400, "n2"),
+  );
+  const n2 = merged(
+    begins("n1"),
+    [
+      [90, "corosync-lost", ended],
+      [398, "corosync-back"],
+    ],
+    meets(400, "n1"),
+  );
+  assert.deepEqual(told(n1, n2, { wall: stopping, monotonic: stopping }), [
+    "stopped 90-400, undated paused",
+  ]);
+});
+
+test("a shutdown is given no time if others saw the node run after it", () => {
+  const n2 = merged(
+    begins("n1"),
+    [
+      [159, "corosync-lost", ended],
+      [295, "host-booted", { since: 160, wasStopped: true }],
+      [298, "corosync-back"],
+    ],
+    meets(300, "n1"),
+  );
+  const link = { nodeName: "n2", link: 0 };
+  const n1 = merged(begins("n2"), misses("n2", 100, 300), [
+    [104, "link-down", { ...link, since: 99 }],
+    [162, "link-up", { ...link, since: 157 }],
+    [162, "link-down", { ...link, since: 157 }],
+    [300, "link-up", { ...link, since: 295 }],
+  ]);
+  const clocks: Clocks = {
+    wall: (at) => (at < 290 ? stopping(at) : at),
+    monotonic: (at) => (at < 290 ? stopping(at) : at - 290),
+  };
+  assert.deepEqual(told(n1, n2, clocks, undefined, "knet"), [
+    "vanished 100-300, undated shut-down",
+  ]);
+});
+
+test("a corosync that starts before its exporter does not contradict the shutdown before", () => {
+  const n2 = merged(
+    begins("n1"),
+    [
+      [100, "corosync-lost", ended],
+      [295, "host-booted", { since: 101, wasStopped: true }],
+      [295, "corosync-back"],
+    ],
+    meets(300, "n1"),
+  );
+  const link = { nodeName: "n2", link: 0 };
+  const n1 = merged(begins("n2"), meets(300, "n2"), [
+    [100, "node-left", { nodeName: "n2", isTokenLost: false }],
+    [104, "link-down", { ...link, since: 99 }],
+    [290, "link-up", { ...link, since: 285 }],
+    [600, "link-down", { ...link, since: 595 }],
+  ]);
+  const clocks: Clocks = {
+    wall: right,
+    monotonic: (at) => (at < 280 ? at : at - 280),
+  };
+  assert.equal(told(n1, n2, clocks, undefined, "knet")[0], "shut-down 100-300");
+});
+
+test("a node is not said to have kept quorum while it may have been paused", () => {
+  const n1 = merged(begins("n2"), misses("n2", 100, 400), [
+    [107, "quorum-lost"],
+    [400, "quorum-gained"],
+  ]);
+  const n2 = merged(begins("n1"), misses("n1", 158, 400));
+  const [incident] = incidentsOf(n1, n2, {
+    wall: stopping,
+    monotonic: stopping,
+  });
+  assert.equal(incident?.isKept, false);
 });
 
 test("a clock that drifts has not stood still, also if the drift shows all at once", () => {
@@ -270,6 +398,6 @@ test("a reset by a clock that was never compared with another gets no time", () 
   );
   const wall = (at: number) => (at > 150 && at < 300 ? at + 7200 : at);
   assert.deepEqual(told(n1, n2, { wall, monotonic: (at) => at % 150 }), [
-    "shut-down 100-360",
+    "shut-down 100-360, undated reset",
   ]);
 });

@@ -132,6 +132,47 @@ test("a node that boots and does not reach the others has a second fault", () =>
   );
 });
 
+test("two nodes that lost each other do not explain why a third reaches neither after its boot", () => {
+  const cutFrom = (peer: string) =>
+    merged(watching, gone, before(250, cutOff(200, peer)));
+  const n3 = merged(watching, boot(92, 300), startsAlone(301));
+  const meets = (nodeName: string): Lines => [
+    [303, "node-joined", { nodeName }],
+    [303, "link-up", { nodeName, link: 0 }],
+  ];
+  assert.deepEqual(
+    faultLines(incidentsOf({ n1: cutFrom("n2"), n2: cutFrom("n1"), n3 })),
+    ["reset: n3", "apart: n1 n2", "apart: n1 n2 n3"],
+  );
+  assert.deepEqual(
+    faultLines(
+      incidentsOf({
+        n1: merged(cutFrom("n2"), meets("n3")),
+        n2: cutFrom("n1"),
+        n3: merged(n3, meets("n1")),
+      }),
+    ),
+    ["reset: n3", "apart: n1 n2"],
+  );
+});
+
+test("nodes that take some seconds to meet after a start are not blamed for one that stays apart", () => {
+  const starts = (id: number): Lines => [
+    [100, "observation-started", { quorate: false, members: [id] }],
+  ];
+  const meets = (nodeName: string): Lines => [
+    [107, "node-joined", { nodeName }],
+  ];
+  const nodes = {
+    n1: merged(starts(1), meets("n2")),
+    n2: merged(starts(2), meets("n1")),
+    n3: starts(3),
+  };
+  assert.deepEqual(faultLines(incidentsOf(nodes, totemOf(3, "udpu"))), [
+    "isolated: n3",
+  ]);
+});
+
 test("a node that nobody saw leave is told while it is missing", () => {
   const seen: Lines = [
     [100, "observation-started", { quorate: true, members: [1, 2] }],
@@ -234,6 +275,19 @@ test("a clean shutdown that the others noticed only by their timeouts is no cras
   assert.deepEqual(
     [fault?.cause, fault?.boots.map(({ kind }) => kind), another],
     ["vanished", ["shut-down"], undefined],
+  );
+});
+
+test("an exit that cost the token is a crash although a shutdown follows some seconds later", () => {
+  const n3 = merged([[93, "corosync-lost", ended]], boot(99, 150, true));
+  const seen = merged(stall(93, 100), [
+    [100, "node-left", { nodeName: "n3", isTokenLost: true }],
+    [160, "node-joined", { nodeName: "n3" }],
+  ]);
+  const [fault, another] = faultsOf({ n1: seen, n2: seen, n3 });
+  assert.deepEqual(
+    [fault?.cause, fault?.boots.map(({ kind }) => kind), another],
+    ["crashed", ["shut-down"], undefined],
   );
 });
 

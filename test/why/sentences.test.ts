@@ -70,6 +70,7 @@ test("a doubt is said", () => {
       "found-late",
       /^corosync ran on n3, but did not reach .*network.*authkey/,
     ],
+    ["apart", "found-late", /, but they did not reach each other: /],
     ["reset", "undated", /The time is a guess/],
     ["stalled", "overtaken", /^The token stopped circulating: /],
   ] as const)
@@ -127,6 +128,7 @@ test("a headline gives a true duration, or none", () => {
         impact,
         quorumLost: [3],
         lostMs: 9000,
+        maxLostMs: 9000,
         isKept: false,
         blockedMs: 0,
         ...more,
@@ -139,7 +141,8 @@ test("a headline gives a true duration, or none", () => {
     wasNoneLeft: false,
     isEndObserved: true,
   } as const;
-  assert.equal(said(lost, { lostMs: 0 }), "n3 lost quorum");
+  assert.equal(said(lost, { lostMs: 0, maxLostMs: 0 }), "n3 lost quorum");
+  assert.equal(said(lost, { lostMs: 4000 }), "n3 lost quorum for up to 9 s");
   assert.equal(
     said({ ...lost, isEndObserved: false, wasNoneLeft: true }),
     "n3 lost quorum for up to 9 s, so no node had it",
