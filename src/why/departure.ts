@@ -2,7 +2,7 @@
 import { type Doubt, lastTokenBefore } from "./fault.ts";
 import { isReportedBy } from "./losses.ts";
 import type { Outage } from "./observations.ts";
-import { concerns, lengthOf, nodesOf } from "./periods.ts";
+import { concerns, firstStart, lengthOf, nodesOf } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import {
   isDated,
@@ -33,6 +33,8 @@ export interface Departure {
   readonly isOnlyOne: boolean;
   /** What the others saw of the token before. A clean stop does not cost it. */
   readonly token: "lost" | "kept" | "unknown";
+  /** Whether a link to it failed while the token was away. It may be up again when the node is dropped. */
+  readonly hasLinkFailed: boolean;
   /** What it recorded about itself, if that explains why it was dropped. */
   readonly outage: Outage | undefined;
   readonly doubt: Doubt | undefined;
@@ -69,6 +71,7 @@ export function findDeparture(
     drops,
     isOnlyOne: drops.length === separations.length,
     token: tokenBefore(drops),
+    hasLinkFailed: hasLinkFailed(node, drops, timeline),
     outage: undefined,
     doubt: undefined,
   };
@@ -90,6 +93,20 @@ export function tokenBefore(drops: readonly Separation[]): Departure["token"] {
   );
   if (recorded.includes(true)) return "lost";
   return recorded.includes(false) ? "kept" : "unknown";
+}
+
+function hasLinkFailed(
+  node: NodeId,
+  drops: readonly Separation[],
+  timeline: Timeline,
+): boolean {
+  const fromMs = lastTokenBefore(drops, timeline);
+  return (
+    fromMs !== undefined &&
+    timeline.linkFailures
+      .of(node, fromMs, firstStart(drops))
+      .some(({ startMs }) => startMs > fromMs)
+  );
 }
 
 /** The outages of a node that can have made the others drop it at that time. */

@@ -132,8 +132,8 @@ function seemsStopped({ drops, token }: Departure): Verdict {
   return isClean ? "seems-stopped" : undefined;
 }
 
-function seemsHung({ drops }: Departure): Verdict {
-  return drops.every(({ links }) => links.kind === "up")
+function seemsHung({ drops, hasLinkFailed }: Departure): Verdict {
+  return !hasLinkFailed && drops.every(({ links }) => links.kind === "up")
     ? "seems-hung"
     : undefined;
 }

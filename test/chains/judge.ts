@@ -52,6 +52,8 @@ type UndatedPart = NonNullable<FaultDocument["undated"]>[number];
 const TOLERANCE_MS = 12_000;
 /** corosync's callbacks pass through states that last less. */
 const TRANSIENT_MS = 2000;
+/** A quorum device that is cut off goes on voting for this long. */
+const QDEVICE_HEARTBEAT_MS = 10_000;
 /** A node that was repaired runs for a second before its next fault. */
 const AT_ONCE_MS = 500;
 
@@ -129,8 +131,13 @@ function claimOf(fault: FaultDocument, truth: Truth): Claim {
         doneTo === "either side" ||
         nodeIds.includes(nodeId)),
   );
+  const began = {
+    fromMs:
+      span.fromMs - (fault.cause === "qdevice" ? QDEVICE_HEARTBEAT_MS : 0),
+    untilMs: span.fromMs,
+  };
   const first = fitting.filter((each) =>
-    overlap(onsetOf(each, truth), instant(span.fromMs), TOLERANCE_MS),
+    overlap(onsetOf(each, truth), began, TOLERANCE_MS),
   );
   // A node that has not come back in between has been cut off once.
   const later = fitting.filter(

@@ -291,6 +291,27 @@ test("an exit that cost the token is a crash although a shutdown follows some se
   );
 });
 
+test("a node whose link came back during a long stall did not leave although the links were up", () => {
+  const link = { nodeName: "n3", link: 0 };
+  const drop = merged(stall(100, 204), [
+    [204, "node-left", { nodeName: "n3", isTokenLost: true }],
+  ]);
+  const causeWith = (links: Lines) => {
+    const seen = merged(drop, links);
+    return faultLines(
+      incidentsOf({ n1: seen, n2: seen, n3: null }, totemOf(30)),
+    );
+  };
+  assert.deepEqual(causeWith([]), ["seems-hung: n3"]);
+  assert.deepEqual(
+    causeWith([
+      [115, "link-down", link],
+      [150, "link-up", link],
+    ]),
+    ["vanished: n3"],
+  );
+});
+
 test("other nodes have not kept quorum if they lose it before the first is back", () => {
   const forGood = (seconds: number, peer: string) =>
     before(seconds + 1, cutOff(seconds, peer));
