@@ -23,6 +23,7 @@ import {
   lengthOf,
   without,
 } from "./periods.ts";
+import type { NodeId } from "./records.ts";
 import {
   beginsInPause,
   type LinkFailure,
@@ -225,5 +226,22 @@ function linkFault(failures: readonly LinkFailure[]): Fault {
   const links = [...new Set(failures.map(({ link }) => link))].sort(
     (a, b) => a - b,
   );
-  return { ...seriesFault("link", failures), links };
+  return {
+    ...seriesFault("link", failures),
+    nodes: smallerSide(failures),
+    links,
+  };
+}
+
+/** The nodes that lost most of the others, if each failure concerns one of them. Otherwise all. */
+function smallerSide(failures: readonly LinkFailure[]): readonly NodeId[] {
+  const all = nodesOf(failures);
+  const side = all.filter((node) => {
+    const peers = nodesOf(failures.filter(concerns(node))).length - 1;
+    return 2 * peers > all.length;
+  });
+  const isEnough = failures.every(({ nodes }) =>
+    nodes.some((node) => side.includes(node)),
+  );
+  return isEnough ? side : all;
 }

@@ -195,6 +195,19 @@ test("a link that does not come back with its node is a fault of its own", () =>
   );
 });
 
+test("links that fail between a few nodes and the rest name the few", () => {
+  function toldOf(ids: readonly number[], few: readonly number[]) {
+    const linesOf = (id: number): Lines =>
+      ids
+        .filter((peer) => few.includes(peer) !== few.includes(id))
+        .map((peer) => [100, "link-down", { nodeName: `n${peer}`, link: 1 }]);
+    const nodes = Object.fromEntries(ids.map((id) => [`n${id}`, linesOf(id)]));
+    return faultLines(incidentsOf(nodes, totemOf(3, "knet", [0, 1])));
+  }
+  assert.deepEqual(toldOf([1, 2, 3, 4, 5], [2, 3]), ["link: n2 n3"]);
+  assert.deepEqual(toldOf([1, 2, 3, 4], [2, 3]), ["link: n1 n2 n3 n4"]);
+});
+
 test("journals that contradict each other decide nothing", () => {
   const doubts = (n3: Lines, seen: Lines) =>
     faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, doubt }) => [
