@@ -245,11 +245,16 @@ function sawFailure(
   });
   if (sawLinksFail) return true;
   if (outage && (isFreeze(outage) || !isOnlyOne)) return false;
+  const haveOthersLostLinks = (fromMs: number) =>
+    timeline.linkFailures
+      .during(fromMs, droppedMs)
+      .some(({ nodes, startMs }) => startMs > fromMs && !nodes.includes(node));
   return timeline.stalls
     .of(node, atMs, atMs)
     .some(
       ({ isTokenLost, startMs }) =>
         isTokenLost &&
+        !(outage && haveOthersLostLinks(startMs)) &&
         othersDownSince(startMs).every(
           (other) =>
             other.startMs < startMs - LAST_SIGN_MS || other.startMs >= atMs,

@@ -4,6 +4,7 @@ import { isReported, isReportedBy, type Loss } from "./losses.ts";
 import type { Outage } from "./observations.ts";
 import {
   firstStart,
+  lengthOf,
   maxOf,
   minOf,
   nodesOf,
@@ -37,7 +38,15 @@ export function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
         loss.nodes.every((node) => isReportedBy(loss, node)),
     )
     .flatMap((loss) => whileBothQuorate(loss, timeline))
-    .filter(isLongEnough);
+    .filter((split) => isLongEnough(split) && outlastsPauses(split, timeline));
+}
+
+/** A node may have spent all of a shorter time in a pause, and have dropped the other only afterwards. */
+function outlastsPauses(period: Period, { undatedPauses }: Timeline): boolean {
+  const { nodes, startMs, endMs } = period;
+  return nodes
+    .flatMap((node) => undatedPauses.of(node, startMs, endMs))
+    .every(({ lostMs }) => lengthOf(period) > lostMs);
 }
 
 function whileBothQuorate(

@@ -14,6 +14,7 @@ import {
   without,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
+import { asAssumed } from "./standstills.ts";
 import { isBoot, type Timeline, unwatched } from "./timeline.ts";
 import { JITTER_MS, linkUpMs, rejoinMs, TOLERANCE_MS } from "./timers.ts";
 
@@ -141,6 +142,7 @@ function whileBothRan(
   if (!nodes.every((node) => hasNoticed(node) && isRecorded(node))) return [];
   const explained = nodes.flatMap((node) => [
     ...unwatched(node, startMs, endMs, timeline),
+    ...timeline.undatedPauses.of(node, startMs, endMs).map(asAssumed),
     ...faults
       .of(node, startMs, endMs)
       .filter((fault) => keepsApart(fault, loss, timeline)),

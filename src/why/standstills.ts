@@ -83,6 +83,11 @@ export function resolveSlips(
   });
 }
 
+/** The time that was put between the node's entries for a standstill. */
+export function asAssumed({ nodes, assumedAtMs, lostMs }: Standstill): Period {
+  return { nodes, startMs: assumedAtMs, endMs: assumedAtMs + lostMs };
+}
+
 /** The time between the two comparisons. */
 function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
   const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;

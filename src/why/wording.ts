@@ -49,7 +49,7 @@ export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
       nextSteps: [`"journalctl -k" on ${nodes} for disk errors and hung tasks`],
     }),
     paused: ({ nodes }) => ({
-      summary: `${nodes} got no CPU time`,
+      summary: `corosync on ${nodes} got no CPU time`,
       detail: ": a paused virtual machine, an overloaded host, or a stuck disk",
       nextSteps: [
         `the hypervisor's log for a backup, snapshot or migration of ${nodes}`,

@@ -2,7 +2,7 @@
 import type { FaultDocument } from "../../src/api/incidents.ts";
 import { EXITS, meanings, NETWORK, PAUSES } from "./causes.ts";
 import { type Injection, spanText, type Truth } from "./recording.ts";
-import { overlap, type Span } from "./views.ts";
+import { lengthMs, overlap, type Span } from "./views.ts";
 
 /** A fault as `why` tells it, and the injections that make it true. */
 export interface Claim extends Span {
@@ -22,6 +22,8 @@ export const TOLERANCE_MS = 12_000;
 export const TRANSIENT_MS = 2000;
 /** A quorum device that is cut off goes on voting for this long. */
 const QDEVICE_HEARTBEAT_MS = 10_000;
+/** An exporter need not notice a shorter hang. Then only corosync does, which knows that it got no CPU time. */
+const UNSEEN_HANG_MS = 4000;
 /** A node that was repaired runs for a second before its next fault. */
 const AT_ONCE_MS = 500;
 
@@ -32,12 +34,17 @@ export function claimOf(fault: FaultDocument, truth: Truth): Claim {
     fromMs: fault.startMs - truth.startMs,
     untilMs: (fault.endMs ?? Infinity) - truth.startMs,
   };
+  const isTrueOf = (each: Injection) =>
+    actions.includes(each.action) ||
+    (fault.cause === "paused" &&
+      each.action === "freeze corosync" &&
+      lengthMs(spanOf(each)) < UNSEEN_HANG_MS);
   const fitting = truth.injections.filter(
-    ({ action, nodeId }) =>
-      actions.includes(action) &&
+    (each) =>
+      isTrueOf(each) &&
       (doneTo === "any node" ||
         doneTo === "either side" ||
-        nodeIds.includes(nodeId)),
+        nodeIds.includes(each.nodeId)),
   );
   const began = {
     fromMs:

@@ -142,6 +142,23 @@ test("what is told without a time counts once, and only beside a decided cause",
   assert.equal(openOf("vanished", pause(20_000)), 2);
 });
 
+test("only a hang that is too short for the exporter may be called a pause", () => {
+  function verdictAfter(untilMs: number): string {
+    const injections: Injection[] = [
+      { action: "freeze corosync", nodeId: 3, fromMs: 0, doneMs: 0, untilMs },
+    ];
+    const faults: FaultDocument[] = [
+      { ...cut, cause: "paused", endMs: untilMs },
+    ];
+    return judge(
+      { ...truth, injections, views: together(-20_000, [1, 2, 3]) },
+      [{ startMs: 0, faults, quorumLost: [], lostMs: 0, isKept: true }],
+    ).verdict;
+  }
+  assert.equal(verdictAfter(3000), "right");
+  assert.equal(verdictAfter(5000), "wrong");
+});
+
 test("a split may name either side, but no other nodes", () => {
   const split: Truth = {
     ...truth,

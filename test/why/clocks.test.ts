@@ -65,13 +65,14 @@ function incidentsOf(
   clocks: Clocks,
   clocksOfN1: Clocks = { wall: right, monotonic: right },
   transport = "udpu",
+  isTwoNode = false,
 ): readonly IncidentDocument[] {
   const records = new Map([
     [1, recordOf(n1, clocksOfN1)],
     [2, recordOf(n2, clocks)],
   ]);
   const cluster = {
-    ...clusterOf({ n1: null, n2: null }, totemOf(3, transport)),
+    ...clusterOf({ n1: null, n2: null }, totemOf(3, transport), isTwoNode),
     records,
     nowMs: START_MS + NOW * 1000,
   };
@@ -363,6 +364,44 @@ test("a node is not said to have kept quorum while it may have been paused", () 
     monotonic: stopping,
   });
   assert.equal(incident?.isKept, false);
+});
+
+test("a time that a pause can have filled is no split brain", () => {
+  function impactIfApartFor(seconds: number) {
+    const n1 = merged(begins("n2"), misses("n2", 100, 400), [
+      [107 + seconds, "corosync-lost", ended],
+      [398, "corosync-back"],
+    ]);
+    const n2 = merged(begins("n1"), misses("n1", 158, 400));
+    const clocks = { wall: stopping, monotonic: stopping };
+    return incidentsOf(n1, n2, clocks, undefined, "udpu", true)[0]?.impact;
+  }
+  assert.notEqual(impactIfApartFor(50), "split-brain");
+  assert.equal(impactIfApartFor(70), "split-brain");
+});
+
+test("the network is not blamed for a time that a pause can have filled", () => {
+  const n1 = merged(
+    begins("n2"),
+    [[91, "node-left", { nodeName: "n2", isTokenLost: false }]],
+    meets(168, "n2"),
+  );
+  const restart = (at: number): Lines => [
+    [at, "corosync-back"],
+    [at, "observation-started", { quorate: false, members: [2] }],
+  ];
+  const n2 = merged(
+    begins("n1"),
+    [[91, "corosync-lost", ended]],
+    restart(95),
+    [[162, "corosync-lost", ended]],
+    restart(166),
+    meets(168, "n1"),
+  );
+  assert.doesNotMatch(
+    told(n1, n2, { wall: stopping, monotonic: stopping }).join(),
+    /apart/,
+  );
 });
 
 test("a clock that drifts has not stood still, also if the drift shows all at once", () => {

@@ -325,6 +325,36 @@ test("a node whose link came back during a long stall did not leave although the
   );
 });
 
+test("a node that stops during a stall was not cut off if links failed between others", () => {
+  const flap = (nodeName: string): Lines => [
+    [98, "link-down", { nodeName, link: 0 }],
+    [99, "link-up", { nodeName, link: 0 }],
+  ];
+  const seen = merged(stall(93, 105), [
+    [105, "node-left", { nodeName: "n3", isTokenLost: true }],
+  ]);
+  const n3: Lines = [
+    [97, "token-lost", { since: 93 }],
+    [100, "corosync-lost", ended],
+    [101, "corosync-exited", { hasCrashed: false }],
+  ];
+  const withLinks = merged(seen, [
+    [103, "link-down", { nodeName: "n3", link: 0 }],
+  ]);
+  assert.deepEqual(told(n3, withLinks), ["isolated: n3", "stopped: n3"]);
+  const faults = faultLines(
+    incidentsOf({
+      n1: merged(withLinks, flap("n2")),
+      n2: merged(withLinks, flap("n1")),
+      n3,
+    }),
+  );
+  assert.deepEqual(
+    faults.filter((line) => line.endsWith(": n3")),
+    ["stopped: n3"],
+  );
+});
+
 test("other nodes have not kept quorum if they lose it before the first is back", () => {
   const forGood = (seconds: number, peer: string) =>
     before(seconds + 1, cutOff(seconds, peer));

@@ -23,7 +23,8 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   crashed: /^corosync on n3 crashed or was killed/,
   ended: /^corosync on n3 exited: either .*stopped, or .*crashed/,
   hung: /^corosync on n3 hung while the host kept running/,
-  paused: /^n3 got no CPU time: .*virtual machine.*overloaded.*disk/,
+  paused:
+    /^corosync on n3 got no CPU time: .*virtual machine.*overloaded.*disk/,
   reset: /^n3 went down without a clean shutdown: power.*crash.*fencing/,
   "power-failure": /at the same time .*probably a power failure/,
   "seems-stopped": /^n3 left as if corosync had been stopped/,
