@@ -33,6 +33,8 @@ export interface Standstill extends Period {
   readonly node: NodeId;
   /** If not, the node stood still for some part of this period. */
   readonly isDated: boolean;
+  /** If not, somebody may just have set the clock forward. */
+  readonly isProven: boolean;
   /** The time that the clock lost. */
   readonly lostMs: number;
   /** Where that was put between the node's entries. */
@@ -122,7 +124,7 @@ function findStandstill(
     }))
     .filter((time) => lengthOf(time) > shortestMs);
   const fitting = longEnough.filter((time) => isFilledBy(slip, time, timers));
-  const ofNode = { node: stretch.by, nodes: [stretch.by] };
+  const ofNode = { node: stretch.by, nodes: [stretch.by], isProven };
   const [only, another] =
     fitting.length > 1
       ? fitting.filter((time) => hidesOwnOutages(time, slip, unseen))

@@ -71,8 +71,9 @@ function pausesWhileOut(
   faults: PeriodIndex<Fault>,
   { undatedPauses }: Timeline,
 ): readonly Outage[] {
-  return undatedPauses.all.flatMap<Outage>(
-    ({ node, nodes, startMs, endMs }) => {
+  return undatedPauses.all
+    .filter(({ isProven }) => isProven)
+    .flatMap<Outage>(({ node, nodes, startMs, endMs }) => {
       const around = faults.of(node, startMs, endMs);
       const isTold = around.some(({ doubt }) => doubt === "stood-still");
       const isOut = around.some(
@@ -83,6 +84,5 @@ function pausesWhileOut(
       return isOut && !isTold
         ? { kind: "paused", node, nodes, startMs, endMs, isUndated: true }
         : [];
-    },
-  );
+    });
 }

@@ -183,7 +183,7 @@ export const doubtWordings: Readonly<
   "stood-still": (subject) => ({
     summary: wordings.vanished(subject).summary,
     detail:
-      ". The clock there stood still for a part of that time, as in a paused virtual machine; the network may have failed too",
+      ". The clock there seems to have stood still for a part of that time, as in a paused virtual machine; the network may have failed too",
     nextSteps: [`the hypervisor's log, then the network of ${subject.nodes}`],
   }),
   overtaken: (subject, cause) => ({

@@ -404,6 +404,30 @@ test("the network is not blamed for a time that a pause can have filled", () => 
   );
 });
 
+test("a clock that is set forward while corosync is stopped is not told as a pause", () => {
+  const n1 = merged(
+    begins("n2"),
+    [[90, "node-left", { nodeName: "n2", isTokenLost: false }]],
+    meets(300, "n2"),
+  );
+  const n2 = merged(
+    begins("n1"),
+    [
+      [90, "corosync-lost", ended],
+      [120, "corosync-back"],
+      [200, "corosync-lost", ended],
+      [295, "host-booted", { since: 201, wasStopped: true }],
+      [298, "corosync-back"],
+    ],
+    meets(300, "n1"),
+  );
+  const clocks: Clocks = {
+    wall: (at) => (at > 150 && at < 290 ? at + 40 : at),
+    monotonic: (at) => (at < 290 ? at : at - 290),
+  };
+  assert.doesNotMatch(told(n1, n2, clocks).join(), /paused/);
+});
+
 test("a clock that drifts has not stood still, also if the drift shows all at once", () => {
   // Each difference is within the margin of a busy host, but not their sum.
   const clock = (at: number) => at + (at < 150 ? 3.4 : at < 500 ? 1.9 : 0);
