@@ -5,6 +5,8 @@ import { flappingLink, type Incident } from "../../incidents/incidents.ts";
 import { play } from "../../incidents/play.ts";
 
 const SPEED = 15;
+/** The third Alertmanager has to notify within 5 s of its turn, or it repeats a page. A busy host needs more than a 15th of that. */
+const SPEED_OF_THREE = 5;
 
 const incidents: readonly Incident[] = [
   {
@@ -63,7 +65,7 @@ const incidents: readonly Incident[] = [
       `lost ${node}`,
       "wait 5",
       `heal ${node}`,
-      "wait 60",
+      "wait 70",
     ]),
     pages: 2,
     resolved: 2,
@@ -96,7 +98,10 @@ test("each incident pages as documented", { concurrency: true }, async (t) => {
   await Promise.all(
     incidents.map((incident) =>
       t.test(incident.what, async () => {
-        const { wrong, summary, notifications } = await play(incident, SPEED);
+        const { wrong, summary, notifications } = await play(
+          incident,
+          incident.alertmanagers === 3 ? SPEED_OF_THREE : SPEED,
+        );
         const text = [summary, ...notifications].join("\n");
         assert.deepEqual(wrong, [], text);
       }),
