@@ -50,7 +50,7 @@ export function watchCorosync(
   let hasAnswered = false;
   /** Whether votequorum cannot be reached. cmap tells whether corosync runs without it. */
   let isRefused = false;
-  /** Whether the corosync that is connected had one. */
+  /** Whether the corosync that is connected had a PID file. */
   let hadPidFile = false;
   start();
 

@@ -29,10 +29,9 @@ export function incidentDocument(
 }
 
 function faultDocument(fault: Fault, labelOf: NameOf): FaultDocument {
-  const undated = undatedParts(fault).map(({ cause, node }) => ({
-    cause,
-    node: labelOf(node),
-  }));
+  const undated = undatedParts(fault).flatMap(({ cause, node }) =>
+    cause === undefined ? [] : { cause, node: labelOf(node) },
+  );
   return {
     cause: fault.cause,
     nodes: labels(fault.nodes, labelOf),

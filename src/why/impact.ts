@@ -12,7 +12,12 @@ import {
   sortByStart,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import { isDated, isFreeze, type Timeline } from "./timeline.ts";
+import {
+  isDated,
+  isFreeze,
+  type Timeline,
+  undatedPausesIn,
+} from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
 /** Two nodes each had quorum without the other. */
@@ -42,11 +47,10 @@ export function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
 }
 
 /** A node may have spent all of a shorter time in a pause, and have dropped the other only afterwards. */
-function outlastsPauses(period: Period, { undatedPauses }: Timeline): boolean {
-  const { nodes, startMs, endMs } = period;
-  return nodes
-    .flatMap((node) => undatedPauses.of(node, startMs, endMs))
-    .every(({ lostMs }) => lengthOf(period) > lostMs);
+function outlastsPauses(period: Period, timeline: Timeline): boolean {
+  return undatedPausesIn(period, timeline).every(
+    ({ lostMs }) => lengthOf(period) > lostMs,
+  );
 }
 
 function whileBothQuorate(

@@ -30,7 +30,12 @@ import {
   type Period,
 } from "./periods.ts";
 import type { ClusterRecords, NodeId } from "./records.ts";
-import { buildTimeline, isBoot, type Timeline } from "./timeline.ts";
+import {
+  buildTimeline,
+  isBoot,
+  type Timeline,
+  undatedPausesIn,
+} from "./timeline.ts";
 import { JITTER_MS, LAST_SIGN_MS, TOLERANCE_MS } from "./timers.ts";
 
 export interface Incident {
@@ -173,14 +178,12 @@ function createIncident(
 /** Without and with the pauses of unknown time that can lie in it. */
 function possibleLength(
   loss: Period,
-  { undatedPauses }: Timeline,
+  timeline: Timeline,
 ): { readonly leastMs: number; readonly mostMs: number } {
-  const { nodes, startMs, endMs } = loss;
+  const { startMs, endMs } = loss;
   let leastMs = lengthOf(loss);
   let mostMs = leastMs;
-  for (const { assumedAtMs, lostMs } of nodes.flatMap((node) =>
-    undatedPauses.of(node, startMs, endMs),
-  )) {
+  for (const { assumedAtMs, lostMs } of undatedPausesIn(loss, timeline)) {
     if (assumedAtMs >= startMs && assumedAtMs < endMs) leastMs -= lostMs;
     else mostMs += lostMs;
   }

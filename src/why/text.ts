@@ -6,11 +6,11 @@ import { explainDegradation } from "./degradation-text.ts";
 import { bootedAfter, canBeNetwork, type Fault } from "./fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "./incidents.ts";
-import { causeOfExit } from "./node-rules.ts";
 import type { NameOf, NodeId } from "./records.ts";
 import { affectsQuorum } from "./selection.ts";
 import { isDated } from "./timeline.ts";
 import { LAST_SIGN_MS } from "./timers.ts";
+import { undatedParts } from "./undated.ts";
 import {
   doubtWordings,
   FENCING_HISTORY,
@@ -138,7 +138,7 @@ export function explainFault(
   if (times > 1)
     sentences.push(`This happened at least ${times} times in a row.`);
 
-  if (doubt !== "undated") sentences.push(...undatedSentences(fault, subject));
+  sentences.push(...undatedSentences(fault, subject));
 
   const degradation = isDecided
     ? undefined
@@ -188,24 +188,19 @@ export function explainFault(
 }
 
 function undatedSentences(
-  { outages }: Fault,
+  fault: Fault,
   subject: (nodes: readonly NodeId[]) => Subject,
 ): readonly string[] {
-  return outages
-    .filter((outage) => !isDated(outage))
-    .map((outage) => {
-      const { kind, nodes } = outage;
-      const what =
-        kind === "rebooted"
-          ? `${subject(nodes).nodes} booted`
-          : wordings[kind === "ended" ? causeOfExit(outage) : kind](
-              subject(nodes),
-            ).summary;
-      const isAgain = outages.some(
-        (each) => isDated(each) && each.kind === kind,
-      );
-      return `At some point in that time, ${what}${isAgain ? " again" : ""}.`;
-    });
+  return undatedParts(fault).map(({ cause, kind, nodes }) => {
+    const what =
+      cause === undefined
+        ? `${subject(nodes).nodes} booted`
+        : wordings[cause](subject(nodes)).summary;
+    const isAgain = fault.outages.some(
+      (each) => isDated(each) && each.kind === kind,
+    );
+    return `At some point in that time, ${what}${isAgain ? " again" : ""}.`;
+  });
 }
 
 function isFencing({ kind }: LogFact): boolean {

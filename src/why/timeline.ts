@@ -155,6 +155,14 @@ export function beginsInPause(
   );
 }
 
+/** The pauses of unknown time that can lie in a period of its nodes. */
+export function undatedPausesIn(
+  { nodes, startMs, endMs }: Period,
+  { undatedPauses }: Timeline,
+): readonly Standstill[] {
+  return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
+}
+
 function recording(
   kind: ChangeKind,
   entries: readonly Entry[],

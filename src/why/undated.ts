@@ -7,7 +7,6 @@ import { outageFault, untold } from "./history.ts";
 import { causeOfExit } from "./node-rules.ts";
 import type { Outage } from "./observations.ts";
 import { indexPeriods, type PeriodIndex } from "./periods.ts";
-import type { NodeId } from "./records.ts";
 import { untilBack } from "./returns.ts";
 import { isBoot, isDated, type Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
@@ -39,19 +38,26 @@ export function withUndated(
   return [...completed, ...guessed];
 }
 
-/** What is told as a part of a fault, without a time. A boot after an unknown end has no cause. */
+export interface UndatedPart extends Outage {
+  /** Missing for a boot after an unknown end. */
+  readonly cause: Cause | undefined;
+}
+
+/** What is told as a part of a fault, without a time. */
 export function undatedParts({
   outages,
   doubt,
-}: Fault): readonly { readonly cause: Cause; readonly node: NodeId }[] {
+}: Fault): readonly UndatedPart[] {
   if (doubt === "undated") return [];
   return outages
     .filter((outage) => !isDated(outage))
-    .flatMap((outage) => {
-      const { kind, node } = outage;
-      if (kind === "rebooted") return [];
-      return { cause: kind === "ended" ? causeOfExit(outage) : kind, node };
-    });
+    .map((outage) => ({ ...outage, cause: recordedCause(outage) }));
+}
+
+function recordedCause(outage: Outage): Cause | undefined {
+  const { kind } = outage;
+  if (kind === "rebooted") return undefined;
+  return kind === "ended" ? causeOfExit(outage) : kind;
 }
 
 /** A shutdown stands for the exit with which it began. */
