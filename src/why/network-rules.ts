@@ -2,7 +2,7 @@
 import { groupBy } from "../groups.ts";
 import { type Fault, timeoutFault } from "./fault.ts";
 import { isReported } from "./losses.ts";
-import { concerns, nodesOf, type Period } from "./periods.ts";
+import { concerns, firstStart, nodesOf, type Period } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Separation, Timeline } from "./timeline.ts";
 import { TOLERANCE_MS } from "./timers.ts";
@@ -13,6 +13,9 @@ interface Breakup {
 }
 
 type Verdict = readonly Fault[] | undefined;
+
+/** Groups of nodes that reached each other, and nobody else. */
+type Sides = readonly (readonly NodeId[])[];
 
 /** A quorum device that chooses a side withdraws its vote no earlier than this before the other side notices the split. */
 const QDEVICE_CHOICE_MS = 2_000;
@@ -26,24 +29,39 @@ export function networkFaults(
   const breakup = { separations, timeline };
   return (
     packetLoss(breakup) ??
+    linksShowOtherSides(breakup) ??
     brokenPath(breakup) ??
     cutOffFromQdeviceToo(breakup) ??
-    blameSides(separations).map(({ cause, nodes }) => ({
-      ...timeoutFault(
-        cause,
-        separations.filter((each) =>
-          nodes.some((node) => each.nodes.includes(node)),
-        ),
-        timeline,
-      ),
-      nodes,
-    }))
+    faultsOfSides(sidesByMembers(separations), breakup)
   );
 }
 
 function packetLoss({ separations, timeline }: Breakup): Verdict {
   if (!separations.every(hadLinkUp)) return undefined;
   return [timeoutFault("packet-loss", separations, timeline)];
+}
+
+/**
+ * If the network changes again while corosync forms a membership, it can part nodes that reach each other, or not have
+ * joined them yet.
+ */
+function linksShowOtherSides(breakup: Breakup): Verdict {
+  const { separations, timeline } = breakup;
+  const atMs = firstStart(separations);
+  const fromMs = atMs - timeline.timersAt(atMs).detectionMs;
+  const areLinked = (a: NodeId, b: NodeId) =>
+    a === b || timeline.linksOf(a < b ? [a, b] : [b, a])(atMs).kind === "up";
+  const parted = nodesOf(separations);
+  const reached = timeline.answering.filter(
+    (node) =>
+      !parted.includes(node) &&
+      timeline.outages.of(node, fromMs, atMs).length === 0 &&
+      parted.some((other) => areLinked(node, other)),
+  );
+  if (reached.length === 0 && !separations.some(hadLinkUp)) return undefined;
+  const nodes = [...parted, ...reached].sort((a, b) => a - b);
+  const sides = sidesByLinks(nodes, areLinked);
+  return sides && faultsOfSides(sides, breakup);
 }
 
 function brokenPath({ separations, timeline }: Breakup): Verdict {
@@ -71,32 +89,58 @@ function cutOffFromQdeviceToo({ separations, timeline }: Breakup): Verdict {
   return isSameFailure ? [{ ...fault, nodes: loss.nodes }] : undefined;
 }
 
+function faultsOfSides(
+  sides: Sides,
+  { separations, timeline }: Breakup,
+): readonly Fault[] {
+  return blameSides(sides).map(({ cause, nodes }) => ({
+    ...timeoutFault(
+      cause,
+      separations.filter((each) =>
+        nodes.some((node) => each.nodes.includes(node)),
+      ),
+      timeline,
+    ),
+    nodes,
+  }));
+}
+
 /** All but the largest group were cut off. If no two nodes stayed together, the side is unknown. */
 export function blameSides(
-  pairs: readonly Period[],
+  sides: Sides,
 ): readonly Pick<Fault, "cause" | "nodes">[] {
-  const sides = findSides(pairs);
   if (sides.every((side) => side.length === 1))
-    return [{ cause: "apart", nodes: nodesOf(pairs) }];
-  return sides.slice(1).map((nodes) => ({
+    return [{ cause: "apart", nodes: sides.flat() }];
+  const [, ...smaller] = [...sides].sort((a, b) => b.length - a.length);
+  return smaller.map((nodes) => ({
     cause: nodes.length > 1 ? "split" : "isolated",
     nodes,
   }));
 }
 
-function hadLinkUp({ links }: Separation): boolean {
-  return links.kind === "up";
-}
-
-/** Nodes that lost the same others still reached each other. The largest group is first. */
-function findSides(
-  separations: readonly Period[],
-): readonly (readonly NodeId[])[] {
+/** Nodes that lost the same others still reached each other. */
+export function sidesByMembers(pairs: readonly Period[]): Sides {
   const lostBy = (node: NodeId) =>
-    nodesOf(separations.filter(concerns(node)))
+    nodesOf(pairs.filter(concerns(node)))
       .filter((each) => each !== node)
       .join();
-  return [...groupBy(nodesOf(separations), lostBy).values()].sort(
-    (a, b) => b.length - a.length,
+  return [...groupBy(nodesOf(pairs), lostBy).values()];
+}
+
+/** Undefined if the links show no sides, because some node reached two that did not reach each other, or all did. */
+function sidesByLinks(
+  nodes: readonly NodeId[],
+  areLinked: (a: NodeId, b: NodeId) => boolean,
+): Sides | undefined {
+  const byReach = groupBy(nodes, (node) =>
+    nodes.filter((other) => areLinked(node, other)).join(),
   );
+  const areClosed = [...byReach].every(
+    ([reach, side]) => reach === side.join(),
+  );
+  return areClosed && byReach.size > 1 ? [...byReach.values()] : undefined;
+}
+
+function hadLinkUp({ links }: Separation): boolean {
+  return links.kind === "up";
 }

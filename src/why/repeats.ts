@@ -48,8 +48,7 @@ function areSimultaneous(
   next: Fault,
   { separations }: Timeline,
 ): boolean {
-  const isOneSide = first.cause === "isolated" || first.cause === "split";
-  if (isOneSide || next.nodes.some((node) => first.nodes.includes(node)))
+  if (isOneSide(first) || next.nodes.some((node) => first.nodes.includes(node)))
     return false;
   if (first.cause !== "reset") return next.startMs - first.startMs < JITTER_MS;
   const lastSigns = [...first.outages, ...next.outages];
@@ -97,10 +96,20 @@ export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
       : fault.nodes;
     for (const node of nodes) latest.set(node, group);
   }
-  return groups.map((group) => ({
-    ...join(group),
-    times: group.filter((each) => areAlike(group[0], each)).length,
-  }));
+  return groups.map((group) => ({ ...join(group), times: countTimes(group) }));
+}
+
+/** A node that is cut off, and then also loses those that were cut off with it, has been cut off once. */
+function countTimes(group: Faults): number {
+  const [first] = group;
+  const alike = group.filter((each) => areAlike(first, each));
+  const isStillCutOff = ({ noticedMs }: Fault, index: number) =>
+    isOneSide(first) && noticedMs < (alike[index - 1]?.endMs ?? -Infinity);
+  return alike.length - alike.filter(isStillCutOff).length;
+}
+
+function isOneSide({ cause }: Fault): boolean {
+  return cause === "isolated" || cause === "split";
 }
 
 function repeats(group: Faults, next: Fault): boolean {

@@ -2,7 +2,7 @@
 import { keepsRingUnstable, type Known } from "./consequences.ts";
 import { canBeNetwork, createFault, type Fault } from "./fault.ts";
 import { isReportedBy, type Loss } from "./losses.ts";
-import { blameSides } from "./network-rules.ts";
+import { blameSides, sidesByMembers } from "./network-rules.ts";
 import {
   concerns,
   groupByTime,
@@ -108,7 +108,7 @@ export function stayedApart(known: Known): readonly Fault[] {
     .filter(({ reports }) => !told.has(reports))
     .flatMap((loss) => whileBothRan(loss, known));
   const ofNetwork = groupByTime(running, () => TOLERANCE_MS).flatMap((pairs) =>
-    blameSides([...pairs, ...alsoApart(pairs, timeline)]).map(
+    blameSides(sidesByMembers([...pairs, ...alsoApart(pairs, timeline)])).map(
       ({ cause, nodes }) => ({
         ...createFault(cause, pairs),
         nodes,

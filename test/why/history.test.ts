@@ -249,6 +249,84 @@ test("what is not over comes before an earlier loss of quorum", () => {
   assert.equal(main?.faults[0].cause, "stopped");
 });
 
+test("a cut that heals while corosync decides names the node without links, whoever was alone for a moment", () => {
+  const links = (...peers: readonly string[]): Lines =>
+    peers.flatMap((nodeName) => [
+      [97, "link-down", { nodeName, link: 0, since: 92 }],
+      [100.1, "link-up", { nodeName, link: 0 }],
+    ]);
+  const alone: Lines = ["n2", "n3"].flatMap((nodeName) => [
+    [100, "node-left", { nodeName, isTokenLost: true }],
+    [100.1, "node-joined", { nodeName }],
+  ]);
+  const toldIf = (n2: Lines, n3: Lines) =>
+    faultLines(
+      incidentsOf({
+        n1: merged(watching, stall(92, 100), links("n3"), alone),
+        n2: merged(watching, stall(92, 100), n2),
+        n3: merged(watching, stall(92, 100), n3),
+      }),
+    );
+  assert.deepEqual(toldIf(links("n3"), links("n1", "n2")), ["isolated: n3"]);
+  assert.deepEqual(toldIf([], links("n1")), ["path: n1 n3"]);
+});
+
+/** The journals of five nodes that each run all the time, and record these times apart. */
+function fiveNodes(
+  ...partings: readonly {
+    readonly sides: readonly [readonly number[], readonly number[]];
+    readonly links: readonly [down: number, up: number];
+    readonly members: readonly [left: number, joined: number];
+  }[]
+): Nodes {
+  const linesOf = (id: number): Lines =>
+    partings.flatMap(({ sides: [one, other], links, members }) =>
+      [...(one.includes(id) ? other : []), ...(other.includes(id) ? one : [])]
+        .map((peer) => `n${peer}`)
+        .flatMap<Lines[number]>((nodeName) => [
+          [links[0], "link-down", { nodeName, link: 0 }],
+          [members[0], "node-left", { nodeName, isTokenLost: true }],
+          [links[1], "link-up", { nodeName, link: 0 }],
+          [members[1], "node-joined", { nodeName }],
+        ]),
+    );
+  return Object.fromEntries(
+    [1, 2, 3, 4, 5].map((id) => [`n${id}`, merged(linesOf(id))]),
+  );
+}
+
+test("a node that reaches others, but has not joined them yet, is not cut off", () => {
+  const nodes = fiveNodes(
+    {
+      sides: [
+        [3, 4],
+        [1, 2],
+      ],
+      links: [97, 200],
+      members: [100, 201],
+    },
+    { sides: [[3, 4], [5]], links: [97, 140], members: [100, 158] },
+    { sides: [[1, 2], [5]], links: [144, 200], members: [150, 201] },
+  );
+  assert.deepEqual(faultLines(incidentsOf(nodes)), [
+    "split: n3 n4",
+    "split: n1 n2",
+  ]);
+});
+
+test("a node that is cut off, and then loses one that rejoins the others, is cut off once", () => {
+  const nodes = fiveNodes(
+    { sides: [[3], [1, 4, 5]], links: [97, 155], members: [100, 170] },
+    { sides: [[3], [2]], links: [97, 148], members: [100, 149] },
+    { sides: [[2], [1, 4, 5]], links: [144, 220], members: [150, 221] },
+    { sides: [[3], [2]], links: [160, 220], members: [165, 221] },
+  );
+  assert.deepEqual(faultLines(incidentsOf(nodes)), [
+    "isolated: n3",
+    "isolated: n2",
+  ]);
+});
+
 test("a cut is dated by its links if the token had stopped for an earlier fault", () => {
   const linksDown = (...peers: readonly string[]): Lines =>
     peers.map((nodeName) => [
