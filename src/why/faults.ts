@@ -1,12 +1,12 @@
 // Finds all faults by applying the rules: to the nodes that were dropped, to the rest of each node's history, and then to
 // whatever that leaves unexplained.
 import { groupBy } from "../groups.ts";
-import { type Departure, findDeparture } from "./departure.ts";
+import { type Departure, findDeparture, tokenBefore } from "./departure.ts";
 import type { Fault } from "./fault.ts";
 import { asShutdown, withOutages } from "./history.ts";
 import { networkFaults } from "./network-rules.ts";
 import { departureFault } from "./node-rules.ts";
-import { groupByTime, indexPeriods, nodesOf } from "./periods.ts";
+import { groupByTime, indexPeriods, lengthOf, nodesOf } from "./periods.ts";
 import {
   degradedBefore,
   lostAllOthers,
@@ -17,7 +17,7 @@ import { remainingRules } from "./remaining-rules.ts";
 import { joinRepeated, joinSimultaneous } from "./repeats.ts";
 import { stayedApart, untilBack } from "./returns.ts";
 import type { Separation, Timeline } from "./timeline.ts";
-import { TOLERANCE_MS } from "./timers.ts";
+import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 import { withUndated } from "./undated.ts";
 
 export function findFaults(timeline: Timeline): readonly Fault[] {
@@ -39,7 +39,8 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
 
 function explainSeparations(timeline: Timeline): readonly Fault[] {
   const departures: Departure[] = [];
-  const ofNetwork = breakups(timeline).flatMap((separations) => {
+  const ofNetwork = breakups(timeline).flatMap((breakup) => {
+    const separations = withoutBystanders(breakup);
     const found = nodesOf(separations).flatMap(
       (node) => findDeparture(node, separations, timeline) ?? [],
     );
@@ -73,4 +74,20 @@ function breakups({
     }
     return groups;
   });
+}
+
+/** If a fault ends just as corosync decides, nodes that reached each other all the time can part for a moment. */
+function withoutBystanders(
+  separations: readonly Separation[],
+): readonly Separation[] {
+  const areOthersUnreached = separations.some(
+    ({ links }) => links.kind === "down",
+  );
+  const isOfBystanders = (each: Separation) =>
+    each.links.kind === "up" &&
+    lengthOf(each) < JITTER_MS &&
+    tokenBefore([each]) === "lost";
+  return areOthersUnreached
+    ? separations.filter((each) => !isOfBystanders(each))
+    : separations;
 }

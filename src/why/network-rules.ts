@@ -52,7 +52,7 @@ function linksShowOtherSides(breakup: Breakup): Verdict {
   const areLinked = (a: NodeId, b: NodeId) =>
     a === b || timeline.linksOf(a < b ? [a, b] : [b, a])(atMs).kind === "up";
   const parted = nodesOf(separations);
-  const reached = timeline.answering.filter(
+  const reached = timeline.nodeIds.filter(
     (node) =>
       !parted.includes(node) &&
       timeline.outages.of(node, fromMs, atMs).length === 0 &&

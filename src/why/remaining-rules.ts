@@ -85,7 +85,26 @@ function linkFailed(known: Known): readonly Fault[] {
   const all = known.timeline.linkFailures.all.filter(
     (failure) => !beginsInPause(failure, known.timeline.undatedPauses),
   );
-  return unexplained(all, faultBehindLinkFailure, known).map(linkFault);
+  return unexplained(all, faultBehindLinkFailure, known).map((failures) => ({
+    ...linkFault(failures),
+    cause: failures.every((each) => mayBeOfPeer(each, known.timeline))
+      ? "interrupted"
+      : "link",
+  }));
+}
+
+/** Whether the one node that saw the last link to another fail went down before it could drop that one. */
+function mayBeOfPeer(
+  { nodes, reports, startMs, endMs }: LinkFailure,
+  { linksOf, outages, timersAt }: Timeline,
+): boolean {
+  const [report, another] = reports;
+  if (report === undefined || another) return false;
+  const untilMs = Math.min(endMs, startMs + timersAt(startMs).detectionMs);
+  return (
+    linksOf(nodes)(startMs).kind !== "up" &&
+    outages.of(report.by, startMs, untilMs).length > 0
+  );
 }
 
 function qdeviceNotVoting(known: Known): readonly Fault[] {

@@ -48,7 +48,8 @@ function areSimultaneous(
   next: Fault,
   { separations }: Timeline,
 ): boolean {
-  if (isOneSide(first) || next.nodes.some((node) => first.nodes.includes(node)))
+  const isOneSide = first.cause === "isolated" || first.cause === "split";
+  if (isOneSide || next.nodes.some((node) => first.nodes.includes(node)))
     return false;
   if (first.cause !== "reset") return next.startMs - first.startMs < JITTER_MS;
   const lastSigns = [...first.outages, ...next.outages];
@@ -99,17 +100,14 @@ export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
   return groups.map((group) => ({ ...join(group), times: countTimes(group) }));
 }
 
-/** A node that is cut off, and then also loses those that were cut off with it, has been cut off once. */
+/** A node that is out, and then also loses those that were out with it, has left once. */
 function countTimes(group: Faults): number {
-  const [first] = group;
-  const alike = group.filter((each) => areAlike(first, each));
-  const isStillCutOff = ({ noticedMs }: Fault, index: number) =>
-    isOneSide(first) && noticedMs < (alike[index - 1]?.endMs ?? -Infinity);
-  return alike.length - alike.filter(isStillCutOff).length;
-}
-
-function isOneSide({ cause }: Fault): boolean {
-  return cause === "isolated" || cause === "split";
+  const alike = group.filter((each) => areAlike(group[0], each));
+  const isStillOut = (fault: Fault, index: number) =>
+    fault.outages.length === 0 &&
+    !keepsRingUnstable(fault) &&
+    fault.noticedMs < (alike[index - 1]?.endMs ?? -Infinity);
+  return alike.length - alike.filter(isStillOut).length;
 }
 
 function repeats(group: Faults, next: Fault): boolean {

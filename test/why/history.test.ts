@@ -249,26 +249,59 @@ test("what is not over comes before an earlier loss of quorum", () => {
   assert.equal(main?.faults[0].cause, "stopped");
 });
 
-test("a cut that heals while corosync decides names the node without links, whoever was alone for a moment", () => {
-  const links = (...peers: readonly string[]): Lines =>
-    peers.flatMap((nodeName) => [
-      [97, "link-down", { nodeName, link: 0, since: 92 }],
-      [100.1, "link-up", { nodeName, link: 0 }],
-    ]);
+/** A fault at 92 s ends while corosync decides, which leaves n1 alone for a while. */
+function toldIfAlone(seconds: number, n2: Lines, n3: Lines | null) {
   const alone: Lines = ["n2", "n3"].flatMap((nodeName) => [
     [100, "node-left", { nodeName, isTokenLost: true }],
-    [100.1, "node-joined", { nodeName }],
+    [100 + seconds, "node-joined", { nodeName }],
   ]);
-  const toldIf = (n2: Lines, n3: Lines) =>
-    faultLines(
-      incidentsOf({
-        n1: merged(watching, stall(92, 100), links("n3"), alone),
-        n2: merged(watching, stall(92, 100), n2),
-        n3: merged(watching, stall(92, 100), n3),
-      }),
-    );
-  assert.deepEqual(toldIf(links("n3"), links("n1", "n2")), ["isolated: n3"]);
-  assert.deepEqual(toldIf([], links("n1")), ["path: n1 n3"]);
+  return faultLines(
+    incidentsOf({
+      n1: merged(watching, stall(92, 100), briefLinkLoss("n3"), alone),
+      n2: merged(watching, stall(92, 100), n2),
+      n3: n3 && merged(watching, n3),
+    }),
+  );
+}
+
+function briefLinkLoss(...peers: readonly string[]): Lines {
+  return peers.flatMap<Lines[number]>((nodeName) => [
+    [97, "link-down", { nodeName, link: 0, since: 92 }],
+    [100.1, "link-up", { nodeName, link: 0 }],
+  ]);
+}
+
+test("a cut that heals while corosync decides names the node without links, whoever was alone", () => {
+  const cut = merged(stall(92, 100), briefLinkLoss("n1", "n2"));
+  for (const seconds of [0.1, 5])
+    assert.deepEqual(toldIfAlone(seconds, briefLinkLoss("n3"), cut), [
+      "isolated: n3",
+    ]);
+  const path = merged(stall(92, 100), briefLinkLoss("n1"));
+  assert.deepEqual(toldIfAlone(5, [], path), ["path: n1 n3"]);
+});
+
+test("nodes that part for a moment when the fault of a third ends are not blamed", () => {
+  const paused: Lines = [[100, "corosync-paused", { seconds: 8.5 }]];
+  assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), paused), [
+    "paused: n3",
+  ]);
+  assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), null), [
+    "vanished: n3",
+  ]);
+});
+
+test("the last link to a silent node has not failed by itself if its witness went down before the timeouts", () => {
+  const n1 = merged(
+    watching,
+    [[100, "link-down", { nodeName: "n2", link: 0 }]],
+    boot(115, 200),
+    [[210, "link-up", { nodeName: "n2", link: 0 }]],
+  );
+  const toldWith = (links: readonly number[]) =>
+    faultLines(incidentsOf({ n1, n2: null }, totemOf(30, "knet", links)));
+  assert.deepEqual(toldWith([0]), ["interrupted: n1 n2", "reset: n1"]);
+  assert.deepEqual(toldWith([0, 1]), ["link: n1 n2", "reset: n1"]);
 });
 
 /** The journals of five nodes that each run all the time, and record these times apart. */

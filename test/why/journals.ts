@@ -54,7 +54,7 @@ export function idOf(name: string): number {
 export function totemOf(
   tokenSeconds: number,
   transport = "knet",
-  links = [0],
+  links: readonly number[] = [0],
 ): TotemSettings {
   return {
     tokenTimeoutSeconds: tokenSeconds,
