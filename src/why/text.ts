@@ -191,13 +191,18 @@ function undatedSentences(
   fault: Fault,
   subject: (nodes: readonly NodeId[]) => Subject,
 ): readonly string[] {
-  return undatedParts(fault).map(({ cause, kind, nodes }) => {
+  return undatedParts(fault).map((part, index, parts) => {
+    const { cause, node, kind, hasCrashed } = part;
     const what =
       cause === undefined
-        ? `${subject(nodes).nodes} booted`
-        : wordings[cause](subject(nodes)).summary;
-    const isAgain = fault.outages.some(
-      (each) => isDated(each) && each.kind === kind,
+        ? `${subject([node]).nodes} booted`
+        : wordings[cause](subject([node])).summary;
+    const told = [...fault.outages.filter(isDated), ...parts.slice(0, index)];
+    const isAgain = told.some(
+      (each) =>
+        each.node === node &&
+        each.kind === kind &&
+        each.hasCrashed === hasCrashed,
     );
     return `At some point in that time, ${what}${isAgain ? " again" : ""}.`;
   });

@@ -86,6 +86,22 @@ test("an outage of unknown time is told without one", () => {
   );
 });
 
+test('"again" is said only of what has been told of the same node', () => {
+  const stop: Outage = {
+    ...period,
+    node: 3,
+    kind: "ended",
+    hasCrashed: false,
+    isUndated: true,
+  };
+  const after = (first: Partial<Outage>) =>
+    message("vanished", { outages: [{ ...stop, ...first }, stop] });
+  assert.match(after({}), /stopped cleanly\. .* stopped cleanly again\.$/);
+  assert.match(after({ isUndated: false }), /stopped cleanly again\.$/);
+  assert.doesNotMatch(after({ isUndated: false, node: 2 }), /again/);
+  assert.doesNotMatch(after({ isUndated: false, hasCrashed: true }), /again/);
+});
+
 test("a later boot says no more than is known about it", () => {
   const after = (cause: Cause, kind: Outage["kind"]) =>
     message(cause, { boots: [{ ...period, node: 3, kind }] });
