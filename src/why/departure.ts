@@ -149,10 +149,28 @@ function decidingOutage(
       isDated(outage) &&
       outage.endMs >
         (lastTokenMs ?? 0) - (isFreeze(outage) ? 0 : TOLERANCE_MS) &&
+      !hasRejoined(outage, drop, lastTokenMs, timeline) &&
       wasEndSeen(outage, departure, lastTokenMs) &&
       !isUnannouncedShutdown(outage, departure, timeline) &&
       canExplain(outage, drop, timeline),
   );
+}
+
+/** Whether the two nodes met after the outage, while the token still circulated. Nobody need have seen them part. */
+function hasRejoined(
+  { node, endMs }: Outage,
+  drop: Separation,
+  lastTokenMs: number | undefined,
+  { contactLosses }: Timeline,
+): boolean {
+  if (lastTokenMs === undefined) return false;
+  return contactLosses
+    .of(node, endMs, lastTokenMs)
+    .some(
+      (loss) =>
+        loss.endMs < lastTokenMs &&
+        drop.nodes.every((each) => loss.nodes.includes(each)),
+    );
 }
 
 /** If the exporter had ended before, a boot does not show what happened to the node first. */

@@ -15,7 +15,12 @@ import {
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import { asAssumed } from "./standstills.ts";
-import { isBoot, type Timeline, unwatched } from "./timeline.ts";
+import {
+  isBoot,
+  type Timeline,
+  undatedPausesIn,
+  unwatched,
+} from "./timeline.ts";
 import { JITTER_MS, linkUpMs, rejoinMs, TOLERANCE_MS } from "./timers.ts";
 
 /** A node is back when it is a member with quorum. */
@@ -102,6 +107,7 @@ export function stayedApart(known: Known): readonly Fault[] {
   const told = new Set(
     known.faults.all
       .filter(({ cause }) => canBeNetwork[cause] || cause === "removed")
+      .filter((fault) => !outlastsPause(fault))
       .flatMap(({ separations }) => separations.map(({ reports }) => reports)),
   );
   const running = timeline.contactLosses.all
@@ -145,7 +151,10 @@ function whileBothRan(
     ...timeline.undatedPauses.of(node, startMs, endMs).map(asAssumed),
     ...faults
       .of(node, startMs, endMs)
-      .filter((fault) => keepsApart(fault, loss, timeline)),
+      .filter((fault) => keepsApart(fault, loss, timeline))
+      .map((fault) =>
+        outlastsPause(fault) ? untilRunning(fault, timeline) : fault,
+      ),
   ]);
   const haveLinksFailed = (part: Period) =>
     lasts(part, linkUpMs(timers)) &&
@@ -157,6 +166,20 @@ function whileBothRan(
   return without(loss, explained)
     .filter(timers.links.length > 0 ? haveLinksFailed : hasWaitedInVain)
     .slice(0, 1);
+}
+
+/** A node that answers is not paused any more, so something else keeps it out now. */
+function outlastsPause({ doubt, endMs }: Fault): boolean {
+  return doubt === "stood-still" && endMs === Infinity;
+}
+
+function untilRunning(fault: Fault, timeline: Timeline): Period {
+  const { nodes, startMs, endMs } = fault;
+  const down = [
+    ...nodes.flatMap((node) => unwatched(node, startMs, endMs, timeline)),
+    ...undatedPausesIn(fault, timeline).map(asAssumed),
+  ];
+  return { nodes, startMs, endMs: lastEnd(down) };
 }
 
 /** That two nodes lost each other does not explain why a third reaches neither. */

@@ -251,7 +251,7 @@ function findLinkFailures(
 }
 
 /**
- * A link that goes down with its node does not repeat an earlier failure of its own.
+ * A link that goes down with its node, and one that fails by itself, do not repeat each other.
  * @param losses of one pair of nodes, oldest first
  */
 function joinFlaps(
@@ -264,7 +264,7 @@ function joinFlaps(
     const isRepeat =
       group !== undefined &&
       continues(group, loss) &&
-      (!isOfMissingNode(loss) || isOfMissingNode(group[0]));
+      isOfMissingNode(loss) === isOfMissingNode(group[0]);
     if (isRepeat) group.push(loss);
     else groups.push([loss]);
   }

@@ -20,7 +20,7 @@ export function withUndated(
   const undated = groupBy(
     [...undatedOutages(faults, timeline), ...pausesWhileOut(index, timeline)],
     ({ node, startMs, endMs }) =>
-      index.of(node, startMs, startMs + JITTER_MS).at(-1) ??
+      index.of(node, startMs, Math.min(startMs + JITTER_MS, endMs)).at(-1) ??
       index.of(node, startMs, endMs)[0],
   );
   const completed = faults.map((fault) => {

@@ -265,7 +265,7 @@ function toldIfAlone(seconds: number, n2: Lines, n3: Lines | null) {
 }
 
 function briefLinkLoss(...peers: readonly string[]): Lines {
-  return peers.flatMap<Lines[number]>((nodeName) => [
+  return peers.flatMap((nodeName): Lines => [
     [97, "link-down", { nodeName, link: 0, since: 92 }],
     [100.1, "link-up", { nodeName, link: 0 }],
   ]);

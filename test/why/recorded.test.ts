@@ -47,6 +47,15 @@ for (const file of readdirSync(new URL("chains/", folder))) {
   });
 }
 
+// In these, one fault hides another, or takes its time away.
+for (const file of readdirSync(new URL("open-chains/", folder))) {
+  test(`nothing false is told, and whatever keeps a node out is: ${file}`, async () => {
+    const recording = readRecording(new URL(`open-chains/${file}`, folder));
+    const { wrong } = judge(recording.truth, await replayIncidents(recording));
+    assert.deepEqual(wrong, []);
+  });
+}
+
 const expectations = parse(read("expected.yml")) as Record<string, Expectation>;
 for (const [name, { done, told }] of Object.entries(expectations)) {
   const [header, ...events] = read(`${name}.jsonl`)
