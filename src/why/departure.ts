@@ -213,7 +213,7 @@ export function shutdownAfter(
   { outages }: Timeline,
 ): Outage | undefined {
   return outages
-    .of(node, startMs, Math.min(endMs, startMs + LAST_SIGN_MS))
+    .of(node, startMs, Math.min(endMs, startMs + TOLERANCE_MS))
     .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 

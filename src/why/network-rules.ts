@@ -48,14 +48,13 @@ function packetLoss({ separations, timeline }: Breakup): Verdict {
 function linksShowOtherSides(breakup: Breakup): Verdict {
   const { separations, timeline } = breakup;
   const atMs = firstStart(separations);
-  const fromMs = atMs - timeline.timersAt(atMs).detectionMs;
   const areLinked = (a: NodeId, b: NodeId) =>
     a === b || timeline.linksOf(a < b ? [a, b] : [b, a])(atMs).kind === "up";
   const parted = nodesOf(separations);
   const reached = timeline.nodeIds.filter(
     (node) =>
       !parted.includes(node) &&
-      timeline.outages.of(node, fromMs, atMs).length === 0 &&
+      timeline.outages.of(node, atMs, atMs).length === 0 &&
       parted.some((other) => areLinked(node, other)),
   );
   if (reached.length === 0 && !separations.some(hadLinkUp)) return undefined;
