@@ -83,6 +83,9 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
     if (!boot || !latest || !fault || !wasOut(boot, fault)) continue;
     if (fault.outages.some((each) => each.node === boot.node && isBoot(each)))
       continue;
+    // "Then" would put the boot before a fault that came in between.
+    if (index.of(boot.node, latest.startMs, boot.endMs).at(-1) !== latest)
+      continue;
     told.delete(own);
     told.set(latest, {
       ...fault,

@@ -5,7 +5,7 @@ import { isReported } from "./losses.ts";
 import { concerns, firstStart, nodesOf, type Period } from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import type { Separation, Timeline } from "./timeline.ts";
-import { TOLERANCE_MS } from "./timers.ts";
+import { rejoinMs, TOLERANCE_MS } from "./timers.ts";
 
 interface Breakup {
   readonly separations: readonly Separation[];
@@ -50,12 +50,18 @@ function linksShowOtherSides(breakup: Breakup): Verdict {
   const atMs = firstStart(separations);
   const areLinked = (a: NodeId, b: NodeId) =>
     a === b || timeline.linksOf(a < b ? [a, b] : [b, a])(atMs).kind === "up";
+  // A link that nobody has read counts as up, so it takes a membership to show that two nodes reached each other.
+  const joinedMs = atMs + rejoinMs(timeline.timersAt(atMs));
+  const haveJoined = (a: NodeId, b: NodeId) =>
+    !timeline.contactLosses
+      .of(a, atMs, atMs)
+      .some((loss) => loss.nodes.includes(b) && loss.endMs > joinedMs);
   const parted = nodesOf(separations);
   const reached = timeline.nodeIds.filter(
     (node) =>
       !parted.includes(node) &&
       timeline.outages.of(node, atMs, atMs).length === 0 &&
-      parted.some((other) => areLinked(node, other)),
+      parted.some((other) => areLinked(node, other) && haveJoined(node, other)),
   );
   if (reached.length === 0 && !separations.some(hadLinkUp)) return undefined;
   const nodes = [...parted, ...reached].sort((a, b) => a - b);

@@ -347,6 +347,37 @@ test("a node that reaches others, but has not joined them yet, is not cut off", 
   ]);
 });
 
+test("a silent node whose link was never read takes no side", () => {
+  const n1 = merged(
+    [[1, "observation-started", { quorate: true, members: [1, 2] }]],
+    absence(100, "n2"),
+  );
+  const n2 = merged(before(50, absence(10, "n3")), absence(100, "n1"));
+  assert.deepEqual(faultLines(incidentsOf({ n1, n2, n3: null })), [
+    "vanished: n3",
+    "apart: n1 n2",
+  ]);
+});
+
+test("a boot is not told with a fault if another came in between", () => {
+  const n3 = merged(
+    watching,
+    [
+      [100, "corosync-lost", ended],
+      [101, "corosync-exited", { hasCrashed: false }],
+      [110, "corosync-back"],
+      [115, "corosync-lost", hung],
+      [125, "corosync-back"],
+    ],
+    boot(135, 155),
+  );
+  assert.deepEqual(told(n3, absence(100, "n3", "up")), [
+    "stopped: n3",
+    "hung: n3",
+    "reset: n3",
+  ]);
+});
+
 test("a node that is cut off, and then loses one that rejoins the others, is cut off once", () => {
   const nodes = fiveNodes(
     { sides: [[3], [1, 4, 5]], links: [97, 155], members: [100, 170] },
