@@ -29,6 +29,8 @@ export interface LossTracker {
   readonly find: (report: Entry, peer?: NodeId) => void;
   /** The beginning of a loss that has not ended. */
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
+  /** Whether the node has seen a loss begin since its start, and so will record its end. */
+  readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
   /** Takes a state that a node sees without having seen it change. */
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
 }
@@ -62,6 +64,10 @@ export function trackLosses(
       nodes: peer === undefined ? [node] : [node, peer],
       losses: [],
     }));
+  }
+
+  function hasWatched({ reports }: Loss, node: NodeId): boolean {
+    return reports.some(({ by, atMs }) => by === node && atMs >= lastStart(by));
   }
 
   /** The restart that hid the end of a loss. */
@@ -126,15 +132,17 @@ export function trackLosses(
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
       // Of two nodes that watched it, the later one ends it.
-      const hasWatched = last?.reports.some(
-        (each) => each.by === by && each.atMs >= lastStart(by),
-      );
-      if (last && (last.endMs === Infinity || hasWatched)) last.endMs = atMs;
+      if (last && (last.endMs === Infinity || hasWatched(last, by)))
+        last.endMs = atMs;
       else addSinceStart({ nodes, losses }, by, atMs);
     },
     lostSince(node, peer) {
       const last = historyOf(node, peer).losses.at(-1);
       return last?.endMs === Infinity ? last.startMs : undefined;
+    },
+    isWatchedBy(node, peer) {
+      const last = historyOf(node, peer).losses.at(-1);
+      return last?.endMs === Infinity && hasWatched(last, node);
     },
     settle(isLost, node, peer) {
       const { nodes, losses } = historyOf(node, peer);

@@ -279,8 +279,12 @@ function isOldNews(
   return (apartMs ?? atMs) < freeze.endMs + lateMs;
 }
 
-/** A corosync that was frozen lists its old members until it has noticed that they are gone. */
+/**
+ * A corosync that was frozen lists its old members until it has noticed that they are gone. Even if the freeze is not
+ * known, a peer that saw the node leave would have seen it join.
+ */
 function isStale(reading: Reading, by: NodeId, peer: NodeId): boolean {
+  if (reading.contact.isWatchedBy(peer, by)) return true;
   const { freeze } = reading.node(by);
   const apartMs = reading.contact.lostSince(by, peer);
   return (

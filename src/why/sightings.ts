@@ -10,8 +10,10 @@ import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
  */
 type Sighting = Period;
 
-/** What a node records about its own joining or leaving follows within this time. */
+/** What a node records about its own joining follows within this time. */
 const FOLLOW_UP_MS = 1000;
+/** The same for its leaving: libqb can take 2 s to fail a poll that the exit has overtaken. */
+const EXIT_SEEN_MS = 2500;
 
 /**
  * The longest times in which the node can have been paused. They can overlap.
@@ -72,7 +74,7 @@ function glimpse(
       return ranAfter(sinceMs + FOLLOW_UP_MS);
     case "node-left":
       return change.isTokenLost === false
-        ? ranAfter(sinceMs + FOLLOW_UP_MS)
+        ? ranAfter(sinceMs + EXIT_SEEN_MS)
         : undefined;
   }
 }

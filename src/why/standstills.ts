@@ -53,6 +53,7 @@ const signsOfLife: readonly ChangeKind[] = [
   "link-down",
   "node-left",
   "corosync-lost",
+  "corosync-back",
   "corosync-paused",
   "exporter-started",
   "host-booted",
