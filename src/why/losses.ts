@@ -29,6 +29,8 @@ export interface LossTracker {
   readonly find: (report: Entry, peer?: NodeId) => void;
   /** The beginning of a loss that has not ended. */
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
+  /** The end of the latest loss. */
+  readonly endedAt: (node: NodeId, peer?: NodeId) => number | undefined;
   /** Whether the node has seen a loss begin since its start, and so will record its end. */
   readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
   /** Takes a state that a node sees without having seen it change. */
@@ -140,6 +142,7 @@ export function trackLosses(
       const last = historyOf(node, peer).losses.at(-1);
       return last?.endMs === Infinity ? last.startMs : undefined;
     },
+    endedAt: (node, peer) => historyOf(node, peer).losses.at(-1)?.endMs,
     isWatchedBy(node, peer) {
       const last = historyOf(node, peer).losses.at(-1);
       return last?.endMs === Infinity && hasWatched(last, node);

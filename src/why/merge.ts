@@ -36,7 +36,7 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
   });
   const all = journals.flat();
   for (const stretches of journals) guessEarlierClocks(stretches, all);
-  const slips = alignByRings(all, nowMs);
+  const slips = alignByRings(journals, nowMs);
   const entries: Entry[] = [];
   for (const stretch of all) {
     for (const entry of stretch.entries) entries.push(entry);
@@ -70,12 +70,15 @@ function guessEarlierClocks(
 ): void {
   let others: readonly Trouble[] | undefined;
   let carriedMs: number | undefined;
+  let nextMs = Infinity;
   for (const stretch of [...stretches].reverse()) {
     const { first, by, isPlaced } = stretch;
     let guesses: readonly number[] = [];
     if (carriedMs !== undefined && !isPlaced) {
       moveStretch(stretch, stretch.wallEndMs - stretch.endMs);
-      guesses = [carriedMs, 0, first.wallMs - first.atMs];
+      guesses = [carriedMs, 0, first.wallMs - first.atMs].filter(
+        (ms) => stretch.endMs + ms <= nextMs,
+      );
     }
     if (guesses.some((ms) => ms !== 0)) {
       others ??= sortByStart(
@@ -84,6 +87,7 @@ function guessEarlierClocks(
       moveStretch(stretch, bestGuess(guesses, troublesIn(stretch), others));
     }
     carriedMs = first.atMs - first.wallMs;
+    nextMs = first.atMs;
   }
 }
 

@@ -216,7 +216,7 @@ function readEntry(reading: Reading, entry: Entry): void {
       reading.quorum.settle(!change.quorate, by);
       reading.gaps.push(endingAt(entry, sinceMs ?? atMs));
       delete node.waitingSinceMs;
-      for (const peer of reading.nodeIds) {
+      for (const peer of reading.nodeIds.filter((id) => id !== by)) {
         if (!change.members.includes(peer)) reading.contact.find(entry, peer);
         else if (!isStale(reading, by, peer))
           reading.contact.settle(false, by, peer);
@@ -259,7 +259,7 @@ function readEntry(reading: Reading, entry: Entry): void {
   }
 }
 
-/** A node that was frozen or unobserved learns late that others left, or that they dropped it. */
+/** A node that was frozen or unobserved learns late that others left, or that they dropped it. But not after it has rejoined them. */
 function isOldNews(
   reading: Reading,
   { by, atMs, sinceMs }: Entry,
@@ -268,6 +268,9 @@ function isOldNews(
   const { freeze } = reading.node(by);
   if (sinceMs !== undefined) return true;
   if (freeze === undefined) return false;
+  const metMs = reading.contact.endedAt(by, peer) ?? 0;
+  if (metMs > freeze.endMs - JITTER_MS && metMs < atMs - JITTER_MS)
+    return false;
   const { tokenMs, detectionMs } = reading.timersAt(atMs);
   const frozenMs = lengthOf(freeze);
   const lateMs =

@@ -85,25 +85,21 @@ function linkFailed(known: Known): readonly Fault[] {
   const all = known.timeline.linkFailures.all.filter(
     (failure) => !beginsInPause(failure, known.timeline.undatedPauses),
   );
-  return unexplained(all, faultBehindLinkFailure, known).map((failures) => ({
-    ...linkFault(failures),
-    cause: failures.every((each) => mayBeOfPeer(each, known.timeline))
-      ? "interrupted"
-      : "link",
-  }));
+  return unexplained(all, faultBehindLinkFailure, known).map((failures) => {
+    const fault = linkFault(failures);
+    if (!failures.every((each) => mayBeOfPeer(each, known.timeline)))
+      return fault;
+    const doubt = doubtAbout(failures, known.timeline);
+    return { ...fault, cause: "interrupted", doubt };
+  });
 }
 
-/** Whether the one node that saw the last link to another fail went down before it could drop that one. */
-function mayBeOfPeer(
-  { nodes, reports, startMs, endMs }: LinkFailure,
-  { linksOf, outages, timersAt }: Timeline,
-): boolean {
-  const [report, another] = reports;
-  if (report === undefined || another) return false;
-  const untilMs = Math.min(endMs, startMs + timersAt(startMs).detectionMs);
+/** The last link to a node also goes down if that node does, and only its own journal can rule that out. */
+function mayBeOfPeer(failure: LinkFailure, timeline: Timeline): boolean {
+  const { nodes, startMs } = failure;
   return (
-    linksOf(nodes)(startMs).kind !== "up" &&
-    outages.of(report.by, startMs, untilMs).length > 0
+    timeline.linksOf(nodes)(startMs).kind !== "up" &&
+    nodes.some((node) => !timeline.answering.includes(node))
   );
 }
 
@@ -213,12 +209,12 @@ function unexplainedStalls(known: Known): readonly Group<Stall>[] {
 }
 
 function doubtAbout(
-  stalls: Group<Stall>,
+  periods: Group<Period>,
   { separations }: Timeline,
 ): Fault["doubt"] {
-  const [{ startMs }] = stalls;
+  const [{ startMs }] = periods;
   const hasNodeLeft = separations
-    .during(startMs, lastEnd(stalls) + JITTER_MS)
+    .during(startMs, lastEnd(periods) + JITTER_MS)
     .some((each) => each.startMs > startMs);
   return hasNodeLeft ? "overtaken" : undefined;
 }

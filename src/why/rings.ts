@@ -22,6 +22,8 @@ export interface Slip {
 /** A stretch that is corrected from its end towards its beginning. */
 interface Cursor {
   readonly stretch: Stretch;
+  /** The first entry of the node's next stretch. */
+  readonly next: Draft | undefined;
   /** The entries from here on are done. */
   index: number;
   /** What has to be added to the times before. */
@@ -42,15 +44,18 @@ export const AGREEMENT_MS = 2_000;
 
 /** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
 export function alignByRings(
-  stretches: readonly Stretch[],
+  journals: readonly (readonly Stretch[])[],
   nowMs: number,
 ): readonly Slip[] {
-  const cursors = stretches.map((stretch) => ({
-    stretch,
-    index: stretch.entries.length,
-    moveMs: 0,
-    atMs: nowMs,
-  }));
+  const cursors = journals.flatMap((stretches) =>
+    stretches.map((stretch, index) => ({
+      stretch,
+      next: stretches[index + 1]?.first,
+      index: stretch.entries.length,
+      moveMs: 0,
+      atMs: nowMs,
+    })),
+  );
   const slips: Slip[] = [];
   const rings = sharedRings(cursors);
   const onceRight = agreeingStretches(rings);
@@ -80,13 +85,16 @@ export function alignByRings(
 
 function align(member: RingEntry, formedMs: number): Slip | undefined {
   const { cursor, index, entry } = member;
-  const { stretch } = cursor;
+  const { stretch, next } = cursor;
   const wasPlaced = stretch.isPlaced;
   if (!wasPlaced) {
-    // If a clock that was right is set forward later, it may have stood still.
+    // If a clock that was right is set forward later, it may have stood still. But not if it is then ahead by that much.
     const stepMs =
       stretch.wallEndMs - stretch.endMs + entry.atMs - entry.wallMs;
-    const isSetForward = stepMs > AGREEMENT_MS && agree(entry.wallMs, formedMs);
+    const isLeftAhead =
+      next !== undefined && agree(next.wallMs - next.atMs, stepMs);
+    const isSetForward =
+      stepMs > AGREEMENT_MS && agree(entry.wallMs, formedMs) && !isLeftAhead;
     const targetMs = isSetForward ? entry.wallMs + stepMs : formedMs;
     if (!agree(entry.atMs, targetMs))
       moveStretch(stretch, targetMs - entry.atMs);

@@ -150,6 +150,25 @@ test("a boot with the hardware clock behind is put in its place, also in the jou
   assert.deepEqual(told(seen, reset, { wall }), ["reset 100-160"]);
 });
 
+test("the error of a clock is not carried back to a boot that would then outlast the next", () => {
+  const n1 = merged(seen, misses("n2", 163, 200));
+  const n2 = merged(
+    [
+      [5, "observation-started", { quorate: true, members: [1, 2] }],
+      [155, "host-booted", { since: 95, wasStopped: false }],
+      [163, "corosync-lost", ended],
+      [198, "corosync-back"],
+    ],
+    meets(160, "n1"),
+    meets(200, "n1"),
+  );
+  const wall = (at: number) => (at > 150 ? at - 70 : at);
+  assert.deepEqual(told(n1, n2, { wall, monotonic: right }), [
+    "reset 100-160",
+    "crashed 163-200",
+  ]);
+});
+
 /** It stands still from 100 s to 158 s. */
 const stopping = (at: number) => (at < 100 ? at : at - 58);
 const corrected = (at: number) => (at < 200 ? stopping(at) : at);

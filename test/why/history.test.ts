@@ -291,17 +291,34 @@ test("nodes that part for a moment when the fault of a third ends are not blamed
   ]);
 });
 
-test("the last link to a silent node has not failed by itself if its witness went down before the timeouts", () => {
-  const n1 = merged(
-    watching,
-    [[100, "link-down", { nodeName: "n2", link: 0 }]],
-    boot(115, 200),
-    [[210, "link-up", { nodeName: "n2", link: 0 }]],
-  );
-  const toldWith = (links: readonly number[]) =>
-    faultLines(incidentsOf({ n1, n2: null }, totemOf(30, "knet", links)));
-  assert.deepEqual(toldWith([0]), ["interrupted: n1 n2", "reset: n1"]);
-  assert.deepEqual(toldWith([0, 1]), ["link: n1 n2", "reset: n1"]);
+test("the last link to a silent node may have gone down with that node", () => {
+  const n1 = merged(watching, briefLinkLoss("n2"));
+  const toldWith = (links: readonly number[], n2: Lines | null) =>
+    faultLines(incidentsOf({ n1, n2 }, totemOf(30, "knet", links)));
+  assert.deepEqual(toldWith([0], null), ["interrupted: n1 n2"]);
+  assert.deepEqual(toldWith([0], watching), ["link: n1 n2"]);
+  assert.deepEqual(toldWith([0, 1], null), ["link: n1 n2"]);
+});
+
+test("a clean stop is seen as one by a node that has rejoined after a pause", () => {
+  const n1 = merged(watching, [
+    [80, "corosync-paused", { seconds: 20 }],
+    [80.1, "node-left", { nodeName: "n2", isTokenLost: true }],
+    [81, "node-joined", { nodeName: "n2" }],
+    [90, "node-left", { nodeName: "n2", isTokenLost: false }],
+    [120, "node-joined", { nodeName: "n2" }],
+  ]);
+  const n2 = merged(watching, stall(60, 67), [
+    [67, "node-left", { nodeName: "n1", isTokenLost: true }],
+    [81, "node-joined", { nodeName: "n1" }],
+    [90, "corosync-lost", ended],
+    [118, "corosync-back"],
+    [120, "node-joined", { nodeName: "n1" }],
+  ]);
+  assert.deepEqual(faultLines(incidentsOf({ n1, n2 })), [
+    "paused: n1",
+    "stopped: n2",
+  ]);
 });
 
 /** The journals of five nodes that each run all the time, and record these times apart. */
