@@ -46,6 +46,9 @@ type Finding = Omit<Standstill, "lostMs" | "assumedAtMs">;
 /** A clock that nobody disciplines is off by less than this share of the time. */
 const MAX_DRIFT = 0.0005;
 
+/** What a node records this shortly before the ring that shows its pause, it has recorded after the pause. */
+const RESUME_MS = 500;
+
 /** A node that records one of these while it is missed has not stood still. */
 const signsOfLife: readonly ChangeKind[] = [
   "token-lost",
@@ -131,7 +134,8 @@ function findStandstill(
       ? fitting.filter((time) => hidesOwnOutages(time, slip, unseen))
       : fitting;
   if (only && !another) {
-    const { startMs } = only;
+    const latestMs = Math.max(fromMs + 1, untilMs - lostMs - RESUME_MS);
+    const startMs = Math.min(only.startMs, latestMs);
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
   }
   // A clock that was right is not set forward for nothing.
