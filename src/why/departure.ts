@@ -2,7 +2,13 @@
 import { type Doubt, lastTokenBefore } from "./fault.ts";
 import { isReportedBy } from "./losses.ts";
 import type { Outage } from "./observations.ts";
-import { concerns, firstStart, lengthOf, nodesOf } from "./periods.ts";
+import {
+  concerns,
+  concernsAll,
+  firstStart,
+  lengthOf,
+  nodesOf,
+} from "./periods.ts";
 import type { NodeId } from "./records.ts";
 import {
   isDated,
@@ -166,11 +172,8 @@ function hasRejoined(
   if (lastTokenMs === undefined) return false;
   return contactLosses
     .of(node, endMs, lastTokenMs)
-    .some(
-      (loss) =>
-        loss.endMs < lastTokenMs &&
-        drop.nodes.every((each) => loss.nodes.includes(each)),
-    );
+    .filter(concernsAll(drop.nodes))
+    .some((loss) => loss.endMs < lastTokenMs);
 }
 
 /** If the exporter had ended before, a boot does not show what happened to the node first. */

@@ -141,6 +141,12 @@ export function concerns(node: NodeId): (period: Period) => boolean {
   return ({ nodes }) => nodes.includes(node);
 }
 
+export function concernsAll(
+  all: readonly NodeId[],
+): (period: Period) => boolean {
+  return ({ nodes }) => all.every((node) => nodes.includes(node));
+}
+
 export function nodesOf(periods: readonly Period[]): readonly NodeId[] {
   const all = new Set<NodeId>();
   for (const { nodes } of periods) nodes.forEach((node) => all.add(node));

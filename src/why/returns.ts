@@ -5,6 +5,7 @@ import { isReportedBy, type Loss } from "./losses.ts";
 import { blameSides, sidesByMembers } from "./network-rules.ts";
 import {
   concerns,
+  concernsAll,
   groupByTime,
   lastEnd,
   maxOf,
@@ -78,11 +79,8 @@ function quorateTogetherFrom(
       .some((outage) => outage.endMs > quorateMs) ||
       timeline.contactLosses
         .of(node, quorateMs, quorateMs)
-        .some(
-          (loss) =>
-            loss.endMs > quorateMs &&
-            nodes.every((each) => loss.nodes.includes(each)),
-        ));
+        .filter(concernsAll(nodes))
+        .some((loss) => loss.endMs > quorateMs));
   return haveParted ? Infinity : quorateMs;
 }
 
@@ -107,7 +105,7 @@ export function stayedApart(known: Known): readonly Fault[] {
   const told = new Set(
     known.faults.all
       .filter(({ cause }) => canBeNetwork[cause] || cause === "removed")
-      .filter((fault) => !outlastsPause(fault))
+      .filter((fault) => !isStillOutAfterPause(fault))
       .flatMap(({ separations }) => separations.map(({ reports }) => reports)),
   );
   const running = timeline.contactLosses.all
@@ -153,7 +151,7 @@ function whileBothRan(
       .of(node, startMs, endMs)
       .filter((fault) => keepsApart(fault, loss, timeline))
       .map((fault) =>
-        outlastsPause(fault) ? untilRunning(fault, timeline) : fault,
+        isStillOutAfterPause(fault) ? untilRunning(fault, timeline) : fault,
       ),
   ]);
   const haveLinksFailed = (part: Period) =>
@@ -169,7 +167,7 @@ function whileBothRan(
 }
 
 /** A node that answers is not paused any more, so something else keeps it out now. */
-function outlastsPause({ doubt, endMs }: Fault): boolean {
+function isStillOutAfterPause({ doubt, endMs }: Fault): boolean {
   return doubt === "stood-still" && endMs === Infinity;
 }
 

@@ -13,6 +13,7 @@ import {
   type VotesChange,
 } from "./observations.ts";
 import {
+  concernsAll,
   countStarted,
   getOrAdd,
   indexPeriods,
@@ -239,7 +240,7 @@ function findLinkFailures(
     const untilMs = Math.min(endMs, startMs + timersAt(startMs).detectionMs);
     return contactLosses
       .of(nodes[0] ?? 0, startMs, untilMs)
-      .some((loss) => nodes.every((node) => loss.nodes.includes(node)));
+      .some(concernsAll(nodes));
   };
   return [...linkLosses].flatMap(([link, histories]) =>
     histories.flatMap(({ losses }) =>

@@ -107,6 +107,13 @@ const misses = (peer: string, from: number, until: number) =>
     [[from + 7, "node-left", { nodeName: peer, isTokenLost: true }]],
     meets(until, peer),
   );
+/** n2 leaves cleanly at 90 s. */
+const seesStopUntil = (until: number) =>
+  merged(
+    begins("n2"),
+    [[90, "node-left", { nodeName: "n2", isTokenLost: false }]],
+    meets(until, "n2"),
+  );
 
 const seen = merged(begins("n2"), misses("n2", 100, 160));
 const reset = merged(
@@ -304,11 +311,7 @@ test("an exit of unknown time does not show that all nodes were down at once", (
 });
 
 test("a pause while corosync was stopped is told without a time", () => {
-  const n1 = merged(
-    begins("n2"),
-    [[90, "node-left", { nodeName: "n2", isTokenLost: false }]],
-    meets(400, "n2"),
-  );
+  const n1 = seesStopUntil(400);
   const n2 = merged(
     begins("n1"),
     [
@@ -424,11 +427,7 @@ test("the network is not blamed for a time that a pause can have filled", () => 
 });
 
 test("a clock that is set forward while corosync is stopped is not told as a pause", () => {
-  const n1 = merged(
-    begins("n2"),
-    [[90, "node-left", { nodeName: "n2", isTokenLost: false }]],
-    meets(300, "n2"),
-  );
+  const n1 = seesStopUntil(300);
   const n2 = merged(
     begins("n1"),
     [
