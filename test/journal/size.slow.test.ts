@@ -37,6 +37,11 @@ before(async () => {
   cluster = await startCluster({ nodes: 1, timers: "default" });
   exporter = await startExporter(cluster.node(1));
   await untilRestored();
+  // It is read after quorum is shown, and some of the journals grow in it.
+  await exporter.shows(
+    "the configuration",
+    (scrape) => scrape.value("corosync_config_hash") !== undefined,
+  );
   await exporter.service.stop();
   intactBody = readFileSync(cluster.node(1).path(JOURNAL), "utf8").slice(
     HEADER.length,
