@@ -5,15 +5,20 @@ cd "$(dirname "$0")/.."
 sh scripts/bootstrap.sh test-all
 
 status=0
+failures=build/failures.txt
+: >$failures
 run() {
   concurrency=$1
   shift
-  node --import tsx test/runner/main.ts "$concurrency" 1200 "$@" || status=1
+  TEST_FAILURES=$failures node --import tsx test/runner/main.ts "$concurrency" 1200 "$@" || status=1
 }
 sh scripts/test-sanitizers.sh >build/sanitizers.log 2>&1 &
 sanitizers=$!
 run 2 test/*/*.slow.test.ts test/*/*.browser.test.ts
-wait $sanitizers || status=1
+wait $sanitizers || {
+  echo '✖ the sanitizers: see build/sanitizers.log' >>$failures
+  status=1
+}
 cat build/sanitizers.log
 # After the tests that keep the processors busy, because a late token changes what a cluster reports.
 incidents=test/e2e/all/incidents.test.ts
@@ -25,4 +30,6 @@ run 3 $others
 run 1 $incidents
 # One after the other, because they build the same packages.
 run 1 test/packaging/*.test.ts
+# Otherwise the output would end with the success of the last run, also after an earlier one has failed.
+cat $failures
 exit $status

@@ -1,6 +1,7 @@
 // main.ts CONCURRENCY TIMEOUT_SECONDS FILE...: runs the test files that this machine can run, in that order, and ends with
-// a line on what was skipped. With TEST_STRICT=1, a skip is a failure.
-import { writeFileSync } from "node:fs";
+// a line on what was skipped. With TEST_STRICT=1, a skip is a failure. Failures are also appended to the file that
+// TEST_FAILURES names.
+import { appendFileSync, writeFileSync } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { run } from "node:test";
 import { spec } from "node:test/reporters";
@@ -27,7 +28,12 @@ const tests = run({
   concurrency: Number(concurrency),
   timeout: Number(timeoutSeconds) * 1_000,
 });
-tests.on("test:fail", () => (counts.failed += 1));
+tests.on("test:fail", ({ name, details }) => {
+  counts.failed += 1;
+  const failuresFile = process.env["TEST_FAILURES"];
+  if (failuresFile !== undefined)
+    appendFileSync(failuresFile, `✖ ${name}\n  ${details.error.message}\n`);
+});
 tests.on("test:pass", ({ skip, details }) => {
   if (skip) {
     counts.skippedTests += 1;

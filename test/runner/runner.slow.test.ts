@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test, type TestContext } from "node:test";
 import { folderOf } from "../http/serve.ts";
@@ -47,4 +48,18 @@ test("a test that fails, and a file that does not load, fail the run", (t) => {
     assert.match(stdout, /0 passed, 1 failed/);
     assert.equal(status, 1);
   }
+});
+
+test("failures and their reasons are kept for the end of a run with several stages", (t) => {
+  const path = join(folderOf(t, {}), "failures.txt");
+  const stages = [
+    'test("a", () => { throw new Error("no quorum"); });',
+    'test("b", () => {});',
+    'test("c", () => { throw new Error("no page"); });',
+  ];
+  for (const source of stages) runTests(t, source, { TEST_FAILURES: path });
+  assert.equal(
+    readFileSync(path, "utf8"),
+    "✖ a\n  no quorum\n✖ c\n  no page\n",
+  );
 });
