@@ -18,6 +18,7 @@ import {
   getOrAdd,
   indexPeriods,
   lastEnd,
+  maxOf,
   type Period,
   type PeriodIndex,
   sortByStart,
@@ -90,7 +91,7 @@ export type LinkState =
       readonly kind: "down" | "down-later";
       /** When the last one was first read as down. */
       readonly downMs: number;
-      /** When it was last read as up. -Infinity if that is not recorded. */
+      /** When either end last read it as up. -Infinity if that is not recorded. */
       readonly lastUpMs: number;
       readonly lastFailure: Loss;
     };
@@ -319,10 +320,14 @@ function linkState(
   const upMs = report
     ? (report.sinceMs ?? report.atMs - LINK_READ_MS)
     : last.startMs;
+  // An end that noticed only later may have been paused, and then read the state from before its pause.
+  const timely = last.reports.filter(
+    (each) => each.atMs <= atMs + LINK_READ_MS,
+  );
   return {
     kind: upMs > atMs ? "down-later" : "down",
     downMs: report ? last.startMs : Math.max(last.startMs, atMs),
-    lastUpMs: report?.sinceMs ?? -Infinity,
+    lastUpMs: maxOf(timely, ({ sinceMs }) => sinceMs ?? -Infinity),
     lastFailure: last,
   };
 }

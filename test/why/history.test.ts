@@ -408,12 +408,12 @@ test("a node that is cut off, and then loses one that rejoins the others, is cut
   ]);
 });
 
-test("a cut is dated by its links if the token had stopped for an earlier fault", () => {
-  const linksDown = (...peers: readonly string[]): Lines =>
+test("a cut is dated by the last sign of its links at either end, if the token had stopped for an earlier fault", () => {
+  const linksDown = (since: number, ...peers: readonly string[]): Lines =>
     peers.map((nodeName) => [
-      143,
+      since + 5,
       "link-down",
-      { nodeName, link: 0, since: 138 },
+      { nodeName, link: 0, since },
     ]);
   const drops = (...peers: readonly string[]): Lines =>
     peers.map((nodeName) => [
@@ -421,18 +421,34 @@ test("a cut is dated by its links if the token had stopped for an earlier fault"
       "node-left",
       { nodeName, isTokenLost: true },
     ]);
-  const seen = merged(stall(100, 166), linksDown("n3"), drops("n3", "n4"));
+  const seen = merged(stall(100, 166), linksDown(138, "n3"), drops("n3", "n4"));
   const n3 = merged(
     stall(100, 166),
-    linksDown("n1", "n2"),
+    linksDown(128, "n1", "n2"),
     drops("n1", "n2", "n4"),
   );
   const n4: Lines = [[100, "corosync-lost", ended]];
   const cut = incidentsOf({ n1: seen, n2: seen, n3, n4 }, totemOf(30))
     .flatMap(({ faults }) => faults)
     .find(({ cause }) => cause === "isolated");
-  // Its links were up at 138 s, and knet notices a failure within 15 s.
+  // The others read its links as up at 138 s, and knet notices a failure within 15 s.
   assert.equal(cut?.startMs, START_MS + 123_000);
+});
+
+test("a fault is not dated by a link that its node still read as up after it had been dropped", () => {
+  const seen = merged(stall(100, 166), [
+    [115, "link-down", { nodeName: "n3", link: 0, since: 110 }],
+    [166, "node-left", { nodeName: "n3", isTokenLost: true }],
+  ]);
+  const n3 = ["n1", "n2"].map<Lines[number]>((nodeName) => [
+    205,
+    "link-down",
+    { nodeName, link: 0, since: 200 },
+  ]);
+  const faults = incidentsOf({ n1: seen, n2: seen, n3 }, totemOf(30))
+    .flatMap(({ faults }) => faults)
+    .map(({ cause, startMs }) => [cause, startMs]);
+  assert.deepEqual(faults, [["vanished", START_MS + 100_000]]);
 });
 
 test("a clean shutdown that the others noticed only by their timeouts is no crash", () => {
