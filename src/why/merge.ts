@@ -6,6 +6,7 @@ import type { ClusterRecords } from "./records.ts";
 import { alignByRings } from "./rings.ts";
 import { resolveSlips, type Standstill } from "./standstills.ts";
 import {
+  type Draft,
   type Entry,
   findStretches,
   isBootEntry,
@@ -51,6 +52,7 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
       keepBeforeLaterBoots(stretches, nowMs),
       all,
     );
+    undateGuesses(stretches);
   }
   undateOutlivedShutdowns(journals);
   return {
@@ -164,9 +166,7 @@ function keepAfterEarlierBoots(
       const roomMs = (next?.atMs ?? Infinity) - stretch.endMs;
       const waitMs = untilWelcomed(stretch, all);
       moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
-      if (next && waitMs >= roomMs) {
-        for (const entry of [...entries.slice(1), next]) entry.isUndated = true;
-      }
+      if (next && waitMs >= roomMs) undate([...entries.slice(1), next]);
     }
     // These were read from the clock of the previous boot.
     for (const entry of entries) {
@@ -175,6 +175,30 @@ function keepAfterEarlierBoots(
         entry.sinceMs = Math.min(lastSignMs, atMs);
     }
   });
+}
+
+/** A boot that shares no ring has no time if it fits both with a right clock and with one as wrong as in the next boot. */
+function undateGuesses(stretches: readonly Stretch[]): void {
+  stretches.forEach((stretch, index) => {
+    const { first, entries, endMs, wallEndMs, isPlaced } = stretch;
+    const lastSignMs = stretches[index - 1]?.endMs;
+    const next = stretches[index + 1]?.first;
+    if (isPlaced || !isMonotonic(first) || lastSignMs === undefined || !next)
+      return;
+    const hasOtherPlace = [0, next.atMs - next.wallMs]
+      .map((errorMs) => wallEndMs + errorMs - endMs)
+      .some(
+        (moveMs) =>
+          Math.abs(moveMs) > TOLERANCE_MS &&
+          first.atMs + moveMs > lastSignMs &&
+          endMs + moveMs < next.atMs,
+      );
+    if (hasOtherPlace) undate([...entries.slice(1), next]);
+  });
+}
+
+function undate(entries: readonly Draft[]): void {
+  for (const entry of entries) entry.isUndated = true;
 }
 
 /** From the first time that a node saw others join until they saw it join. Infinity if either is not recorded. */

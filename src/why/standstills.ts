@@ -15,6 +15,7 @@ import { AGREEMENT_MS, type Slip } from "./rings.ts";
 import { timesUnseen } from "./sightings.ts";
 import {
   type Draft,
+  isBootEntry,
   isWithOthers,
   moveEntry,
   type Stretch,
@@ -115,6 +116,7 @@ function findStandstill(
   const { lostMs, assumes, stretch } = slip;
   const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
   const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
+  if (!isProven && needsUnseenBoot(slip, unseen)) return undefined;
   // A host that went down was missed from about its last sign of life on.
   const shortestMs =
     assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - JITTER_MS;
@@ -169,6 +171,17 @@ function contradictsOthers(
     wasUnseen(together.atMs) &&
     !wasUnseen(together.atMs - lostMs)
   );
+}
+
+/** The opposite: they rule out that it was right, because they saw the node all the time in which it would have booted. */
+function needsUnseenBoot(
+  { assumes, stretch: { first }, lostMs }: Slip,
+  unseen: PeriodIndex<Period>,
+): boolean {
+  if (assumes !== "beginning" || !isBootEntry(first)) return false;
+  const { atMs, sinceMs = atMs } = first;
+  const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
+  return unseen.during(lastSignMs, atMs - lostMs).length === 0;
 }
 
 /** What it takes to believe in a standstill if the clock may also have drifted, or been wrong. */
