@@ -48,7 +48,7 @@ export const remainingRules: readonly Rule[] = [
 
 function ringInterrupted(known: Known): readonly Fault[] {
   return unexplainedStalls(known).flatMap<Fault>((stalls) => {
-    const failures = linkFailuresDuring(stalls, known.timeline);
+    const failures = linkFailuresDuring(stalls, known);
     if (failures.length === 0) return [];
     // With another link left, the token only waited for the failover.
     const isCutOff = failures.some(({ nodes, startMs }) => {
@@ -226,15 +226,16 @@ function countStalls(stalls: Group<Stall>): number {
   );
 }
 
-/** Those that began while the token was away, or were read just afterwards. */
+/** Those that no fault explains, and that began while the token was away or were read just afterwards. */
 function linkFailuresDuring(
   stalls: Group<Stall>,
-  { linkFailures }: Timeline,
+  known: Known,
 ): readonly LinkFailure[] {
   const fromMs = stalls[0].startMs - TOLERANCE_MS;
-  return linkFailures
+  return known.timeline.linkFailures
     .during(fromMs, lastEnd(stalls) + TOLERANCE_MS)
-    .filter(({ startMs }) => startMs >= fromMs);
+    .filter(({ startMs }) => startMs >= fromMs)
+    .filter((failure) => !faultBehindLinkFailure(failure, known));
 }
 
 function linkFault(failures: readonly LinkFailure[]): Fault {
