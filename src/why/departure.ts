@@ -10,6 +10,7 @@ import {
   nodesOf,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
+import type { Entry } from "./stretches.ts";
 import {
   isDated,
   isFreeze,
@@ -285,14 +286,21 @@ function sawFailure(
 
 /** Whether a running node that dropped others did not drop this one. */
 function wasStillSeen(
-  { drops, droppedMs }: Departure,
+  { node, drops, droppedMs }: Departure,
   separations: readonly Separation[],
   timeline: Timeline,
 ): boolean {
+  // The sides of a split can form their memberships at different times.
+  const hasKept = ({ by, atMs }: Entry) =>
+    !timeline.contactLosses
+      .of(by, atMs, atMs + JITTER_MS)
+      .some(concernsAll([by, node]));
   return timeline.answering.some(
     (witness) =>
       !drops.some(concerns(witness)) &&
-      separations.some((each) => isReportedBy(each, witness)) &&
+      separations.some(({ reports }) =>
+        reports.some((each) => each.by === witness && hasKept(each)),
+      ) &&
       outagesAround(witness, droppedMs, timeline).length === 0,
   );
 }

@@ -150,9 +150,14 @@ export function timeoutFault(
       ? links.lastUpMs - pingTimeoutMs(timers)
       : -Infinity,
   );
+  // Then they failed at some time in the ping timeout that followed.
+  const failedMs =
+    linksWorkedMs > lastTokenMs
+      ? Math.round(linksWorkedMs + pingTimeoutMs(timers) / 2)
+      : lastTokenMs;
   return {
     ...fault,
-    startMs: Math.min(Math.max(lastTokenMs, linksWorkedMs), linksDownMs),
+    startMs: Math.min(failedMs, linksDownMs),
     blockedMs: noticedMs - lastTokenMs,
   };
 }

@@ -1,7 +1,7 @@
 // What the circumstances add to a fault.
 import type { Cause } from "../api/incidents.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
-import { minOf, nodesOf } from "./periods.ts";
+import { minOf, nodesOf, type Period } from "./periods.ts";
 import type { Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
@@ -28,13 +28,19 @@ const looksOfRemoval: readonly Cause[] = [
 
 export function removedFromConfig(
   fault: Fault,
-  { expectedVotes }: Timeline,
+  { expectedVotes, quorumLosses }: Timeline,
 ): Fault {
+  // Without quorum, people lower them by hand to get it back.
+  const hadQuorum = ({ nodes, startMs }: Period) =>
+    nodes.every(
+      (node) =>
+        quorumLosses.of(node, startMs - JITTER_MS, startMs).length === 0,
+    );
   const isRemoved =
     looksOfRemoval.includes(fault.cause) &&
     expectedVotes
       .during(fault.startMs - JITTER_MS, fault.noticedMs + JITTER_MS)
-      .some(({ isDecrease }) => isDecrease);
+      .some((change) => change.isDecrease && hadQuorum(change));
   return isRemoved ? { ...fault, cause: "removed" } : fault;
 }
 

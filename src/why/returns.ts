@@ -154,16 +154,33 @@ function whileBothRan(
         isStillOutAfterPause(fault) ? untilRunning(fault, timeline) : fault,
       ),
   ]);
+  const areDown = (atMs: number) => {
+    const links = linksOf(nodes)(atMs);
+    return links.kind === "down" && links.lastFailure.endMs >= atMs;
+  };
   const haveLinksFailed = (part: Period) =>
-    lasts(part, linkUpMs(timers)) &&
-    linksOf(nodes)(part.startMs + linkUpMs(timers)).kind === "down";
+    lasts(part, linkUpMs(timers)) && areDown(part.startMs + linkUpMs(timers));
   // While totem is busy with a membership change, it lets nobody in. That can take a token timeout without a stall.
   const stalls = timeline.stalls.during(startMs, endMs);
   const hasWaitedInVain = (part: Period) =>
     without(part, stalls).some((idle) => lasts(idle, linkUpMs(timers)));
   return without(loss, explained)
+    .flatMap((part) => [part, ...fromEachLinkFailure(part, timeline)])
     .filter(timers.links.length > 0 ? haveLinksFailed : hasWaitedInVain)
     .slice(0, 1);
+}
+
+/** Links can come up and fail again before the nodes have joined. */
+function fromEachLinkFailure(
+  { nodes, startMs, endMs }: Period,
+  { linkFailures }: Timeline,
+): readonly Period[] {
+  return linkFailures
+    .of(nodes[0] ?? 0, startMs, endMs)
+    .filter(concernsAll(nodes))
+    .flatMap(({ episodes }) => episodes)
+    .filter((episode) => episode.startMs > startMs)
+    .map((episode) => ({ nodes, startMs: episode.startMs, endMs }));
 }
 
 /** A node that answers is not paused any more, so something else keeps it out now. */

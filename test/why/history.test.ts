@@ -431,8 +431,8 @@ test("a cut is dated by the last sign of its links at either end, if the token h
   const cut = incidentsOf({ n1: seen, n2: seen, n3, n4 }, totemOf(30))
     .flatMap(({ faults }) => faults)
     .find(({ cause }) => cause === "isolated");
-  // The others read its links as up at 138 s, and knet notices a failure within 15 s.
-  assert.equal(cut?.startMs, START_MS + 123_000);
+  // The others read its links as up at 138 s, and knet notices a failure within 15 s: this is the middle of that time.
+  assert.equal(cut?.startMs, START_MS + 130_500);
 });
 
 test("a fault is not dated by a link that its node still read as up after it had been dropped", () => {
@@ -553,4 +553,66 @@ test("a node that joined before its host booted was not reset before that", () =
     outages.some(({ kind }) => kind === "reset"),
   );
   assert.equal(reset?.startMs, START_MS + 160_000);
+});
+
+test("expected votes that are lowered to get quorum back do not mean that a node was removed", () => {
+  const byHand = merged(out, [
+    [101, "quorum-gained"],
+    [101, "expected-votes-changed", { from: 3, to: 1 }],
+  ]);
+  assert.deepEqual(told(byHand, gone), ["isolated: n3"]);
+});
+
+test("a node that is cut off has not stayed with one that it drops later than the others do", () => {
+  const lose = (seconds: number, ...peers: readonly string[]): Lines =>
+    merged(
+      ...peers.map((nodeName): Lines => [
+        [115, "link-down", { nodeName, link: 0 }],
+        [seconds, "node-left", { nodeName, isTokenLost: true }],
+      ]),
+    );
+  const n1 = lose(150, "n4", "n5");
+  const n5 = lose(166, "n1", "n2", "n3", "n4");
+  const nodes = { n1, n2: n1, n3: n1, n4: null, n5 };
+  assert.deepEqual(faultLines(incidentsOf(nodes, totemOf(30))).toSorted(), [
+    "isolated: n5",
+    "vanished: n4",
+  ]);
+});
+
+/** n2 is reset, and is not a member yet 100 s after its boot. Both read their link at these times. */
+function toldWhileJoining(
+  links: readonly (readonly [number, "link-up" | "link-down"])[],
+) {
+  const linkTo = (nodeName: string): Lines =>
+    links.map(([seconds, kind]) => [seconds, kind, { nodeName, link: 0 }]);
+  const n1 = merged(
+    watching,
+    [
+      [115, "link-down", { nodeName: "n2", link: 0 }],
+      [166, "node-left", { nodeName: "n2", isTokenLost: true }],
+    ],
+    linkTo("n2"),
+  );
+  const n2 = merged(
+    watching,
+    boot(100, 170),
+    [[171, "observation-started", { quorate: false, members: [2] }]],
+    linkTo("n1"),
+  );
+  const cluster = clusterOf({ n1, n2 }, totemOf(30));
+  return findIncidents({ ...cluster, nowMs: START_MS + 270_000 })
+    .flatMap(({ faults }) => faults)
+    .map(({ cause, startMs }) => `${cause} at ${(startMs - START_MS) / 1000}`);
+}
+
+test("the network is blamed for a slow join only from when the link is down again", () => {
+  assert.deepEqual(toldWhileJoining([[190, "link-up"]]), ["reset at 100"]);
+  assert.deepEqual(
+    toldWhileJoining([
+      [190, "link-up"],
+      [225, "link-down"],
+    ]),
+    ["reset at 100", "apart at 225"],
+  );
 });
