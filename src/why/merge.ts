@@ -177,24 +177,36 @@ function keepAfterEarlierBoots(
   });
 }
 
-/** A boot that shares no ring has no time if it fits both with a right clock and with one as wrong as in the next boot. */
+/** A boot that shares no ring has no time if it fits in two places, or was put before one that does. */
 function undateGuesses(stretches: readonly Stretch[]): void {
-  stretches.forEach((stretch, index) => {
-    const { first, entries, endMs, wallEndMs, isPlaced } = stretch;
-    const lastSignMs = stretches[index - 1]?.endMs;
+  let isGuess = false;
+  for (const [index, stretch] of [...stretches.entries()].reverse()) {
+    const { first, entries, isPlaced } = stretch;
+    const previous = stretches[index - 1];
     const next = stretches[index + 1]?.first;
-    if (isPlaced || !isMonotonic(first) || lastSignMs === undefined || !next)
-      return;
-    const hasOtherPlace = [0, next.atMs - next.wallMs]
-      .map((errorMs) => wallEndMs + errorMs - endMs)
-      .some(
-        (moveMs) =>
-          Math.abs(moveMs) > TOLERANCE_MS &&
-          first.atMs + moveMs > lastSignMs &&
-          endMs + moveMs < next.atMs,
-      );
-    if (hasOtherPlace) undate([...entries.slice(1), next]);
-  });
+    if (isPlaced || !isMonotonic(first) || !previous || !next) {
+      isGuess = false;
+      continue;
+    }
+    isGuess ||= fitsElsewhere(stretch, previous, next);
+    if (isGuess) undate([...entries.slice(1), next]);
+  }
+}
+
+/** With a right clock, or with one that was as wrong as in the next boot. */
+function fitsElsewhere(
+  { first, endMs, wallEndMs }: Stretch,
+  previous: Stretch,
+  next: Draft,
+): boolean {
+  return [0, next.atMs - next.wallMs]
+    .map((errorMs) => wallEndMs + errorMs - endMs)
+    .some(
+      (moveMs) =>
+        Math.abs(moveMs) > TOLERANCE_MS &&
+        first.atMs + moveMs > previous.endMs &&
+        endMs + moveMs < next.atMs,
+    );
 }
 
 function undate(entries: readonly Draft[]): void {
