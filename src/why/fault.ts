@@ -16,6 +16,7 @@ import type { NodeId } from "./records.ts";
 import type { Separation, Timeline } from "./timeline.ts";
 import {
   JITTER_MS,
+  linkFailedAt,
   pauseExcessMs,
   pingTimeoutMs,
   type Timers,
@@ -144,16 +145,13 @@ export function timeoutFault(
   const linksDownMs = minOf(separations, ({ links }) =>
     links.kind === "down" ? links.downMs : Infinity,
   );
-  // The token may have stopped for an earlier fault, while these links still worked.
-  const linksWorkedMs = minOf(separations, ({ links }) =>
-    links.kind === "down" && areKnown
-      ? links.lastUpMs - pingTimeoutMs(timers)
-      : -Infinity,
+  const linksUpMs = minOf(separations, ({ links }) =>
+    links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
   );
-  // Then they failed at some time in the ping timeout that followed.
+  // The token may have stopped for an earlier fault, while these links still worked.
   const failedMs =
-    linksWorkedMs > lastTokenMs
-      ? Math.round(linksWorkedMs + pingTimeoutMs(timers) / 2)
+    linksUpMs - pingTimeoutMs(timers) > lastTokenMs
+      ? linkFailedAt(linksUpMs, timers)
       : lastTokenMs;
   return {
     ...fault,

@@ -22,7 +22,13 @@ import {
   undatedPausesIn,
   unwatched,
 } from "./timeline.ts";
-import { JITTER_MS, linkUpMs, rejoinMs, TOLERANCE_MS } from "./timers.ts";
+import {
+  JITTER_MS,
+  linkFailedAt,
+  linkUpMs,
+  rejoinMs,
+  TOLERANCE_MS,
+} from "./timers.ts";
 
 /** A node is back when it is a member with quorum. */
 export function untilBack(fault: Fault, timeline: Timeline): Fault {
@@ -129,11 +135,8 @@ function whileBothRan(
   { faults, timeline }: Known,
 ): readonly Period[] {
   const { nodes, startMs, endMs } = loss;
-  const { nowMs, timersAt, linksOf } = timeline;
-  const timers = timersAt(startMs);
-  const lasts = (period: Period, ms: number) =>
-    Math.min(period.endMs, nowMs) - period.startMs > ms;
-  if (!lasts(loss, linkUpMs(timers)) || !timers.areKnown) return [];
+  const timers = timeline.timersAt(startMs);
+  if (!outlastsLinkUp(loss, timeline) || !timers.areKnown) return [];
   const fromMs = startMs - rejoinMs(timers);
   // That an exporter has started does not show that corosync has.
   const isRecorded = (node: NodeId) =>
@@ -154,33 +157,43 @@ function whileBothRan(
         isStillOutAfterPause(fault) ? untilRunning(fault, timeline) : fault,
       ),
   ]);
-  const areDown = (atMs: number) => {
-    const links = linksOf(nodes)(atMs);
-    return links.kind === "down" && links.lastFailure.endMs >= atMs;
-  };
-  const haveLinksFailed = (part: Period) =>
-    lasts(part, linkUpMs(timers)) && areDown(part.startMs + linkUpMs(timers));
+  const parts = without(loss, explained);
+  if (timers.links.length > 0)
+    return parts.flatMap((part) => withoutLinks(part, timeline)).slice(0, 1);
   // While totem is busy with a membership change, it lets nobody in. That can take a token timeout without a stall.
   const stalls = timeline.stalls.during(startMs, endMs);
   const hasWaitedInVain = (part: Period) =>
-    without(part, stalls).some((idle) => lasts(idle, linkUpMs(timers)));
-  return without(loss, explained)
-    .flatMap((part) => [part, ...fromEachLinkFailure(part, timeline)])
-    .filter(timers.links.length > 0 ? haveLinksFailed : hasWaitedInVain)
-    .slice(0, 1);
+    without(part, stalls).some((idle) => outlastsLinkUp(idle, timeline));
+  return parts.filter(hasWaitedInVain).slice(0, 1);
 }
 
-/** Links can come up and fail again before the nodes have joined. */
-function fromEachLinkFailure(
-  { nodes, startMs, endMs }: Period,
-  { linkFailures }: Timeline,
-): readonly Period[] {
-  return linkFailures
+/** From each time on at which the links were down for too long. They can come up and fail again before the nodes have joined. */
+function withoutLinks(part: Period, timeline: Timeline): readonly Period[] {
+  const { nodes, startMs, endMs } = part;
+  const failures = timeline.linkFailures
     .of(nodes[0] ?? 0, startMs, endMs)
     .filter(concernsAll(nodes))
     .flatMap(({ episodes }) => episodes)
-    .filter((episode) => episode.startMs > startMs)
-    .map((episode) => ({ nodes, startMs: episode.startMs, endMs }));
+    .filter((episode) => episode.startMs > startMs);
+  return [part, ...failures].flatMap(({ startMs: fromMs }) => {
+    if (!outlastsLinkUp({ ...part, startMs: fromMs }, timeline)) return [];
+    const timers = timeline.timersAt(fromMs);
+    const atMs = fromMs + linkUpMs(timers);
+    const links = timeline.linksOf(nodes)(atMs);
+    if (links.kind !== "down" || links.lastFailure.endMs < atMs) return [];
+    const failedMs =
+      links.lastUpMs === -Infinity
+        ? fromMs
+        : linkFailedAt(links.lastUpMs, timers);
+    return { ...part, startMs: Math.max(startMs, failedMs) };
+  });
+}
+
+function outlastsLinkUp(
+  { startMs, endMs }: Period,
+  { nowMs, timersAt }: Timeline,
+): boolean {
+  return Math.min(endMs, nowMs) - startMs > linkUpMs(timersAt(startMs));
 }
 
 /** A node that answers is not paused any more, so something else keeps it out now. */

@@ -63,6 +63,11 @@ export function pingTimeoutMs({ tokenMs }: Timers): number {
   return tokenMs / 2;
 }
 
+/** When a link has probably failed: in the middle of the ping timeout before it was last read as up. */
+export function linkFailedAt(lastUpMs: number, timers: Timers): number {
+  return Math.round(lastUpMs - pingTimeoutMs(timers) / 2);
+}
+
 /** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
 export function rejoinMs({ detectionMs }: Timers): number {
   return detectionMs + TOLERANCE_MS;

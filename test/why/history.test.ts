@@ -585,7 +585,11 @@ function toldWhileJoining(
   links: readonly (readonly [number, "link-up" | "link-down"])[],
 ) {
   const linkTo = (nodeName: string): Lines =>
-    links.map(([seconds, kind]) => [seconds, kind, { nodeName, link: 0 }]);
+    links.map(([seconds, kind]) => [
+      seconds,
+      kind,
+      { nodeName, link: 0, since: seconds - 5 },
+    ]);
   const n1 = merged(
     watching,
     [
@@ -608,11 +612,14 @@ function toldWhileJoining(
 
 test("the network is blamed for a slow join only from when the link is down again", () => {
   assert.deepEqual(toldWhileJoining([[190, "link-up"]]), ["reset at 100"]);
-  assert.deepEqual(
-    toldWhileJoining([
-      [190, "link-up"],
-      [225, "link-down"],
-    ]),
-    ["reset at 100", "apart at 225"],
-  );
+  // Before and after the time that a link may take to come up. It is last read as up 5 s before, and knet takes up to 15 s.
+  for (const downAt of [205, 225]) {
+    assert.deepEqual(
+      toldWhileJoining([
+        [190, "link-up"],
+        [downAt, "link-down"],
+      ]),
+      ["reset at 100", `apart at ${downAt - 5 - 7.5}`],
+    );
+  }
 });
