@@ -25,12 +25,12 @@ export function faultBehindOutage(
 
 /** The token stops when a fault begins, and can stop again when the nodes rejoin. */
 export function faultBehindStall(
-  { startMs, endMs }: Stall,
+  { startMs, latestStartMs, endMs }: Stall,
   { faults, timeline }: Known,
 ): Fault | undefined {
   const slackMs = TOLERANCE_MS + tokenHoldMs(timeline.timersAt(startMs));
   return faults
-    .during(startMs - TOLERANCE_MS, startMs + slackMs)
+    .during(startMs - TOLERANCE_MS, latestStartMs + slackMs)
     .findLast(
       (fault) =>
         startMs < fault.lastNoticedMs + slackMs ||

@@ -23,6 +23,8 @@ export interface Outage extends Period {
 
 /** A time in which a node saw no token. */
 export interface Stall extends Period {
+  /** A node that gets resent tokens only estimates `startMs`, and too early if another node joins or leaves meanwhile. */
+  readonly latestStartMs: number;
   /** False if it came back before its timeout. */
   readonly isTokenLost: boolean;
   /** Near misses are recorded in batches. A batch has the time of its first and the length of its longest. */
@@ -230,6 +232,10 @@ function readEntry(reading: Reading, entry: Entry): void {
       node.stall = {
         nodes: [by],
         startMs: sinceMs ?? atMs,
+        latestStartMs: Math.max(
+          sinceMs ?? atMs,
+          atMs - reading.timersAt(atMs).tokenMs,
+        ),
         endMs: Infinity,
         isTokenLost: true,
         times: 1,
@@ -421,6 +427,7 @@ function nearMisses(
   return {
     nodes: [by],
     startMs,
+    latestStartMs: startMs,
     endMs: startMs + gapMs,
     isTokenLost: false,
     times,
