@@ -210,10 +210,10 @@ function unexplainedStalls(known: Known): readonly Group<Stall>[] {
 
 function doubtAbout(
   periods: Group<Period>,
-  { separations }: Timeline,
+  { contactLosses }: Timeline,
 ): Fault["doubt"] {
   const [{ startMs }] = periods;
-  const hasNodeLeft = separations
+  const hasNodeLeft = contactLosses
     .during(startMs, lastEnd(periods) + JITTER_MS)
     .some((each) => each.startMs > startMs);
   return hasNodeLeft ? "overtaken" : undefined;
