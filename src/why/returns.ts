@@ -116,7 +116,7 @@ export function stayedApart(known: Known): readonly Fault[] {
   );
   const running = timeline.contactLosses.all
     .filter(({ reports }) => !told.has(reports))
-    .flatMap((loss) => whileBothRan(loss, known));
+    .flatMap((loss) => whileBothRan(withPrelude(loss, timeline), known));
   const ofNetwork = groupByTime(running, () => TOLERANCE_MS).flatMap((pairs) =>
     blameSides(sidesByMembers([...pairs, ...alsoApart(pairs, timeline)])).map(
       ({ cause, nodes }) => ({
@@ -128,6 +128,16 @@ export function stayedApart(known: Known): readonly Fault[] {
   return [...ofNetwork, ...missingNow(known)].map((fault) =>
     untilBack({ ...fault, doubt: "found-late" }, timeline),
   );
+}
+
+/** A node that restarts misses the others before they have dropped it. */
+function withPrelude(loss: Loss, { contactLosses }: Timeline): Loss {
+  const { nodes, startMs } = loss;
+  const prelude = contactLosses
+    .of(nodes[0] ?? 0, startMs, startMs)
+    .filter(concernsAll(nodes))
+    .find(({ isContinued, endMs }) => isContinued && endMs === startMs);
+  return prelude ? { ...loss, startMs: prelude.startMs } : loss;
 }
 
 function whileBothRan(
