@@ -162,7 +162,11 @@ export function findBlackouts({
     const atMs = surelyDownMs(outage);
     const down = outages
       .during(atMs, atMs)
-      .filter((each) => isDown(each) && surelyDownMs(each) <= atMs);
+      .filter((each) => isDown(each) && surelyDownMs(each) <= atMs)
+      // An exporter reconnects a moment after corosync has started.
+      .filter(
+        ({ kind, endMs }) => kind !== "ended" || endMs > atMs + JITTER_MS,
+      );
     if (nodesOf(down).length < answering.length) return [];
     return { ...outage, endMs: minOf(down, ({ endMs }) => endMs) };
   });
