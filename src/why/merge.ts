@@ -103,7 +103,12 @@ function troublesIn({ entries, endMs }: Stretch): readonly Trouble[] {
       ["token-lost", "node-left", "corosync-lost"].includes(change.kind),
     )
     .map(({ atMs, sinceMs }) => ({ startMs: sinceMs ?? atMs }));
-  return [...troubles, { startMs: endMs }];
+  // The end of a boot troubles nobody if the token is lost already.
+  const isStalled =
+    entries.findLast(({ change }) =>
+      ["token-lost", "token-back"].includes(change.kind),
+    )?.change.kind === "token-lost";
+  return isStalled ? troubles : [...troubles, { startMs: endMs }];
 }
 
 /** The first that is not clearly worse than another. */
