@@ -116,7 +116,7 @@ export function stayedApart(known: Known): readonly Fault[] {
   );
   const running = timeline.contactLosses.all
     .filter(({ reports }) => !told.has(reports))
-    .flatMap((loss) => whileBothRan(withPrelude(loss, timeline), known));
+    .flatMap((loss) => whileBothRan(sinceLinksFailed(loss, timeline), known));
   const ofNetwork = groupByTime(running, () => TOLERANCE_MS).flatMap((pairs) =>
     blameSides(sidesByMembers([...pairs, ...alsoApart(pairs, timeline)])).map(
       ({ cause, nodes }) => ({
@@ -130,14 +130,13 @@ export function stayedApart(known: Known): readonly Fault[] {
   );
 }
 
-/** A node that restarts misses the others before they have dropped it. */
-function withPrelude(loss: Loss, { contactLosses }: Timeline): Loss {
+/** Nodes drop each other only when the timeouts have run out, and each attempt to join starts them anew. */
+function sinceLinksFailed(loss: Loss, timeline: Timeline): Loss {
   const { nodes, startMs } = loss;
-  const prelude = contactLosses
-    .of(nodes[0] ?? 0, startMs, startMs)
-    .filter(concernsAll(nodes))
-    .find(({ isContinued, endMs }) => isContinued && endMs === startMs);
-  return prelude ? { ...loss, startMs: prelude.startMs } : loss;
+  const links = timeline.linksOf(nodes)(startMs);
+  if (links.kind !== "down" || links.lastUpMs === -Infinity) return loss;
+  const failedMs = linkFailedAt(links.lastUpMs, timeline.timersAt(startMs));
+  return { ...loss, startMs: Math.min(startMs, failedMs) };
 }
 
 function whileBothRan(
