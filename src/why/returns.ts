@@ -26,6 +26,7 @@ import {
   JITTER_MS,
   linkFailedAt,
   linkUpMs,
+  pingsToLinkUpMs,
   rejoinMs,
   TOLERANCE_MS,
 } from "./timers.ts";
@@ -191,9 +192,10 @@ function withoutLinks(part: Period, timeline: Timeline): readonly Period[] {
     const links = timeline.linksOf(nodes)(atMs);
     if (links.kind !== "down" || links.lastFailure.endMs < atMs) return [];
     const failedMs =
-      links.lastUpMs === -Infinity
-        ? fromMs
-        : linkFailedAt(links.lastUpMs, timers);
+      links.lastUpMs > startMs
+        ? linkFailedAt(links.lastUpMs, timers)
+        : // Links that never came up can have failed at any time until they would have.
+          Math.max(fromMs, Math.round(startMs + pingsToLinkUpMs(timers) / 2));
     return { ...part, startMs: Math.max(startMs, failedMs) };
   });
 }
@@ -229,10 +231,10 @@ function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
   return fault.nodes.some((node) => !unreached.includes(node));
 }
 
-/** Other losses between the same nodes that lasted all that time. */
+/** Other losses between the same nodes that lasted all that time. Nodes with a working link are only slow to join. */
 function alsoApart(
   pairs: readonly Period[],
-  { contactLosses, nowMs }: Timeline,
+  { contactLosses, linksOf, nowMs }: Timeline,
 ): readonly Period[] {
   const nodes = nodesOf(pairs);
   const fromMs = maxOf(pairs, ({ startMs }) => startMs);
@@ -245,7 +247,8 @@ function alsoApart(
     .filter(
       (loss) =>
         loss.endMs > untilMs - JITTER_MS &&
-        loss.nodes.every((node) => nodes.includes(node)),
+        loss.nodes.every((node) => nodes.includes(node)) &&
+        linksOf(loss.nodes)(untilMs - JITTER_MS).kind !== "up",
     );
 }
 

@@ -58,6 +58,11 @@ export function linkUpMs({ tokenMs }: Timers): number {
   return tokenMs + TOLERANCE_MS;
 }
 
+/** How long knet takes to use a working link: up to three pings, with corosync's default `knet_ping_interval`. */
+export function pingsToLinkUpMs({ tokenMs }: Timers): number {
+  return (3 * tokenMs) / 4;
+}
+
 /** How long a dead link is still read as up, with corosync's default `knet_ping_timeout`. */
 export function pingTimeoutMs({ tokenMs }: Timers): number {
   return tokenMs / 2;

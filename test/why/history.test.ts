@@ -610,6 +610,13 @@ function toldWhileJoining(
     .map(({ cause, startMs }) => `${cause} at ${(startMs - START_MS) / 1000}`);
 }
 
+test("links that never come up after a boot are dated to the middle of the three pings in which they would have", () => {
+  assert.deepEqual(toldWhileJoining([]), [
+    "reset at 100",
+    `apart at ${171 + (3 * 7.5) / 2}`,
+  ]);
+});
+
 test("the network is blamed for a slow join only from when the link is down again", () => {
   assert.deepEqual(toldWhileJoining([[190, "link-up"]]), ["reset at 100"]);
   // Before and after the time that a link may take to come up. It is last read as up 5 s before, and knet takes up to 15 s.
