@@ -87,6 +87,14 @@ export async function startExporters(
   return Promise.all(nodes.map((node) => startExporter(node, flags, options)));
 }
 
+/** An exporter shows quorum before it has read names and settings from cmap. */
+export async function untilConfigured({ shows }: Exporter): Promise<void> {
+  await shows(
+    "the configuration",
+    (scrape) => scrape.value("corosync_config_hash") !== undefined,
+  );
+}
+
 async function accepts(host: string, port: number): Promise<true> {
   const socket = connect({ host, port, signal: AbortSignal.timeout(10_000) });
   await once(socket, "connect");

@@ -3,7 +3,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
-import { type Exporter, startExporter } from "../../lab/exporter.ts";
+import {
+  type Exporter,
+  startExporter,
+  untilConfigured,
+} from "../../lab/exporter.ts";
 import { launchCommand } from "../../lab/launcher.ts";
 import { parseSamples } from "../../lab/samples.ts";
 import { createService } from "../../lab/service.ts";
@@ -37,11 +41,7 @@ before(async () => {
   cluster = await startCluster({ nodes: 1, timers: "default" });
   exporter = await startExporter(cluster.node(1));
   await untilRestored();
-  // It is read after quorum is shown, and some of the journals grow in it.
-  await exporter.shows(
-    "the configuration",
-    (scrape) => scrape.value("corosync_config_hash") !== undefined,
-  );
+  await untilConfigured(exporter);
   await exporter.service.stop();
   intactBody = readFileSync(cluster.node(1).path(JOURNAL), "utf8").slice(
     HEADER.length,

@@ -16,8 +16,14 @@ test("the README's tour prints what the README shows, and the status page follow
     return outputs;
   }
 
-  for (const url of urls) await headline(url, "Quorate");
-  assertExample("metrics", await (await fetch(`${first}/metrics`)).text());
+  for (const url of urls) {
+    await headline(url, "Quorate");
+    // Names are read after quorum is shown.
+    await until(`${url} has read its configuration`, async () =>
+      /^corosync_config_hash/m.test(await metricsOf(url)),
+    );
+  }
+  assertExample("metrics", await metricsOf(first));
   assertExample("tour-healthy", ...(await play("tour-healthy")));
 
   await headline(first, "No quorum");
@@ -32,6 +38,10 @@ test("the README's tour prints what the README shows, and the status page follow
   assert.match(page, /node1 lost quorum for/);
   for (const url of others) assert.ok(page.includes(`href="${url}/"`), url);
 });
+
+async function metricsOf(url: string): Promise<string> {
+  return (await fetch(`${url}/metrics`)).text();
+}
 
 /** Resolves with the status page once its headline starts with `text`. */
 function headline(url: string, text: string): Promise<string> {

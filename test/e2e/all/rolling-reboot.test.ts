@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { startCluster } from "../../../lab/cluster.ts";
-import { startExporters } from "../../../lab/exporter.ts";
+import { startExporters, untilConfigured } from "../../../lab/exporter.ts";
 import { launchCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 
@@ -22,6 +22,7 @@ test("the script for a rolling upgrade reboots one node after the other without 
   t.after(() => rmSync(folder, { recursive: true }));
   await using cluster = await startCluster({ nodes: 3 });
   const exporters = await startExporters(cluster);
+  await Promise.all(exporters.map(untilConfigured));
 
   const commands = {
     ssh: `pid=$(cat ${folder}/$(echo $1 | cut -d@ -f2)); shift
