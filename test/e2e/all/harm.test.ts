@@ -165,11 +165,12 @@ test("reloads and pauses cost corosync no more memory or log lines, and no node 
     for (const { corosync } of [watched, control]) corosync.thaw();
     hashes.add((await exporter.scrape()).value("corosync_config_hash"));
   }
-  await writeLayout(cluster, { extraNodes: 1, links: 2 });
+  // Longer than any before. After a shorter one, malloc may keep the 2 MiB of each removed node, depending on what lies behind them.
+  await writeLayout(cluster, { extraNodes: 10, links: 2 });
   await until("a reload", () => cluster.node(3).run("corosync-cfgtool -R"));
   await exporter.shows(
     "the last node list",
-    (scrape) => scrape.all(LINK).length === 6,
+    (scrape) => scrape.all(LINK).length === 2 * 12,
   );
 
   hashes.delete(undefined);
