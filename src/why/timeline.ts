@@ -321,13 +321,13 @@ function linkState(
     ? (report.sinceMs ?? report.atMs - LINK_READ_MS)
     : last.startMs;
   // An end that noticed only later may have been paused, and then read the state from before its pause.
-  const timely = last.reports.filter(
-    (each) => each.atMs <= atMs + LINK_READ_MS,
+  const lastUpMs = maxOf(last.reports, (each) =>
+    each.atMs <= atMs + LINK_READ_MS ? (each.sinceMs ?? -Infinity) : -Infinity,
   );
   return {
     kind: upMs > atMs ? "down-later" : "down",
     downMs: report ? last.startMs : Math.max(last.startMs, atMs),
-    lastUpMs: maxOf(timely, ({ sinceMs }) => sinceMs ?? -Infinity),
+    lastUpMs,
     lastFailure: last,
   };
 }
