@@ -14,6 +14,7 @@ import {
   isWithOthers,
   moveStretch,
   type Stretch,
+  undate,
 } from "./stretches.ts";
 import { readTimers, type TimersAt, TOLERANCE_MS } from "./timers.ts";
 
@@ -212,10 +213,6 @@ function fitsElsewhere(
         first.atMs + moveMs > previous.endMs &&
         endMs + moveMs < next.atMs,
     );
-}
-
-function undate(entries: readonly Draft[]): void {
-  for (const entry of entries) entry.isUndated = true;
 }
 
 /** From the first time that a node saw others join until they saw it join. Infinity if either is not recorded. */

@@ -1,7 +1,7 @@
 // Finds shutdowns that the other journals contradict: they show the node running while it says that it was off. Its clock
 // has then stood still before the shutdown, or corosync was started again without the exporter.
 import { getOrAdd, indexPeriods, type Period } from "./periods.ts";
-import type { Draft, Stretch } from "./stretches.ts";
+import { type Draft, type Stretch, undate } from "./stretches.ts";
 import { JITTER_MS } from "./timers.ts";
 
 /** Takes away the times of such a shutdown, and of what the node recorded since its last ring. */
@@ -20,8 +20,7 @@ export function undateOutlivedShutdowns(
     if (!isOutlived) continue;
     const { entries } = stretch;
     const lastRing = entries.findLastIndex(({ change }) => "ringId" in change);
-    for (const entry of [...entries.slice(lastRing + 1), boot])
-      entry.isUndated = true;
+    undate([...entries.slice(lastRing + 1), boot]);
   }
 }
 

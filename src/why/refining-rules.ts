@@ -31,7 +31,7 @@ export function removedFromConfig(
   { expectedVotes, quorumLosses }: Timeline,
 ): Fault {
   // Without quorum, people lower them by hand to get it back.
-  const hadQuorum = ({ nodes, startMs }: Period) =>
+  const isWhileQuorate = ({ nodes, startMs }: Period) =>
     nodes.every(
       (node) =>
         quorumLosses.of(node, startMs - JITTER_MS, startMs).length === 0,
@@ -40,7 +40,7 @@ export function removedFromConfig(
     looksOfRemoval.includes(fault.cause) &&
     expectedVotes
       .during(fault.startMs - JITTER_MS, fault.noticedMs + JITTER_MS)
-      .some((change) => change.isDecrease && hadQuorum(change));
+      .some((change) => change.isDecrease && isWhileQuorate(change));
   return isRemoved ? { ...fault, cause: "removed" } : fault;
 }
 

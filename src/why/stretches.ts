@@ -135,6 +135,10 @@ export function moveStretch(stretch: Stretch, ms: number): void {
   stretch.endMs += ms;
 }
 
+export function undate(entries: readonly Draft[]): void {
+  for (const entry of entries) entry.isUndated = true;
+}
+
 export function isBootEntry({ change }: Entry): boolean {
   return change.kind === "host-booted";
 }
