@@ -8,7 +8,11 @@ import {
   type ClusterNode,
   startCluster,
 } from "../../../lab/cluster.ts";
-import { type Exporter, startExporter } from "../../../lab/exporter.ts";
+import {
+  type Exporter,
+  startExporter,
+  untilConfigured,
+} from "../../../lab/exporter.ts";
 import { runCommand } from "../../../lab/launcher.ts";
 import { kill } from "../../../lab/process.ts";
 import { writeLayout } from "../../../lab/reload.ts";
@@ -70,10 +74,7 @@ test("a sync that is stuck before votequorum calls back is reported, and corosyn
   const withoutStats = await startExporter(cluster.node(3), [
     "--no-collector.cmap",
   ]);
-  await withoutStats.shows(
-    "the configuration",
-    (scrape) => scrape.value("corosync_config_hash") !== undefined,
-  );
+  await untilConfigured(withoutStats);
   const logged = logsFromNow(cluster);
   // The token never rests while messages are missing.
   await cluster.node(3).impair({ delayMs: 50 });
