@@ -102,6 +102,7 @@ test("a sync that is stuck before votequorum calls back is reported, and corosyn
 test("corosync idles while its send queue is full, and the exporter keeps watching", async (t) => {
   await using cluster = await startCluster({
     nodes: 3,
+    start: false,
     totem: {
       token: 120_000,
       hold: 100,
@@ -110,6 +111,15 @@ test("corosync idles while its send queue is full, and the exporter keeps watchi
       link_mode: undefined,
     },
   });
+  // Nodes that start at the same moment can lose their first token, and would wait two minutes for it.
+  for (const [index, node] of cluster.nodes.entries()) {
+    await node.boot();
+    await until(
+      `${node.name} has joined`,
+      async () => (await node.quorumtool()).totalVotes === index + 1,
+    );
+  }
+  await cluster.untilComplete();
   const exporter = await watch(cluster.node(1));
   const logged = logsFromNow(cluster);
   const nodes = [cluster.node(1), cluster.node(2)];
