@@ -1271,6 +1271,9 @@ components:
                 type: integer
                 minimum: 0
               description: Node IDs
+            ringId:
+              type: string
+              description: Of the membership, if corosync has just started and has joined others already
           required:
             - id
             - time

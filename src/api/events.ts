@@ -164,6 +164,12 @@ export const eventSchemas: EventSchemas = {
     event("observation-started", {
       quorate: v.boolean(),
       members: described("Node IDs", v.array(count)),
+      ringId: v.exactOptional(
+        described(
+          "Of the membership, if corosync has just started and has joined others already",
+          v.string(),
+        ),
+      ),
     }),
   ),
   "totem-configured": event("totem-configured", totemFields),

@@ -1,6 +1,6 @@
 // Applies an event to the state and returns the new state and what changed. Any event can occur in any state. Changes
 // are found by comparing states, because corosync repeats callbacks and does not send one for every change.
-import type { Change } from "./change.ts";
+import { type Change, RING_AGREEMENT_MS } from "./change.ts";
 import { count } from "./counters.ts";
 import { isAnswering } from "./current.ts";
 import { type ClusterConfig, totemSettings } from "../cmap/cluster-config.ts";
@@ -41,6 +41,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
           ...nothingKnown,
           // But a loss lasts until quorum is back.
           known: state.known.quorate === false ? { quorate: false } : {},
+          startedAfter: state.absentAt,
         }),
         life: event.life,
         connectedAt: at,
@@ -63,6 +64,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         ...state,
         known: { ...state.known, members: event.members },
         ringNodeId: event.ringNodeId,
+        ringId: ringOf(event)?.ringId,
         // The first callback after connecting reports the current members, not the start of a sync.
         sync: state.connection.kind === "connected" ? "none" : "running",
         calledBackAt: at,
@@ -88,6 +90,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
           hadPidFile: state.hadPidFile === true,
         }),
         hadPidFile: false,
+        absentAt: code === "CS_ERR_LIBRARY" ? at : state.absentAt,
         // All links are down when corosync starts, which is not a failure.
         stats: undefined,
         token: unseenToken,
@@ -284,9 +287,10 @@ function settingsChanges(
 
 function observationChanges(
   before: State,
-  { known, isUndeclared }: State,
+  after: State,
   { kind, at }: CorosyncEvent,
 ): readonly Change[] {
+  const { known, isUndeclared } = after;
   const wasUnknown = isAnswering(before, at)
     ? before.isUndeclared
     : kind === "poll";
@@ -299,8 +303,19 @@ function observationChanges(
       since: before.countedUntil,
       quorate,
       members,
+      ...(members.length > 1 && ringOfStart(after, at)),
     },
   ];
+}
+
+/** Without knet, a corosync that starts has joined before the exporter can connect. Its ring is no older than itself. */
+function ringOfStart(
+  { ringId, startedAfter }: State,
+  at: Instant,
+): { readonly ringId: string } | undefined {
+  if (ringId === undefined || startedAfter === undefined) return undefined;
+  const maxAgeMs = at.monotonicMs - startedAfter.monotonicMs;
+  return maxAgeMs <= RING_AGREEMENT_MS ? { ringId } : undefined;
 }
 
 function changed<Value>(

@@ -54,6 +54,8 @@ export type ChangeFacts =
       readonly kind: "observation-started";
       readonly quorate: boolean;
       readonly members: readonly number[];
+      /** Only if corosync has just started, and has joined others already. */
+      readonly ringId?: string;
     }
   /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
   | ({ readonly kind: "totem-configured" } & TotemSettings)
@@ -85,6 +87,9 @@ interface Member extends Peer {
   /** Of the new membership, if its forming was observed. All its members record it at the same moment. */
   readonly ringId?: string;
 }
+
+/** The members of a ring record it at most so far apart, even on a busy host. */
+export const RING_AGREEMENT_MS = 2_000;
 
 /** How the log and the status page show a change. */
 export interface ChangeLine {

@@ -46,6 +46,9 @@ interface LifeState {
   /** Whether the exporter has connected during a sync, and does not know yet what corosync declares. */
   readonly isUndeclared: boolean;
   readonly ringNodeId: number | undefined;
+  readonly ringId: string | undefined;
+  /** This process has started after this time. undefined if it was running when the exporter started. */
+  readonly startedAfter: Instant | undefined;
   /** Whether cmap has not answered the latest read in time. */
   readonly isCmapSilent: boolean;
   /** Whether totem has gathered members again and votequorum has not called back since. */
@@ -76,6 +79,8 @@ export interface State extends LifeState, StateOptions {
   readonly hadPidFile?: boolean;
   /** Identifies the corosync process. */
   readonly life: string | undefined;
+  /** When no corosync was last found listening. */
+  readonly absentAt: Instant | undefined;
   /** When the last connection to corosync was made. */
   readonly connectedAt: Instant;
   /** Time of the last answer to a poll. */
@@ -121,6 +126,8 @@ export const nothingKnown: LifeState = {
   isUndeclared: false,
   areInfosProvisional: false,
   ringNodeId: undefined,
+  ringId: undefined,
+  startedAfter: undefined,
   isCmapSilent: false,
   isGathering: false,
   memberChange: undefined,
@@ -137,6 +144,7 @@ export function initialState(now: Instant, options: StateOptions): State {
     connection: { kind: "connecting" },
     isLost: false,
     life: undefined,
+    absentAt: undefined,
     connectedAt: now,
     polledAt: undefined,
     sync: "none",

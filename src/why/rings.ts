@@ -1,4 +1,5 @@
 // Compares the clocks of the past: all members of a new ring record it at the same moment.
+import { RING_AGREEMENT_MS } from "../quorum/change.ts";
 import { getOrAdd } from "./periods.ts";
 import {
   type Draft,
@@ -39,9 +40,6 @@ interface RingEntry {
   readonly entry: Draft;
 }
 
-/** A busy host records a ring up to so much later than the others. */
-export const AGREEMENT_MS = 2_000;
-
 /** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
 export function alignByRings(
   journals: readonly (readonly Stretch[])[],
@@ -71,7 +69,7 @@ export function alignByRings(
     const entries = advance(cursor, 0);
     const { first, isPlaced } = cursor.stretch;
     const lostMs = first.atMs - first.wallMs;
-    if (isPlaced && lostMs > AGREEMENT_MS)
+    if (isPlaced && lostMs > RING_AGREEMENT_MS)
       slips.push({
         entries,
         untilMs: cursor.atMs,
@@ -94,7 +92,9 @@ function align(member: RingEntry, formedMs: number): Slip | undefined {
     const isLeftAhead =
       next !== undefined && agree(next.wallMs - next.atMs, stepMs);
     const isSetForward =
-      stepMs > AGREEMENT_MS && agree(entry.wallMs, formedMs) && !isLeftAhead;
+      stepMs > RING_AGREEMENT_MS &&
+      agree(entry.wallMs, formedMs) &&
+      !isLeftAhead;
     const targetMs = isSetForward ? entry.wallMs + stepMs : formedMs;
     if (!agree(entry.atMs, targetMs))
       moveStretch(stretch, targetMs - entry.atMs);
@@ -116,7 +116,7 @@ function align(member: RingEntry, formedMs: number): Slip | undefined {
 }
 
 function agree(aMs: number, bMs: number): boolean {
-  return Math.abs(aMs - bMs) <= AGREEMENT_MS;
+  return Math.abs(aMs - bMs) <= RING_AGREEMENT_MS;
 }
 
 function advance(cursor: Cursor, index: number): readonly Draft[] {

@@ -1,6 +1,6 @@
 // Finds when a clock lost time. A virtual machine whose clocks stop with it records nothing about its pause: it shows
 // only in that the others did not see the node for as long as its clock has fallen behind.
-import type { ChangeKind } from "../quorum/change.ts";
+import { type ChangeKind, RING_AGREEMENT_MS } from "../quorum/change.ts";
 import {
   firstStart,
   getOrAdd,
@@ -11,7 +11,7 @@ import {
   indexPeriods,
 } from "./periods.ts";
 import type { NodeId } from "./records.ts";
-import { AGREEMENT_MS, type Slip } from "./rings.ts";
+import type { Slip } from "./rings.ts";
 import { timesUnseen } from "./sightings.ts";
 import {
   type Draft,
@@ -104,7 +104,7 @@ function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
 /** Whether only a standstill can explain it. */
 function isCertain(slip: Slip): boolean {
   // Each of the two comparisons has its margin.
-  const noiseMs = 2 * AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
+  const noiseMs = 2 * RING_AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
   return slip.assumes === "nothing" && slip.lostMs > noiseMs;
 }
 

@@ -56,6 +56,28 @@ test("only a membership that was seen to form has its ring ID", () => {
   assert.equal(departure([], sampled, 60_000).ringId, undefined);
 });
 
+test("the first observation has its ring ID only if corosync has just started", () => {
+  function ringId(events: readonly CorosyncEvent[], ms: number) {
+    const joined = { ...nodelist(ms, [1, 2, 3]), ringSequence: 44 };
+    const { changes } = run([...events, joined, poll(ms, [1, 2, 3])], healthy);
+    const first = changes.find(({ kind }) => kind === "observation-started");
+    assert.ok(first?.kind === "observation-started");
+    return first.ringId;
+  }
+  const restarted = (ms: number) => connected(ms, "boot/2");
+  const refused = { ...disconnected(9000), code: "CS_ERR_ACCESS" };
+
+  assert.equal(ringId([disconnected(2000), restarted(3000)], 3000), "1.2c");
+  // The same corosync.
+  assert.equal(ringId([disconnected(2000), connected(3000)], 3000), undefined);
+  // It may have run for a while.
+  assert.equal(ringId([disconnected(2000), restarted(9000)], 9000), undefined);
+  assert.equal(
+    ringId([disconnected(2000), refused, restarted(9250)], 9250),
+    undefined,
+  );
+});
+
 test("a new ring with the same members is recorded, because others may have dropped the node meanwhile", () => {
   const renewals = (ms: number) =>
     run(
