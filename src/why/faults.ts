@@ -15,7 +15,8 @@ import {
 } from "./refining-rules.ts";
 import { remainingRules } from "./remaining-rules.ts";
 import { joinRepeated, joinSimultaneous } from "./repeats.ts";
-import { stayedApart, untilBack } from "./returns.ts";
+import { untilBack } from "./returns.ts";
+import { stayedApart } from "./stayed-apart.ts";
 import type { Separation, Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 import { withUndated } from "./undated.ts";
