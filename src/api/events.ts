@@ -205,11 +205,10 @@ export const anyEventSchema = v.looseObject({
   kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
 });
 
-const withKind = v.object({ kind: v.string() });
-
 /** An event of an unknown kind is valid: `isKnownChange` tells them apart. */
 export function parseEvent(input: unknown): ParseResult<RecordedEvent> {
-  const kind = v.is(withKind, input) ? input.kind : "";
+  const hasKind = input instanceof Object && "kind" in input;
+  const kind = hasKind && typeof input.kind === "string" ? input.kind : "";
   return parseWith<RecordedEvent>(
     isChangeKind(kind) ? eventSchemas[kind] : anyEventSchema,
     input,
