@@ -102,14 +102,19 @@ export function watchCorosync(
 
   function awaitPoll(dueMs = pollIntervalMs): void {
     clearTimeout(pollTimer);
+    const deadlineMs = now().monotonicMs + dueMs + timeoutMs;
     pollTimer = setTimeout(() => {
-      // If this process itself was stopped for a while, the answer follows in a moment.
-      pollTimer = setTimeout(() => {
-        failures.warn({ call: "votequorum_getinfo", code: "TIMEOUT" });
-        awaitPoll();
-        apply([{ kind: "timeout", at: now() }]);
-      }, LATE_ANSWER_MS);
+      // While this process was stopped, corosync may have been too.
+      const stoppedMs = now().monotonicMs - deadlineMs;
+      const graceMs = Math.max(LATE_ANSWER_MS, Math.min(stoppedMs, timeoutMs));
+      pollTimer = setTimeout(reportTimeout, graceMs);
     }, dueMs + timeoutMs);
+  }
+
+  function reportTimeout(): void {
+    failures.warn({ call: "votequorum_getinfo", code: "TIMEOUT" });
+    awaitPoll();
+    apply([{ kind: "timeout", at: now() }]);
   }
 
   /** A poll that is under way when corosync exits takes up to 2 s to fail. A host that shuts down does not wait for that. */

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/clock.ts";
 import { knetLinks } from "../../src/cmap/cmap-stats.ts";
@@ -18,7 +19,12 @@ import {
   type Standin,
   startStandin,
 } from "../native/standin.ts";
-import { watchArguments, type Watched, watched } from "./watched.ts";
+import {
+  TIMEOUT_MS,
+  watchArguments,
+  type Watched,
+  watched,
+} from "./watched.ts";
 
 const hangs = () => undefined;
 
@@ -46,6 +52,23 @@ test("a quorum loss is reported even if corosync freezes right after it, and shu
   await corosync.next("timeout");
   await corosync.next("timeout");
   await corosync.close();
+});
+
+test("after a pause of the host, corosync gets the whole timeout before it is said to hang", async () => {
+  await using standin = await startStandin();
+  const child = standin.start(watchArguments);
+  const corosync = watched(child);
+  await corosync.next("poll");
+  child.kill("SIGSTOP");
+  standin.answers["votequorum_getinfo"] = hangs;
+  await sleep(4 * TIMEOUT_MS);
+  const resumedMs = now().monotonicMs;
+  child.kill("SIGCONT");
+  const { at } = await corosync.next(
+    "timeout",
+    (each) => each.at.monotonicMs > resumedMs,
+  );
+  assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
 test("the first quorum callback is provisional if a member has not reported in yet", async () => {

@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { now } from "../../src/clock.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
+import { TIMEOUT_MS } from "./watched.ts";
 
 function write(line: object): void {
   process.stdout.write(`${JSON.stringify(line)}\n`);
@@ -22,7 +23,7 @@ const log = {
 const corosync = watchCorosync(
   {
     pollIntervalMs: 100,
-    timeoutMs: 400,
+    timeoutMs: TIMEOUT_MS,
     collectCmap: true,
     addonDirectory: resolve(
       process.env["ADDON_DIRECTORY"] ?? "native/build/Release",

@@ -5,6 +5,8 @@ import { until } from "../../lab/until.ts";
 import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
 import type { Child } from "../native/standin.ts";
 
+export const TIMEOUT_MS = 400;
+
 /** Arguments for Node.js. */
 export const watchArguments: readonly string[] = [
   "--import=tsx",
