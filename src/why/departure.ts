@@ -1,6 +1,6 @@
 // The evidence about one node that others dropped, which node-rules.ts judges.
 import { type Doubt, lastTokenBefore } from "./fault.ts";
-import { isReportedBy } from "./losses.ts";
+import { isReportedBy, tokenBefore, type TokenBefore } from "./losses.ts";
 import type { Outage } from "./observations.ts";
 import {
   concerns,
@@ -38,8 +38,7 @@ export interface Departure {
   readonly drops: readonly Separation[];
   /** Whether nobody else was separated at that time. */
   readonly isOnlyOne: boolean;
-  /** What the others saw of the token before. A clean stop does not cost it. */
-  readonly token: "lost" | "kept" | "unknown";
+  readonly token: TokenBefore;
   /** Whether a link to it failed while the token was away. It may be up again when the node is dropped. */
   readonly hasLinkFailed: boolean;
   /** What it recorded about itself, if that explains why it was dropped. */
@@ -90,16 +89,6 @@ export function findDeparture(
   return shouldHaveNoticed(seen, timeline)
     ? { ...seen, doubt: "not-noticed" }
     : seen;
-}
-
-export function tokenBefore(drops: readonly Separation[]): Departure["token"] {
-  const recorded = drops.flatMap(({ reports }) =>
-    reports.map(({ change }) =>
-      change.kind === "node-left" ? change.isTokenLost : undefined,
-    ),
-  );
-  if (recorded.includes(true)) return "lost";
-  return recorded.includes(false) ? "kept" : "unknown";
 }
 
 function hasLinkFailed(

@@ -1,9 +1,10 @@
 // Finds all faults by applying the rules: to the nodes that were dropped, to the rest of each node's history, and then to
 // whatever that leaves unexplained.
 import { groupBy } from "../groups.ts";
-import { type Departure, findDeparture, tokenBefore } from "./departure.ts";
+import { type Departure, findDeparture } from "./departure.ts";
 import type { Fault } from "./fault.ts";
 import { asShutdown, withOutages } from "./history.ts";
+import { tokenBefore } from "./losses.ts";
 import { networkFaults } from "./network-rules.ts";
 import { departureFault } from "./node-rules.ts";
 import { groupByTime, indexPeriods, lengthOf, nodesOf } from "./periods.ts";

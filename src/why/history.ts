@@ -2,8 +2,9 @@
 // dropped the node for it.
 import type { Cause } from "../api/incidents.ts";
 import { SAVE_INTERVAL_MS } from "../quorum/state.ts";
-import { outagesAround, shutdownAfter, tokenBefore } from "./departure.ts";
+import { outagesAround, shutdownAfter } from "./departure.ts";
 import { createFault, dateOutage, type Fault } from "./fault.ts";
+import { tokenBefore } from "./losses.ts";
 import { causeOfExit } from "./node-rules.ts";
 import type { Outage, Stall } from "./observations.ts";
 import {

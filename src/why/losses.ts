@@ -168,3 +168,16 @@ export function isReportedBy({ reports }: Loss, node: NodeId): boolean {
 export function allLosses(histories: readonly LossHistory[]): readonly Loss[] {
   return histories.flatMap(({ losses }) => losses);
 }
+
+/** What the nodes that dropped others saw of the token before. A clean stop does not cost it. */
+export type TokenBefore = "lost" | "kept" | "unknown";
+
+export function tokenBefore(drops: readonly Loss[]): TokenBefore {
+  const recorded = drops.flatMap(({ reports }) =>
+    reports.map(({ change }) =>
+      change.kind === "node-left" ? change.isTokenLost : undefined,
+    ),
+  );
+  if (recorded.includes(true)) return "lost";
+  return recorded.includes(false) ? "kept" : "unknown";
+}

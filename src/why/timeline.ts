@@ -3,7 +3,13 @@ import type { Group } from "../groups.ts";
 import type { ChangeKind } from "../quorum/change.ts";
 import { mergeJournals } from "./merge.ts";
 import type { Entry } from "./stretches.ts";
-import { allLosses, isReported, isReportedBy, type Loss } from "./losses.ts";
+import {
+  allLosses,
+  isReported,
+  isReportedBy,
+  type Loss,
+  tokenBefore,
+} from "./losses.ts";
 import {
   type Degradation,
   type Observations,
@@ -31,6 +37,7 @@ import {
   qdeviceWaitMs,
   type Timers,
   type TimersAt,
+  TOLERANCE_MS,
 } from "./timers.ts";
 
 export interface Timeline {
@@ -219,17 +226,30 @@ function findSeparations(
 ): readonly Separation[] {
   return contactLosses.flatMap(({ nodes, losses }) => {
     const linksAt = linksOf(nodes);
-    return losses
-      .filter(isReported)
-      .map(({ startMs, endMs, reports }, index, all) => ({
-        nodes,
-        startMs,
-        endMs,
-        reports,
-        links: linksAt(startMs),
-        togetherSinceMs: all[index - 1]?.endMs ?? 0,
-      }));
+    return losses.filter(isReported).map((loss, index, all) => ({
+      nodes,
+      startMs: loss.startMs,
+      endMs: loss.endMs,
+      reports: loss.reports,
+      links: linksBefore(loss, linksAt),
+      togetherSinceMs: all[index - 1]?.endMs ?? 0,
+    }));
   });
+}
+
+/** If links come back while corosync decides, it can take longer than its timeouts, and drop the node all the same. */
+function linksBefore(
+  loss: Loss,
+  linksAt: (atMs: number) => LinkState,
+): LinkState {
+  const links = linksAt(loss.startMs);
+  if (links.kind !== "up" || tokenBefore([loss]) !== "lost") return links;
+  const earlier = linksAt(loss.startMs - TOLERANCE_MS);
+  const haveJustReturned =
+    earlier.kind === "down" &&
+    isReported(earlier.lastFailure) &&
+    earlier.lastFailure.endMs > loss.startMs - TOLERANCE_MS;
+  return haveJustReturned ? earlier : links;
 }
 
 function findLinkFailures(
@@ -239,9 +259,14 @@ function findLinkFailures(
 ): readonly LinkFailure[] {
   const isOfMissingNode = ({ nodes, startMs, endMs }: Loss) => {
     const untilMs = Math.min(endMs, startMs + timersAt(startMs).detectionMs);
+    // A node that stops cleanly is dropped at once, so its links have not failed before that.
     return contactLosses
       .of(nodes[0] ?? 0, startMs, untilMs)
-      .some(concernsAll(nodes));
+      .filter(concernsAll(nodes))
+      .some(
+        (loss) =>
+          loss.startMs < startMs + JITTER_MS || tokenBefore([loss]) !== "kept",
+      );
   };
   return [...linkLosses].flatMap(([link, histories]) =>
     histories.flatMap(({ losses }) =>
