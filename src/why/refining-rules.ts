@@ -1,7 +1,9 @@
 // What the circumstances add to a fault.
 import type { Cause } from "../api/incidents.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
+import { isReportedBy } from "./losses.ts";
 import { minOf, nodesOf, type Period } from "./periods.ts";
+import type { NodeId } from "./records.ts";
 import type { Timeline } from "./timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "./timers.ts";
 
@@ -36,11 +38,14 @@ export function removedFromConfig(
       (node) =>
         quorumLosses.of(node, startMs - JITTER_MS, startMs).length === 0,
     );
+  const hasDropped = (node: NodeId) =>
+    fault.separations.some((each) => isReportedBy(each, node));
   const isRemoved =
     looksOfRemoval.includes(fault.cause) &&
     expectedVotes
       .during(fault.startMs - JITTER_MS, fault.noticedMs + JITTER_MS)
-      .some((change) => change.isDecrease && isWhileQuorate(change));
+      .filter(({ isDecrease, nodes }) => isDecrease && nodes.every(hasDropped))
+      .some(isWhileQuorate);
   return isRemoved ? { ...fault, cause: "removed" } : fault;
 }
 

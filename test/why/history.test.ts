@@ -563,6 +563,14 @@ test("expected votes that are lowered to get quorum back do not mean that a node
   assert.deepEqual(told(byHand, gone), ["isolated: n3"]);
 });
 
+test("expected votes that fall on a node that has dropped nobody do not mean that a node was removed", () => {
+  const n3 = cutOff(100, "n1", "n2");
+  const n4: Lines = [[100, "expected-votes-changed", { from: 5, to: 4 }]];
+  assert.deepEqual(faultLines(incidentsOf({ n1: left, n2: left, n3, n4 })), [
+    "isolated: n3",
+  ]);
+});
+
 test("a node that is cut off has not stayed with one that it drops later than the others do", () => {
   const lose = (seconds: number, ...peers: readonly string[]): Lines =>
     merged(
