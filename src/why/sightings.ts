@@ -16,7 +16,7 @@ const FOLLOW_UP_MS = 1000;
 const EXIT_SEEN_MS = 2500;
 
 /**
- * The longest times in which the node can have been paused. They can overlap.
+ * The longest times in which the node can have been paused. They can overlap, but none lies within another.
  * @param misdated when other nodes stood still too, as on one hypervisor
  */
 export function timesUnseen(
@@ -33,9 +33,9 @@ export function timesUnseen(
     );
   });
   const always = { nodes: [node], startMs: -Infinity, endMs: Infinity };
-  return without(always, sightings).filter(
-    ({ startMs }, index, all) => startMs !== all[index + 1]?.startMs,
-  );
+  return without(always, sightings)
+    .filter(({ startMs }, index, all) => startMs !== all[index + 1]?.startMs)
+    .filter(({ endMs }, index, all) => endMs !== all[index - 1]?.endMs);
 }
 
 /** @param journal of another node, oldest first */
