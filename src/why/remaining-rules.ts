@@ -121,7 +121,8 @@ function linkStayedDown(known: Known): readonly Fault[] {
     )
     .flatMap((failure) =>
       outlasting(failure, linkUpMs(timersAt(failure.startMs)), known),
-    );
+    )
+    .filter((failure) => !mayBeOfPeer(failure, known.timeline));
   return groupByTime(failures, () => LAST_SIGN_MS).map((group) => ({
     ...linkFault(group),
     times: 1,

@@ -300,6 +300,26 @@ test("the last link to a silent node may have gone down with that node", () => {
   assert.deepEqual(toldWith([0, 1], null), ["link: n1 n2"]);
 });
 
+test("the links to a silent node are not blamed if all of them fail soon after another fault", () => {
+  const n1 = merged(
+    watching,
+    boot(50, 90),
+    [[91, "observation-started", { quorate: false, members: [1] }]],
+    ...[0, 1].map((link): Lines => [
+      [95, "link-up", { nodeName: "n2", link }],
+      [100, "link-down", { nodeName: "n2", link }],
+      [150, "link-up", { nodeName: "n2", link }],
+    ]),
+    [[92, "node-joined", { nodeName: "n3" }]],
+    [[92, "quorum-gained"]],
+    [[150, "node-joined", { nodeName: "n2" }]],
+  );
+  const totem = totemOf(3, "knet", [0, 1]);
+  assert.deepEqual(faultLines(incidentsOf({ n1, n2: null, n3: null }, totem)), [
+    "reset: n1",
+  ]);
+});
+
 test("a clean stop is seen as one by a node that has rejoined after a pause", () => {
   const n1 = merged(watching, [
     [80, "corosync-paused", { seconds: 20 }],
