@@ -115,7 +115,7 @@ function withoutLinks(part: Period, timeline: Timeline): readonly Period[] {
     const timers = timeline.timersAt(fromMs);
     const atMs = fromMs + linkUpMs(timers);
     const links = timeline.linksOf(nodes)(atMs);
-    if (links.kind !== "down" || links.lastFailure.endMs < atMs) return [];
+    if (links.kind !== "down" || !includes(links.lastFailure, atMs)) return [];
     const failedMs =
       links.lastUpMs > startMs
         ? linkFailedAt(links.lastUpMs, timers)
@@ -123,6 +123,10 @@ function withoutLinks(part: Period, timeline: Timeline): readonly Period[] {
           Math.max(fromMs, Math.round(startMs + pingsToLinkUpMs(timers) / 2));
     return { ...part, startMs: Math.max(startMs, failedMs) };
   });
+}
+
+function includes({ startMs, endMs }: Period, atMs: number): boolean {
+  return startMs <= atMs && atMs <= endMs;
 }
 
 function outlastsLinkUp(
