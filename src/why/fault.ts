@@ -53,8 +53,8 @@ export type Doubt =
   | "not-missed"
   /** A node was paused for an unknown part of its absence. */
   | "stood-still"
-  /** The token was lost, and before the timeouts had run out, a node failed for another reason. */
-  | "overtaken"
+  /** While the token was lost, a node failed for another reason, or one whose journal is missing may have left. */
+  | "may-have-left"
   /** The clock of the node was wrong by an unknown amount. */
   | "undated"
   /** Nobody saw it begin. */

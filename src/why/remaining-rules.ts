@@ -211,13 +211,20 @@ function unexplainedStalls(known: Known): readonly Group<Stall>[] {
 
 function doubtAbout(
   periods: Group<Period>,
-  { contactLosses }: Timeline,
+  { answering, contactLosses, nodeIds, stalls }: Timeline,
 ): Fault["doubt"] {
   const [{ startMs }] = periods;
   const hasNodeLeft = contactLosses
     .during(startMs, lastEnd(periods) + JITTER_MS)
     .some((each) => each.startMs > startMs);
-  return hasNodeLeft ? "overtaken" : undefined;
+  // After a lost token, a node can be alone for a moment without the others noticing. Only its own journal shows that.
+  const isSilentMember = (node: NodeId) =>
+    !answering.includes(node) &&
+    contactLosses.of(node, startMs, startMs).length === 0;
+  const mayHaveLeft =
+    nodeIds.some(isSilentMember) &&
+    stalls.during(startMs, lastEnd(periods)).some((each) => each.isTokenLost);
+  return hasNodeLeft || mayHaveLeft ? "may-have-left" : undefined;
 }
 
 /** By the node that saw most of them. */

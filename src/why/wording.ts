@@ -186,9 +186,12 @@ export const doubtWordings: Readonly<
       ". The clock there seems to have stood still for a part of that time, as in a paused virtual machine; the network may have failed too",
     nextSteps: [`the hypervisor's log, then the network of ${subject.nodes}`],
   }),
-  overtaken: (subject, cause) => ({
+  "may-have-left": (subject, cause) => ({
     ...wordings[cause](subject),
-    summary: "The token stopped circulating",
+    summary:
+      cause === "interrupted"
+        ? `The ring connection of ${subject.nodes} was interrupted`
+        : "The token stopped circulating",
   }),
   undated: (subject, cause) => {
     const wording = wordings[cause](subject);

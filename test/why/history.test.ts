@@ -228,7 +228,7 @@ test("a stall with which a node left is not said to have been without one", () =
     { n1, n2: [[125, "corosync-lost", ended]] },
     totemOf(30, "udpu"),
   );
-  assert.equal(incident?.faults[0].doubt, "overtaken");
+  assert.equal(incident?.faults[0].doubt, "may-have-left");
 });
 
 test("a quorum device that registers has not been configured anew", () => {

@@ -73,7 +73,8 @@ test("a doubt is said", () => {
     ],
     ["apart", "found-late", /, but they did not reach each other: /],
     ["reset", "undated", /The time is a guess/],
-    ["stalled", "overtaken", /^The token stopped circulating: /],
+    ["stalled", "may-have-left", /^The token stopped circulating: /],
+    ["interrupted", "may-have-left", /of n3 was interrupted: /],
   ] as const)
     assert.match(message(cause, { doubt }), expected);
 });
