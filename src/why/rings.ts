@@ -3,6 +3,7 @@ import { RING_AGREEMENT_MS } from "../quorum/change.ts";
 import { getOrAdd } from "./periods.ts";
 import {
   type Draft,
+  isBootEntry,
   moveEntry,
   moveStretch,
   type Stretch,
@@ -23,6 +24,7 @@ export interface Slip {
 /** A stretch that is corrected from its end towards its beginning. */
 interface Cursor {
   readonly stretch: Stretch;
+  readonly previous: Stretch | undefined;
   /** The first entry of the node's next stretch. */
   readonly next: Draft | undefined;
   /** The entries from here on are done. */
@@ -48,6 +50,7 @@ export function alignByRings(
   const cursors = journals.flatMap((stretches) =>
     stretches.map((stretch, index) => ({
       stretch,
+      previous: stretches[index - 1],
       next: stretches[index + 1]?.first,
       index: stretch.entries.length,
       moveMs: 0,
@@ -69,7 +72,7 @@ export function alignByRings(
     const entries = advance(cursor, 0);
     const { first, isPlaced } = cursor.stretch;
     const lostMs = first.atMs - first.wallMs;
-    if (isPlaced && lostMs > RING_AGREEMENT_MS)
+    if (isPlaced && lostMs > RING_AGREEMENT_MS && canHaveBegunRight(cursor))
       slips.push({
         entries,
         untilMs: cursor.atMs,
@@ -79,6 +82,15 @@ export function alignByRings(
       });
   }
   return slips;
+}
+
+/** Not if the clock showed a time at which the previous boot was still running, or had only just ended. */
+function canHaveBegunRight({ stretch: { first }, previous }: Cursor): boolean {
+  return (
+    previous?.isPlaced !== true ||
+    !isBootEntry(first) ||
+    first.wallMs > previous.endMs + RING_AGREEMENT_MS
+  );
 }
 
 function align(member: RingEntry, formedMs: number): Slip | undefined {
