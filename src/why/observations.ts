@@ -91,6 +91,12 @@ interface Reading {
   readonly timersAt: TimersAt;
 }
 
+interface Pause extends Period {
+  readonly node: NodeId;
+  /** If not, corosync has reported it. */
+  readonly hasClockStopped: boolean;
+}
+
 /** What a node records after a pause can be dated so long before its end. */
 const PAUSE_ORDER_MS = 500;
 
@@ -118,7 +124,9 @@ export function observe(
   };
   // A pause is read just before its end, so that it is known for whatever the node records when it runs again.
   const pauses = [
-    ...standstills.filter(({ isDated }) => isDated),
+    ...standstills
+      .filter(({ isDated }) => isDated)
+      .map((standstill): Pause => ({ ...standstill, hasClockStopped: true })),
     ...recordedPauses(entries),
   ].sort((a, b) => b.endMs - a.endMs);
   for (const entry of entries) {
@@ -390,31 +398,32 @@ function lastSeenByOthers(
   return hasFailedAgain ? welcome.atMs : 0;
 }
 
-function recordedPauses(
-  entries: readonly Entry[],
-): readonly Omit<Outage, "kind">[] {
-  const pauses: Omit<Outage, "kind">[] = [];
+function recordedPauses(entries: readonly Entry[]): readonly Pause[] {
+  const pauses: Pause[] = [];
   for (const entry of entries) {
     const { change, by, atMs } = entry;
     if (change.kind === "corosync-paused")
       pauses.push({
         ...endingAt(entry, atMs - change.seconds * 1000),
         node: by,
+        hasClockStopped: false,
       });
   }
   return pauses;
 }
 
-function addPause(reading: Reading, period: Omit<Outage, "kind">): void {
+function addPause(
+  reading: Reading,
+  { hasClockStopped, ...period }: Pause,
+): void {
   const node = reading.node(period.node);
   const pause: Outage = { ...period, kind: "paused" };
-  // corosync also reports a hang as a pause. But the exporter saw that one, so the host was running.
-  const isHang =
+  const isInHang =
     node.freeze?.kind === "hung" &&
     node.freeze.endMs > Math.max(pause.startMs, pause.endMs - JITTER_MS);
-  if (isHang) return;
-  node.freeze = pause;
-  reading.outages.push(pause);
+  if (!isInHang) node.freeze = pause;
+  // corosync also reports a hang as a pause. But the exporter saw that one, so the host was running.
+  if (!isInHang || hasClockStopped) reading.outages.push(pause);
 }
 
 function nearMisses(
