@@ -308,7 +308,7 @@ function observationChanges(
   ];
 }
 
-/** Without knet, a corosync that starts has joined before the exporter can connect. Its ring is no older than itself. */
+/** Without knet, a corosync that starts can join before the exporter connects. Its ring is no older than the process. */
 function ringOfStart(
   { ringId, startedAfter }: State,
   at: Instant,

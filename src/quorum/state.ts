@@ -47,7 +47,7 @@ interface LifeState {
   readonly isUndeclared: boolean;
   readonly ringNodeId: number | undefined;
   readonly ringId: string | undefined;
-  /** This process has started after this time. undefined if it was running when the exporter started. */
+  /** corosync has started after this time. undefined if it was running when the exporter started. */
   readonly startedAfter: Instant | undefined;
   /** Whether cmap has not answered the latest read in time. */
   readonly isCmapSilent: boolean;
