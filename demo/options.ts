@@ -5,7 +5,7 @@ import { COMMANDS } from "../lab/commands.ts";
 import { PROFILES } from "../lab/profiles.ts";
 import { type Config, readExporterFlags } from "../src/config/config.ts";
 import { UsageError } from "../src/config/usage-error.ts";
-import { readWebConfig } from "../src/config/web-config.ts";
+import { readWebConfig } from "../src/config/web/web-config.ts";
 import { errorText } from "../src/text.ts";
 import type { Address } from "./ports.ts";
 

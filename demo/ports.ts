@@ -7,7 +7,7 @@ import {
   type Socket,
 } from "node:net";
 import { pipeline } from "node:stream";
-import { formatListenAddress } from "../src/config/listen-address.ts";
+import { formatListenAddress } from "../src/config/flags/listen-address.ts";
 import { UsageError } from "../src/config/usage-error.ts";
 import { codeOf, errorText } from "../src/text.ts";
 import { say } from "./prompt.ts";

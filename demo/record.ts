@@ -5,10 +5,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { startCluster } from "../lab/cluster.ts";
 import { collect } from "../lab/process.ts";
 import { until } from "../lab/until.ts";
-import { now } from "../src/clock.ts";
+import { now } from "../src/runtime/clock.ts";
 import { readExporterFlags } from "../src/config/config.ts";
 import { watchCorosync } from "../src/corosync/watch.ts";
-import { createLog } from "../src/log.ts";
+import { createLog } from "../src/runtime/log.ts";
 import type { Batch } from "./recording.ts";
 
 async function recordIncident(): Promise<void> {

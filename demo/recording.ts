@@ -1,14 +1,14 @@
 // Plays the events of a real corosync to the real exporter, which then needs neither corosync nor the native addons.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { now } from "../src/clock.ts";
+import { now } from "../src/runtime/clock.ts";
 import { readExporterFlags } from "../src/config/config.ts";
 import type { CorosyncDeps } from "../src/corosync/cmap.ts";
-import type * as Exporter from "../src/exporter.ts";
+import type * as Exporter from "../src/service/exporter.ts";
 import { earlier, type Instant } from "../src/instant.ts";
 import { openJournal } from "../src/journal/journal.ts";
-import { createLog } from "../src/log.ts";
-import type { CorosyncEvent } from "../src/quorum/corosync-event.ts";
+import { createLog } from "../src/runtime/log.ts";
+import type { CorosyncEvent } from "../src/state/quorum/corosync-event.ts";
 import { temporaryFolder } from "./folder.ts";
 import { forward } from "./forward.ts";
 import type { Options } from "./options.ts";
@@ -43,7 +43,7 @@ export async function playRecording({
     readonly version: string;
   };
   // Only the compiled program has the manual and the runbooks.
-  const compiled = new URL("../dist/exporter.js", import.meta.url);
+  const compiled = new URL("../dist/service/exporter.js", import.meta.url);
   const { startExporter } = (await import(compiled.href)) as typeof Exporter;
   await startExporter(config, {
     build: { version, revision: "recording" },

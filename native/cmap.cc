@@ -24,7 +24,7 @@ struct Request {
   std::vector<std::string> names;
 };
 
-// See Sampling in src/cmap/token-sample.ts.
+// See Sampling in src/state/cmap/token-sample.ts.
 struct Sampling {
   Request request;
   std::string signal;

@@ -1,9 +1,9 @@
-// Renders README.md and the pages of docs/ to dist/docs.json, which src/http/runbooks.ts serves.
+// Renders README.md and the pages of docs/ to dist/docs.json, which src/service/http/runbooks.ts serves.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import { Marked, type Tokens } from "marked";
-import { Html, html } from "../src/web/html.ts";
-import { renderLayout } from "../src/web/layout.ts";
+import { Html, html } from "../src/service/pages/html.ts";
+import { renderLayout } from "../src/service/pages/layout.ts";
 
 const files = ["docs", "docs/runbooks"].flatMap((folder) =>
   readdirSync(folder)

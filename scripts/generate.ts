@@ -4,7 +4,7 @@ import { format } from "prettier";
 import { clusterDashboard } from "../dashboards/cluster.ts";
 import { dashboardJson } from "../dashboards/dashboard.ts";
 import { fleetDashboard } from "../dashboards/fleet.ts";
-import { referencePage } from "../src/help/markdown.ts";
+import { referencePage } from "../src/commands/help/markdown.ts";
 import { sections } from "../src/metrics/metrics.ts";
 import type { Metric } from "../src/metrics/section.ts";
 import { openapiDocument } from "./openapi.ts";

@@ -7,7 +7,7 @@ import { eventSchemas } from "../src/api/events.ts";
 import { reportsSchema } from "../src/api/messages.ts";
 import { described } from "../src/api/schema.ts";
 import { quorumSchema, statusSchema } from "../src/api/status.ts";
-import { changeKinds } from "../src/quorum/change.ts";
+import { changeKinds } from "../src/state/quorum/change.ts";
 
 export function openapiDocument(): string {
   const schemas = toJsonSchemaDefs(

@@ -14,7 +14,8 @@ run() {
 }
 sh scripts/test-sanitizers.sh >build/sanitizers.log 2>&1 &
 sanitizers=$!
-run 2 test/*/*.slow.test.ts test/*/*.browser.test.ts
+# shellcheck disable=SC2046 # a list of files
+run 2 $(find test -name "*.slow.test.ts" -o -name "*.browser.test.ts" | sort)
 wait $sanitizers || {
   echo '✖ the sanitizers: see build/sanitizers.log' >>$failures
   status=1

@@ -1,7 +1,7 @@
 #!/bin/sh
 # `npm test`: everything that answers within minutes, as far as this machine can run it.
 # `npm run test:unit` (--unit): the quick ones that need only Node.js.
-# One file: node --import tsx --test test/quorum/apply.test.ts
+# One file: node --import tsx --test test/state/quorum/apply.test.ts
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -11,7 +11,7 @@ runner='node --import tsx test/runner/main.ts 4 300'
 if [ "${1-}" = --unit ]; then
   sh scripts/bootstrap.sh none
   # These use real disks, sockets and processes, and wait for their timeouts.
-  files=$(echo "$files" | grep -vE '^test/(commands|http|journal|net|process)/|-failures\.test')
+  files=$(echo "$files" | grep -vE '^test/(commands/[^/]*$|service/http/|journal/|net/|process/)|-failures\.test')
   # shellcheck disable=SC2086 # lists of words
   exec env TEST_UNIT=1 $runner $files
 fi

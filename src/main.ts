@@ -3,10 +3,13 @@
 // the services do not carry the commands, and the commands do not wait for a web server to load.
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { Command, CommandDeps } from "./commands/command.ts";
+import type { Command, CommandDeps } from "./runtime/command.ts";
 import { createOutput } from "./commands/output.ts";
-import { readCommandLine, withoutSecrets } from "./config/command-line.ts";
-import { type CommandName, commandNames } from "./config/flag-table.ts";
+import {
+  readCommandLine,
+  withoutSecrets,
+} from "./config/flags/command-line.ts";
+import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
 import { errorText, printable } from "./text.ts";
@@ -62,7 +65,7 @@ async function run(argv: readonly string[]): Promise<number> {
     return printHelp(topic === undefined ? undefined : commandCalled(topic));
   }
   if (argv.includes("--help-man")) {
-    const { manPage } = await import("./help/man.ts");
+    const { manPage } = await import("./commands/help/man.ts");
     stdout.print(manPage(version));
     return 0;
   }
@@ -72,7 +75,7 @@ async function run(argv: readonly string[]): Promise<number> {
   }
   if (first === undefined || first.startsWith("-")) {
     refuseMisplacedCommand(argv);
-    const exporter = await import("./exporter-command.ts");
+    const exporter = await import("./service/exporter-command.ts");
     return exporter.run(argv, deps);
   }
   return runCommand(commandCalled(first), rest);
@@ -98,7 +101,7 @@ function commandCalled(word: string): CommandName {
 }
 
 async function printHelp(name: CommandName | undefined): Promise<number> {
-  const { commandHelp, overview } = await import("./help/terminal.ts");
+  const { commandHelp, overview } = await import("./commands/help/terminal.ts");
   stdout.print(name === undefined ? overview() : commandHelp(name));
   return 0;
 }

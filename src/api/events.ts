@@ -1,12 +1,12 @@
 // Events, as GET /api/v1/events returns them and the journal stores them.
 import * as v from "valibot";
-import { degradationSigns } from "../ring/degradation.ts";
+import { degradationSigns } from "../state/ring/degradation.ts";
 import {
   type ChangeKind,
   isChangeKind,
   type RecordedChange,
   type RecordedEvent,
-} from "../quorum/change.ts";
+} from "../state/quorum/change.ts";
 import {
   amount,
   count,

@@ -1,5 +1,5 @@
 // How well the cluster works for the node that a status is from, in the terms of Nagios.
-import type { Finding, Severity } from "../health/finding.ts";
+import type { Finding, Severity } from "../state/health/finding.ts";
 import {
   type FindingCode,
   hasCode,
@@ -7,7 +7,7 @@ import {
   meaningOf,
   severityOf,
   worstFirst,
-} from "../health/table.ts";
+} from "../state/health/table.ts";
 import type { StatusDocument } from "./status.ts";
 
 export type Health = "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";

@@ -1,5 +1,9 @@
 // How people see and name nodes. Metrics, alerts and JSON keep the label: `name` in corosync.conf, or else the node ID.
-import { distinctName, isHostName, readableName } from "../quorum/names.ts";
+import {
+  distinctName,
+  isHostName,
+  readableName,
+} from "../state/quorum/names.ts";
 import type { StatusConfig, StatusDocument } from "./status.ts";
 
 export interface NamedNode {

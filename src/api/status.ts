@@ -1,6 +1,6 @@
 // The response of GET /api/v1/status. `null` means not known now. Optional fields are those that older versions lack.
 import * as v from "valibot";
-import { severities } from "../health/finding.ts";
+import { severities } from "../state/health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
 import { amount, count, described, type Parsed, timestamp } from "./schema.ts";
 

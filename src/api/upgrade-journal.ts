@@ -1,6 +1,6 @@
 // Fills in what older versions did not record, as far as their other events show it. Whoever interprets a journal reads
 // it through this function, and needs to know only today's events.
-import type { RecordedChange } from "../quorum/change.ts";
+import type { RecordedChange } from "../state/quorum/change.ts";
 
 /** The token is back at most so long before the new membership is reported. */
 const MEMBERSHIP_DELAY_MS = 1_000;

@@ -1,17 +1,17 @@
 // The one place that knows the statuses of older versions. What cannot be derived from them stays absent.
-import type { Finding } from "../health/finding.ts";
-import { membershipStuck, noQuorum } from "../health/outages.ts";
-import { RELOAD_REFUSED } from "../health/quorum-findings.ts";
-import { redundancyFindings } from "../health/redundancy-findings.ts";
-import { memberUnreachable } from "../health/ring-findings.ts";
+import type { Finding } from "../state/health/finding.ts";
+import { membershipStuck, noQuorum } from "../state/health/outages.ts";
+import { RELOAD_REFUSED } from "../state/health/quorum-findings.ts";
+import { redundancyFindings } from "../state/health/redundancy-findings.ts";
+import { memberUnreachable } from "../state/health/ring-findings.ts";
 import {
   type Detected,
   type FindingCode,
   hasCode,
   toFindings,
   worstFirst,
-} from "../health/table.ts";
-import { displayName } from "../quorum/names.ts";
+} from "../state/health/table.ts";
+import { displayName } from "../state/quorum/names.ts";
 import type { ReceivedStatus, StatusDocument, StatusQuorum } from "./status.ts";
 
 const qdeviceNotVoting: Detected = {

@@ -1,13 +1,13 @@
 // `doctor`: prints one paragraph for each check.
 import { findExporter, type Found } from "../peers/find-exporter.ts";
-import { ClientFileError } from "../config/client-file.ts";
-import { flagTable } from "../config/flag-table.ts";
-import type { Outcome } from "../doctor/check.ts";
-import { examine } from "../doctor/examine.ts";
-import { thisHost } from "../doctor/host.ts";
-import { paragraph } from "../help/layout.ts";
+import { ClientFileError } from "../config/client/client-file.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
+import type { Outcome } from "./doctor/check.ts";
+import { examine } from "./doctor/examine.ts";
+import { thisHost } from "./doctor/host.ts";
+import { paragraph } from "./help/layout.ts";
 import { printable } from "../text.ts";
-import type { Command } from "./command.ts";
+import type { Command } from "../runtime/command.ts";
 
 const labels: Readonly<Record<Outcome, string>> = {
   passed: "ok    ",

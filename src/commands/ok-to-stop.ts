@@ -7,12 +7,12 @@ import {
   stopAnswers,
   stopWarnings,
   type Verdict,
-} from "../cluster/ok-to-stop.ts";
+} from "./cluster/ok-to-stop.ts";
 import { askNodes } from "../peers/peers.ts";
-import { flagTable } from "../config/flag-table.ts";
-import { paragraph } from "../help/layout.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
+import { paragraph } from "./help/layout.ts";
 import { printable } from "../text.ts";
-import type { Command } from "./command.ts";
+import type { Command } from "../runtime/command.ts";
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 

@@ -1,17 +1,17 @@
 // What `status --cluster` prints below its first line.
 import type { StatusDocument } from "../api/status.ts";
-import type { ClusterState } from "../cluster/compare-views.ts";
+import type { ClusterState } from "./cluster/compare-views.ts";
 import {
   conclusionText,
   explainMissingViews,
   viewsOf,
-} from "../cluster/compare.ts";
+} from "./cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
-import { findingNotes } from "../cluster/findings.ts";
-import { memberIds } from "../cluster/members.ts";
+import { findingNotes } from "./cluster/findings.ts";
+import { memberIds } from "../api/members.ts";
 import type { NodeAnswer } from "../peers/peers.ts";
-import type { Check } from "../doctor/check.ts";
-import { bullets, type Row, table } from "../help/layout.ts";
+import type { Check } from "./doctor/check.ts";
+import { bullets, type Row, table } from "./help/layout.ts";
 import { ownName } from "./status-node.ts";
 
 export interface ClusterFacts {

@@ -1,8 +1,8 @@
 // What `status` prints below its first line: the cluster as one node sees it.
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
-import { bullets, type Row, table } from "../help/layout.ts";
-import { findingText } from "../health/finding.ts";
+import { bullets, type Row, table } from "./help/layout.ts";
+import { findingText } from "../state/health/finding.ts";
 import { dateText } from "../text.ts";
 
 export function nodeDetails(status: StatusDocument): readonly string[] {

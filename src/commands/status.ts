@@ -1,17 +1,17 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
 import { type Health, healthOf, healthSummary } from "../api/health.ts";
-import { compareViews } from "../cluster/compare-views.ts";
+import { compareViews } from "./cluster/compare-views.ts";
 import { failureText } from "../peers/failure.ts";
 import { findExporter, type FirstExporter } from "../peers/find-exporter.ts";
 import { askNodes } from "../peers/peers.ts";
-import type { Environment } from "../config/command-line.ts";
-import { flagTable } from "../config/flag-table.ts";
-import { checkRingAddresses } from "../doctor/ring-addresses.ts";
-import { checkSharedMemory } from "../doctor/corosync.ts";
-import { thisHost } from "../doctor/host.ts";
-import { bullets } from "../help/layout.ts";
+import type { Environment } from "../config/flags/command-line.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
+import { checkRingAddresses } from "./doctor/ring-addresses.ts";
+import { checkSharedMemory } from "./doctor/corosync.ts";
+import { thisHost } from "./doctor/host.ts";
+import { bullets } from "./help/layout.ts";
 import { printable } from "../text.ts";
-import type { Command } from "./command.ts";
+import type { Command } from "../runtime/command.ts";
 import { clusterDetails } from "./status-cluster.ts";
 import { nodeDetails } from "./status-node.ts";
 

@@ -3,11 +3,11 @@ import * as v from "valibot";
 import { type TestResult, testResultSchema } from "../api/test-alert.ts";
 import { ask, controlTarget } from "../peers/ask.ts";
 import { failureText } from "../peers/failure.ts";
-import { oneOf, valueOf } from "../config/command-line.ts";
-import { flagTable } from "../config/flag-table.ts";
-import { paragraph } from "../help/layout.ts";
-import { severities, type Severity } from "../health/finding.ts";
-import type { Command } from "./command.ts";
+import { oneOf, valueOf } from "../config/flags/command-line.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
+import { paragraph } from "./help/layout.ts";
+import { severities, type Severity } from "../state/health/finding.ts";
+import type { Command } from "../runtime/command.ts";
 
 /** Longer than the exporter waits for a receiver. */
 const TIMEOUT_MS = 30_000;

@@ -1,12 +1,12 @@
 // Asks the system log of this host about the incident that `why` explains.
 import type { Cause } from "../api/incidents.ts";
 import type { NodeAnswer } from "../peers/peers.ts";
-import type { Environment } from "../config/command-line.ts";
-import { readEvidence } from "../syslog/evidence.ts";
-import type { Incident } from "../why/incidents.ts";
+import type { Environment } from "../config/flags/command-line.ts";
+import { readEvidence } from "./system-log/evidence.ts";
+import type { Incident } from "../why/causes/incidents.ts";
 import { firstStart, maxOf, nodesOf } from "../why/periods.ts";
 import type { ClusterRecords, NodeId } from "../why/records.ts";
-import { type LogFact, SLOWEST_FENCING_MS } from "../why/text.ts";
+import { type LogFact, SLOWEST_FENCING_MS } from "../why/text/text.ts";
 
 export interface LogFacts {
   readonly facts: readonly LogFact[];

@@ -1,13 +1,13 @@
 // The answer of `why`, laid out for a terminal.
 import { explainFailures } from "../peers/failure.ts";
 import type { Journals } from "../peers/journals.ts";
-import { paragraph } from "../help/layout.ts";
+import { paragraph } from "./help/layout.ts";
 import { dateText, durationText, listText } from "../text.ts";
-import type { Incident } from "../why/incidents.ts";
-import { recordedSince } from "../why/merge.ts";
+import type { Incident } from "../why/causes/incidents.ts";
+import { recordedSince } from "../why/clocks/merge.ts";
 import type { NameOf } from "../why/records.ts";
-import { affectsQuorum, type Question } from "../why/selection.ts";
-import { type ExplainedFault, explainIncident } from "../why/text.ts";
+import { affectsQuorum, type Question } from "../why/causes/selection.ts";
+import { type ExplainedFault, explainIncident } from "../why/text/text.ts";
 import type { LogFacts } from "./why-log.ts";
 
 export interface Report {

@@ -5,7 +5,7 @@ import {
   normalUrl,
   readAlertmanagerFile,
   type ReceiversConfig,
-} from "./alertmanager-config.ts";
+} from "./receivers/alertmanager-config.ts";
 import {
   anyText,
   type CommandLine,
@@ -15,15 +15,15 @@ import {
   textOf,
   valueOf,
   valuesOf,
-} from "./command-line.ts";
+} from "./flags/command-line.ts";
 import { parseDuration } from "./duration.ts";
-import { distinct } from "./endpoint-config.ts";
-import { flagTable } from "./flag-table.ts";
-import { readServerFlags, type ServerConfig } from "./flags.ts";
-import { formatListenAddress } from "./listen-address.ts";
-import { notifyUrl } from "./notify-config.ts";
-import { webhookMisfit } from "./services.ts";
-import { endpointUrl, webhookUrl } from "./webhook-config.ts";
+import { distinct } from "./receivers/endpoint-config.ts";
+import { flagTable } from "./flags/flag-table.ts";
+import { readServerFlags, type ServerConfig } from "./flags/server-flags.ts";
+import { formatListenAddress } from "./flags/listen-address.ts";
+import { notifyUrl } from "./receivers/notify-config.ts";
+import { webhookMisfit } from "./receivers/services.ts";
+import { endpointUrl, webhookUrl } from "./receivers/webhook-config.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
   /** Ends with a slash. */

@@ -1,6 +1,6 @@
 // The Unix socket on which commands reach the service of this host. Only root and the service can open it.
 import { join } from "node:path";
-import type { Environment } from "./command-line.ts";
+import type { Environment } from "./flags/command-line.ts";
 
 /** In the folder that systemd creates for `RuntimeDirectory=`. */
 export function controlSocketPath({ RUNTIME_DIRECTORY }: Environment): string {

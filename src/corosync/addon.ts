@@ -1,11 +1,11 @@
 // Types of the native addons, and how to load them.
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { CmapValues } from "../cmap/cluster-config.ts";
+import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
-import type { CorosyncEvent } from "../quorum/corosync-event.ts";
-import type { CmapName } from "../cmap/cmap-stats.ts";
-import type { Sample, Sampling } from "../cmap/token-sample.ts";
+import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
+import type { CmapName } from "../state/cmap/cmap-stats.ts";
+import type { Sample, Sampling } from "../state/cmap/token-sample.ts";
 
 /** A thread that is connected to corosync, and its queue of events. */
 export interface NativeThread<Event> {

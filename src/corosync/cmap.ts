@@ -1,9 +1,9 @@
 // Reads cmap on request: first the configuration with the names of the nodes, then the statistics. In between,
 // the native thread samples the token. Both wait while corosync is in a sync.
-import { inBackground } from "../background.ts";
-import type { Log } from "../log.ts";
+import { inBackground } from "../runtime/background.ts";
+import type { Log } from "../runtime/log.ts";
 import type { Instant } from "../instant.ts";
-import type { CorosyncEvent } from "../quorum/corosync-event.ts";
+import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import {
   type CmapAnswer,
   type CmapSample,
@@ -14,13 +14,13 @@ import {
   clusterConfig,
   type CmapValues,
   number,
-} from "../cmap/cluster-config.ts";
+} from "../state/cmap/cluster-config.ts";
 import {
   type CmapName,
   membershipsName,
   statsSource,
-} from "../cmap/cmap-stats.ts";
-import { tokenSample, tokenSampling } from "../cmap/token-sample.ts";
+} from "../state/cmap/cmap-stats.ts";
+import { tokenSample, tokenSampling } from "../state/cmap/token-sample.ts";
 import {
   type Answer,
   type ConfigReading,

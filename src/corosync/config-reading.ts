@@ -9,8 +9,8 @@ import {
   nodeNames,
   pingTimeoutNames,
   settingNames,
-} from "../cmap/cluster-config.ts";
-import type { CmapName } from "../cmap/cmap-stats.ts";
+} from "../state/cmap/cluster-config.ts";
+import type { CmapName } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 
 export interface Answer {

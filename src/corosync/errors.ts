@@ -1,6 +1,6 @@
 // Explains connection errors.
-import type { Log } from "../log.ts";
-import type { Failure } from "../quorum/corosync-event.ts";
+import type { Log } from "../runtime/log.ts";
+import type { Failure } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 
 /** Returns the reason and what to do. `uid` is the user that was refused. */

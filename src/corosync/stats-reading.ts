@@ -1,6 +1,6 @@
 // Reads the statistics. Each key is a request to corosync, and the links of 32 nodes can have 700 of them. So those of a
 // large cluster are read only every few times, and whenever a quick check shows that one has gone down or up.
-import type { CmapValues } from "../cmap/cluster-config.ts";
+import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import {
   type CmapStats,
   cmapStats,
@@ -12,7 +12,7 @@ import {
   pauseNames,
   statsSource,
   totemNames,
-} from "../cmap/cmap-stats.ts";
+} from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 import type { Ask } from "./config-reading.ts";
 

@@ -1,7 +1,7 @@
 // Whether corosync is in a sync, during which cmap must not be asked. A sync begins with each new membership, and ends
 // with a quorum callback. votequorum announces it only when all other services have synchronized, so one that is stuck
 // before shows only in totem's count of memberships.
-import type { CorosyncEvent } from "../quorum/corosync-event.ts";
+import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 
 export type Sync =
   /** Without votequorum, nothing would report the end of a sync. */

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../config/config.ts";
-import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
-import type { CorosyncEvent } from "../quorum/corosync-event.ts";
+import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
+import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import { loadAddon, type NativeThread } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";

@@ -1,7 +1,7 @@
 // The lines of a journal. Any of them can be damaged, or come from another version.
 import * as v from "valibot";
 import { parseEvent } from "../api/events.ts";
-import type { RecordedEvent } from "../quorum/change.ts";
+import type { RecordedEvent } from "../state/quorum/change.ts";
 import {
   MAX_BYTES,
   MAX_EVENT_LENGTH,

@@ -2,16 +2,16 @@
 // delays nothing.
 import type { FileHandle } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
-import { inBackground } from "../background.ts";
+import { inBackground } from "../runtime/background.ts";
 import { UsageError } from "../config/usage-error.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../runtime/log.ts";
 import {
   type Change,
   isKnownChange,
   record,
   type RecordedChange,
   type RecordedEvent,
-} from "../quorum/change.ts";
+} from "../state/quorum/change.ts";
 import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";
 import type { Entry } from "./content.ts";

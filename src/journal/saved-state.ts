@@ -1,7 +1,7 @@
 // Reads the state that an earlier exporter saved. A damaged part counts as unknown, and the other parts are kept.
 import * as v from "valibot";
 import { amount, count } from "../api/schema.ts";
-import type { SavedState } from "../quorum/state.ts";
+import type { SavedState } from "../state/quorum/state.ts";
 import { MAX_STATE_BYTES, parsedBytes } from "./size.ts";
 
 /** Each part is parsed by its owner. */

@@ -1,11 +1,11 @@
 // Links, token, scheduling and configuration from cmap, which explain a quorum loss.
 import { createHash } from "node:crypto";
-import type { ClusterConfig } from "../cmap/cluster-config.ts";
-import type { KnetLink } from "../cmap/cmap-stats.ts";
-import type { Current } from "../quorum/current.ts";
-import { hasFlag } from "../quorum/flags.ts";
-import { listedVotes } from "../quorum/margin.ts";
-import { nodeName } from "../quorum/names.ts";
+import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
+import type { KnetLink } from "../state/cmap/cmap-stats.ts";
+import type { Current } from "../state/quorum/current.ts";
+import { hasFlag } from "../state/quorum/flags.ts";
+import { listedVotes } from "../state/quorum/margin.ts";
+import { nodeName } from "../state/quorum/names.ts";
 import { peerLabelNames, peerLabels } from "./nodes.ts";
 import type { Metric, Metrics, Scrape, Section, Value } from "./section.ts";
 

@@ -1,5 +1,5 @@
 // Counters that survive restarts and reboots.
-import { unobservedMs } from "../quorum/current.ts";
+import { unobservedMs } from "../state/quorum/current.ts";
 import type { Section } from "./section.ts";
 
 export const counters: Section = {

@@ -1,6 +1,10 @@
 // All metrics of a node. Each subject has a file of its own.
-import { current, currentConfig, currentStats } from "../quorum/current.ts";
-import { identity } from "../quorum/names.ts";
+import {
+  current,
+  currentConfig,
+  currentStats,
+} from "../state/quorum/current.ts";
+import { identity } from "../state/quorum/names.ts";
 import { context } from "./context.ts";
 import { counters } from "./counters.ts";
 import { createExposition } from "./exposition.ts";

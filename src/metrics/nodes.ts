@@ -1,6 +1,6 @@
 // The nodes of the cluster as seen from this node, including itself.
-import { DEAD, LEAVING, MEMBER } from "../quorum/corosync-event.ts";
-import { nodeName } from "../quorum/names.ts";
+import { DEAD, LEAVING, MEMBER } from "../state/quorum/corosync-event.ts";
+import { nodeName } from "../state/quorum/names.ts";
 import type { Sample, Scrape, Section, Value } from "./section.ts";
 
 const states = { member: MEMBER, dead: DEAD, leaving: LEAVING };

@@ -1,6 +1,6 @@
 // Quorum and votes.
-import { isMember } from "../quorum/current.ts";
-import { type Flag, hasFlag } from "../quorum/flags.ts";
+import { isMember } from "../state/quorum/current.ts";
+import { type Flag, hasFlag } from "../state/quorum/flags.ts";
 import type { Scrape, Section } from "./section.ts";
 
 /** Other flags have their own metrics. */

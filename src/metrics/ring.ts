@@ -1,10 +1,10 @@
 // Early signs of a quorum loss, which the exporter measures itself. docs/early-warnings.md has the method.
-import { findLink, type KnetLink } from "../cmap/cmap-stats.ts";
+import { findLink, type KnetLink } from "../state/cmap/cmap-stats.ts";
 import {
   type LinkQuality,
   recentLatencySeconds,
-} from "../ring/link-quality.ts";
-import { longestGapMs, type TokenGaps } from "../ring/token-gaps.ts";
+} from "../state/ring/link-quality.ts";
+import { longestGapMs, type TokenGaps } from "../state/ring/token-gaps.ts";
 import { linkMetric } from "./context.ts";
 import type { Scrape, Section } from "./section.ts";
 

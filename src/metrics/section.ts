@@ -1,12 +1,12 @@
 // What the metrics of each subject have in common.
 import type { AlertmanagerStatus, ReceiverStatus } from "../api/status.ts";
-import type { ClusterConfig } from "../cmap/cluster-config.ts";
-import type { CmapStats } from "../cmap/cmap-stats.ts";
+import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
+import type { CmapStats } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
-import type { Counters } from "../quorum/counters.ts";
-import type { Current } from "../quorum/current.ts";
-import type { State } from "../quorum/state.ts";
-import type { Store } from "../store.ts";
+import type { Counters } from "../state/quorum/counters.ts";
+import type { Current } from "../state/quorum/current.ts";
+import type { State } from "../state/quorum/state.ts";
+import type { Store } from "../state/store.ts";
 
 export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly now: () => Instant;

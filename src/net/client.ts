@@ -1,6 +1,6 @@
 // The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
 import type { IncomingMessage } from "node:http";
-import { type HttpClient, loginOfUrl } from "../config/http-client.ts";
+import { type HttpClient, loginOfUrl } from "../config/client/http-client.ts";
 import { withDeadline } from "./deadline.ts";
 import { type Exchange, exchange, type Route } from "./exchange.ts";
 import { RequestError, toRequestError } from "./request-error.ts";

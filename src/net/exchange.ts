@@ -4,7 +4,7 @@ import http, { type IncomingMessage } from "node:http";
 import type { RequestOptions } from "node:https";
 import type { Duplex } from "node:stream";
 import type { ConnectionOptions, SecureContext } from "node:tls";
-import type { HttpClient, HttpProxy } from "../config/http-client.ts";
+import type { HttpClient, HttpProxy } from "../config/client/http-client.ts";
 import { connectOptions, lookupGivingWay } from "./connection.ts";
 import { RequestError } from "./request-error.ts";
 

@@ -1,8 +1,8 @@
 // The TLS settings of a client, with the certificate authorities of the system unless it has its own.
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { inBackground } from "../background.ts";
-import { systemAuthorities } from "../config/system-authorities.ts";
+import { inBackground } from "../runtime/background.ts";
+import { systemAuthorities } from "../config/client/system-authorities.ts";
 
 export interface ContextCache {
   readonly get: () => Promise<SecureContext>;

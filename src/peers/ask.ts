@@ -1,7 +1,7 @@
 // One question to an exporter. Whatever comes back is either a value that fits the schema or a failure.
 import type { GenericSchema } from "valibot";
 import { parseWith } from "../api/schema.ts";
-import type { Environment } from "../config/command-line.ts";
+import type { Environment } from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
 import { type RequestError, toRequestError } from "../net/request-error.ts";
 import type { Failure, FailureCode } from "./failure.ts";

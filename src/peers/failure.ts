@@ -1,5 +1,5 @@
 // Why an exporter cannot be queried, and what to do about it.
-import { DEFAULT_CLIENT_FILE } from "../config/client-file.ts";
+import { DEFAULT_CLIENT_FILE } from "../config/client/client-file.ts";
 import type { RequestErrorCode } from "../net/request-error.ts";
 import { listNames } from "../text.ts";
 

@@ -1,13 +1,13 @@
 // Finds the exporter that a command asks first: the one at `--url`, or the one on this host.
 import { hostname } from "node:os";
 import { withoutDomain } from "../api/node-names.ts";
-import { addressOfUrl, readClientFile } from "../config/client-file.ts";
+import { addressOfUrl, readClientFile } from "../config/client/client-file.ts";
 import {
   type CommandLine,
   type Environment,
   textOf,
-} from "../config/command-line.ts";
-import { loginOfUrl } from "../config/http-client.ts";
+} from "../config/flags/command-line.ts";
+import { loginOfUrl } from "../config/client/http-client.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { createClient } from "../net/client.ts";
 import { controlTarget } from "./ask.ts";

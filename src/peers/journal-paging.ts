@@ -1,7 +1,7 @@
 // Reads the whole journal of one exporter, page by page. An incident that is still going on can have begun at any time.
 import { eventListSchema, parseEvent } from "../api/events.ts";
 import { MAX_EVENTS } from "../journal/size.ts";
-import { isKnownChange, type RecordedEvent } from "../quorum/change.ts";
+import { isKnownChange, type RecordedEvent } from "../state/quorum/change.ts";
 import type { Journal } from "../why/records.ts";
 import { type Answer, ask } from "./ask.ts";
 import type { Exporter } from "./exporter.ts";

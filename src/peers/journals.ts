@@ -1,6 +1,6 @@
 // Collects what `why` needs from the exporters of all nodes: journals, clocks, timers and current views.
 import type { StatusDocument } from "../api/status.ts";
-import { clockOffset, clusterClock } from "../why/clocks.ts";
+import { clockOffset, clusterClock } from "../why/clocks/offsets.ts";
 import {
   type ClusterRecords,
   type CurrentView,
@@ -12,7 +12,7 @@ import {
 import { askStatus, type Exporter } from "./exporter.ts";
 import type { Failure } from "./failure.ts";
 import { readJournal } from "./journal-paging.ts";
-import { memberIds } from "../cluster/members.ts";
+import { memberIds } from "../api/members.ts";
 import type { NodeAnswer } from "./peers.ts";
 
 export interface Journals {

@@ -7,7 +7,7 @@ import {
   ownNodeId,
 } from "../api/node-names.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
-import type { PeerAddress } from "../config/client-file.ts";
+import type { PeerAddress } from "../config/client/client-file.ts";
 import type { Answer } from "./ask.ts";
 import { type Exporter, reachExporter } from "./exporter.ts";
 import { type Failure, failureOf, mostUseful } from "./failure.ts";

@@ -1,9 +1,9 @@
 // Where an exporter is, and which login it may be sent.
 import { isIPv6 } from "node:net";
-import type { ClientFile, PeerAddress } from "../config/client-file.ts";
-import { netrcLogin } from "../config/client-netrc.ts";
-import type { Environment } from "../config/command-line.ts";
-import { defaultClient } from "../config/http-client.ts";
+import type { ClientFile, PeerAddress } from "../config/client/client-file.ts";
+import { netrcLogin } from "../config/client/client-netrc.ts";
+import type { Environment } from "../config/flags/command-line.ts";
+import { defaultClient } from "../config/client/http-client.ts";
 import {
   createClient,
   type HttpRequest,

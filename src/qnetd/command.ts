@@ -2,26 +2,29 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
-import type { Command, CommandDeps } from "../commands/command.ts";
+import type { Command, CommandDeps } from "../runtime/command.ts";
 import {
   anyText,
   type CommandLine,
   textOf,
   valueOf,
-} from "../config/command-line.ts";
+} from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
-import { flagTable } from "../config/flag-table.ts";
-import { readServerFlags, type ServerConfig } from "../config/flags.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
+import {
+  readServerFlags,
+  type ServerConfig,
+} from "../config/flags/server-flags.ts";
 import { UsageError } from "../config/usage-error.ts";
-import { readWebConfig } from "../config/web-config.ts";
-import { now } from "../clock.ts";
+import { readWebConfig } from "../config/web/web-config.ts";
+import { now } from "../runtime/clock.ts";
 import { loadAddon, type ProcessAddon } from "../corosync/addon.ts";
-import { type AddRoutes, METRICS_TYPE, sendText } from "../http/app.ts";
-import { addRunbooks } from "../http/runbooks.ts";
-import { startServer } from "../http/server.ts";
+import { type AddRoutes, METRICS_TYPE, sendText } from "../service/http/app.ts";
+import { addRunbooks } from "../service/http/runbooks.ts";
+import { startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
-import type { Log } from "../log.ts";
-import { runService, type Service } from "../service.ts";
+import type { Log } from "../runtime/log.ts";
+import { runService, type Service } from "../service/lifecycle.ts";
 import { askQnetd } from "./ask.ts";
 import { parseSavedClusters } from "./cluster.ts";
 import { createDevice, type Device, POLL_INTERVAL_MS } from "./device.ts";

@@ -1,5 +1,5 @@
 // The state of the quorum device. corosync-qnetd forgets a cluster with its last connection, so it is remembered here.
-import type { Log } from "../log.ts";
+import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
 import { type Cluster, disconnectedNode } from "./cluster.ts";
 

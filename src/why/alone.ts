@@ -1,12 +1,12 @@
 // What a node can say by itself: the same rules, as if no other exporter answered. This runs in the service, so it reads
 // only the newest events.
 import type { Cause } from "../api/incidents.ts";
-import { totemSettings } from "../cmap/cluster-config.ts";
-import { displayName } from "../quorum/names.ts";
-import type { State } from "../quorum/state.ts";
-import type { Fault } from "./fault.ts";
-import { findFaults } from "./faults.ts";
-import { findIncidents } from "./incidents.ts";
+import { totemSettings } from "../state/cmap/cluster-config.ts";
+import { displayName } from "../state/quorum/names.ts";
+import type { State } from "../state/quorum/state.ts";
+import type { Fault } from "./causes/fault.ts";
+import { findFaults } from "./causes/faults.ts";
+import { findIncidents } from "./causes/incidents.ts";
 import { sortByStart } from "./periods.ts";
 import {
   type ClusterRecords,
@@ -22,8 +22,8 @@ import {
   type ExplainedIncident,
   explainFault,
   explainIncident,
-} from "./text.ts";
-import { buildTimeline } from "./timeline.ts";
+} from "./text/text.ts";
+import { buildTimeline } from "./timeline/timeline.ts";
 
 const MAX_EVENTS_FOR_ALERTS = 300;
 const MAX_EVENTS_FOR_PAGE = 500;

@@ -1,7 +1,10 @@
 // The input of `why`: what the exporters of a cluster have recorded, and what they see now.
-import type { CmapValues, TotemSettings } from "../cmap/cluster-config.ts";
-import type { RecordedChange } from "../quorum/change.ts";
-import { displayName } from "../quorum/names.ts";
+import type {
+  CmapValues,
+  TotemSettings,
+} from "../state/cmap/cluster-config.ts";
+import type { RecordedChange } from "../state/quorum/change.ts";
+import { displayName } from "../state/quorum/names.ts";
 
 export type NodeId = number;
 

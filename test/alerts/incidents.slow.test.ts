@@ -5,9 +5,9 @@ import {
   DEAD,
   MEMBER,
   type NodeInfo,
-} from "../../src/quorum/corosync-event.ts";
-import { flagBits } from "../../src/quorum/flags.ts";
-import type { State } from "../../src/quorum/state.ts";
+} from "../../src/state/quorum/corosync-event.ts";
+import { flagBits } from "../../src/state/quorum/flags.ts";
+import type { State } from "../../src/state/quorum/state.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
 import {
   at,
@@ -17,7 +17,7 @@ import {
   nodelist,
   quorum,
   run,
-} from "../quorum/events.ts";
+} from "../state/quorum/events.ts";
 import {
   assertRuleTests,
   type InputSeries,

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
 import { groupBy } from "../../src/groups.ts";
-import { findings } from "../../src/health/explain.ts";
-import type { FindingCode } from "../../src/health/table.ts";
-import { apply } from "../../src/quorum/apply.ts";
-import { current } from "../../src/quorum/current.ts";
-import type { State } from "../../src/quorum/state.ts";
+import { findings } from "../../src/state/health/explain.ts";
+import type { FindingCode } from "../../src/state/health/table.ts";
+import { apply } from "../../src/state/quorum/apply.ts";
+import { current } from "../../src/state/quorum/current.ts";
+import type { State } from "../../src/state/quorum/state.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
-import { healthy } from "../quorum/events.ts";
-import { type Phase, traceOf } from "../ring/trace.ts";
+import { healthy } from "../state/quorum/events.ts";
+import { type Phase, traceOf } from "../state/ring/trace.ts";
 import { assertRuleTests, type InputSeries } from "./promtool.ts";
 
 interface Case {

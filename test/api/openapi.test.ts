@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
-import { statusDocument } from "../../src/status-document.ts";
-import { changeLines } from "../../src/quorum/change.ts";
-import { at, healthy } from "../quorum/events.ts";
-import { serve } from "../http/serve.ts";
+import { statusDocument } from "../../src/service/status-document.ts";
+import { changeLines } from "../../src/state/quorum/change.ts";
+import { at, healthy } from "../state/quorum/events.ts";
+import { serve } from "../service/http/serve.ts";
 import { noCorosync, partition, quorate } from "./statuses.ts";
 
 interface Schema {

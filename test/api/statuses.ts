@@ -1,9 +1,9 @@
 // Examples of GET /api/v1/status.
 import { explainFailure } from "../../src/corosync/errors.ts";
 import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
-import { noQuorum } from "../../src/health/outages.ts";
-import { toFindings } from "../../src/health/table.ts";
-import type { RecordedChange } from "../../src/quorum/change.ts";
+import { noQuorum } from "../../src/state/health/outages.ts";
+import { toFindings } from "../../src/state/health/table.ts";
+import type { RecordedChange } from "../../src/state/quorum/change.ts";
 
 const names = ["pve1", "pve2", "pve3", "pve4", "pve5"];
 

@@ -12,7 +12,7 @@ import {
 } from "../../src/api/incidents.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
-import { readCommandLine } from "../../src/config/command-line.ts";
+import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import type { Recording } from "./recording.ts";
 
 export async function replayIncidents(

@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
-import { says } from "../doctor/says.ts";
+import { says } from "./doctor/says.ts";
 
 test("a node that is cut off does not call the others down; doctor fails there, and after a refused reload", async () => {
   await using cluster = await startCluster({ nodes: 3 });

@@ -2,20 +2,20 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { hashSync } from "bcryptjs";
-import type { Command } from "../../src/commands/command.ts";
+import type { Command } from "../../src/runtime/command.ts";
 import { command as doctor } from "../../src/commands/doctor.ts";
 import { command as okToStop } from "../../src/commands/ok-to-stop.ts";
 import { command as status } from "../../src/commands/status.ts";
 import {
   type Environment,
   readCommandLine,
-} from "../../src/config/command-line.ts";
-import { healthTable } from "../../src/health/table.ts";
-import type { RouteDeps } from "../../src/http/routes.ts";
+} from "../../src/config/flags/command-line.ts";
+import { healthTable } from "../../src/state/health/table.ts";
+import type { RouteDeps } from "../../src/service/http/routes.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { assertExample } from "../docs/example.ts";
-import { findingOf, NODE_IDS, seenBy, withConfig } from "../doctor/views.ts";
-import { folderOf, serve } from "../http/serve.ts";
+import { findingOf, NODE_IDS, seenBy, withConfig } from "./doctor/views.ts";
+import { folderOf, serve } from "../service/http/serve.ts";
 import { noCorosync, partition, quorate } from "../api/statuses.ts";
 
 /** Creates the control socket where the commands expect it. */

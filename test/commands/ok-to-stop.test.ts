@@ -1,10 +1,10 @@
-// The output of the command. Its rules are tested in test/cluster/ok-to-stop.test.ts.
+// The output of the command. Its rules are tested in test/commands/cluster/ok-to-stop.test.ts.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { readCommandLine } from "../../src/config/command-line.ts";
+import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { command } from "../../src/commands/ok-to-stop.ts";
-import { folderOf, serve } from "../http/serve.ts";
+import { folderOf, serve } from "../service/http/serve.ts";
 import { quorate as document } from "../api/statuses.ts";
 
 const { quorum, config } = document;

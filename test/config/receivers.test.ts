@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readExporterFlags, settingsOf } from "../../src/config/config.ts";
-import { notifyUrl } from "../../src/config/notify-config.ts";
-import { folderOf } from "../http/serve.ts";
+import { notifyUrl } from "../../src/config/receivers/notify-config.ts";
+import { folderOf } from "../service/http/serve.ts";
 
 const read = (...flags: readonly string[]) => readExporterFlags(flags, {});
 

@@ -6,8 +6,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { UsageError } from "../../src/config/usage-error.ts";
-import { readWebConfig } from "../../src/config/web-config.ts";
-import { folderOf, makeCertificate } from "../http/serve.ts";
+import { readWebConfig } from "../../src/config/web/web-config.ts";
+import { folderOf, makeCertificate } from "../service/http/serve.ts";
 import { needs } from "../needs.ts";
 
 const files = "cert_file: server.pem, key_file: server.key";

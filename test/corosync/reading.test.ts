@@ -4,7 +4,7 @@ import { test } from "node:test";
 import {
   type ClusterConfig,
   clusterConfig,
-} from "../../src/cmap/cluster-config.ts";
+} from "../../src/state/cmap/cluster-config.ts";
 import {
   type Ask,
   type ConfigReading,
@@ -15,7 +15,7 @@ import {
   type StatsReading,
 } from "../../src/corosync/stats-reading.ts";
 import { type Sync, syncAfterCount } from "../../src/corosync/sync.ts";
-import { at } from "../quorum/events.ts";
+import { at } from "../state/quorum/events.ts";
 
 type Values = Record<string, string | number>;
 

@@ -10,7 +10,7 @@ import {
   type Standin,
   startStandin,
 } from "../native/standin.ts";
-import { at, healthy, run } from "../quorum/events.ts";
+import { at, healthy, run } from "../state/quorum/events.ts";
 import { watchArguments, watched } from "./watched.ts";
 
 const CMAP_UINT64 = 8;

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/until.ts";
-import { now } from "../../src/clock.ts";
-import { knetLinks } from "../../src/cmap/cmap-stats.ts";
+import { now } from "../../src/runtime/clock.ts";
+import { knetLinks } from "../../src/state/cmap/cmap-stats.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
-import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
+import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import {
   CS_ERR_ACCESS,
   CS_ERR_LIBRARY,

@@ -1,6 +1,6 @@
 // Monitors corosync and writes events and log lines to standard output as JSON. Closes on SIGTERM.
 import { resolve } from "node:path";
-import { now } from "../../src/clock.ts";
+import { now } from "../../src/runtime/clock.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
 import { TIMEOUT_MS } from "./watched.ts";
 

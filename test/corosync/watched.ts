@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { until } from "../../lab/until.ts";
-import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
+import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import type { Child } from "../native/standin.ts";
 
 export const TIMEOUT_MS = 400;

@@ -8,9 +8,9 @@ import type { TestContext } from "node:test";
 import { startPrometheus } from "../../lab/monitoring.ts";
 import { startNetwork } from "../../lab/network.ts";
 import { until } from "../../lab/until.ts";
-import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
-import { flagBits } from "../../src/quorum/flags.ts";
-import type { State } from "../../src/quorum/state.ts";
+import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
+import { flagBits } from "../../src/state/quorum/flags.ts";
+import type { State } from "../../src/state/quorum/state.ts";
 import { rules } from "../alerts/shipped.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
 import {
@@ -20,7 +20,7 @@ import {
   disconnected,
   membership,
   run,
-} from "../quorum/events.ts";
+} from "../state/quorum/events.ts";
 import { interpolate } from "./shipped.ts";
 
 export interface PrometheusOfAnIncident {

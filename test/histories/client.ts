@@ -1,8 +1,8 @@
 // The events that an exporter gets from a simulated corosync.
 import assert from "node:assert/strict";
 import { earlier, type Instant } from "../../src/instant.ts";
-import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
-import { cmap, config } from "../quorum/events.ts";
+import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
+import { cmap, config } from "../state/quorum/events.ts";
 import {
   CONSENSUS_MS,
   type Corosync,

@@ -5,10 +5,10 @@ import {
   type SavedParts,
 } from "../../src/journal/saved-state.ts";
 import type { Send } from "../../src/net/client.ts";
-import type { Pager, PagerDeps } from "../../src/notify/pager.ts";
-import { initialState, save } from "../../src/quorum/state.ts";
-import { createStore, type Store } from "../../src/store.ts";
-import { realDeps } from "../notify/receivers.ts";
+import type { Pager, PagerDeps } from "../../src/alerting/delivery/pager.ts";
+import { initialState, save } from "../../src/state/quorum/state.ts";
+import { createStore, type Store } from "../../src/state/store.ts";
+import { realDeps } from "../alerting/delivery/receivers.ts";
 import type { Client } from "./client.ts";
 import { type Clock, EPOCH_MS } from "./clock.ts";
 import type { News } from "./ring.ts";

@@ -3,8 +3,8 @@ import {
   DEAD,
   MEMBER,
   type NodeInfo,
-} from "../../src/quorum/corosync-event.ts";
-import { flagBits } from "../../src/quorum/flags.ts";
+} from "../../src/state/quorum/corosync-event.ts";
+import { flagBits } from "../../src/state/quorum/flags.ts";
 import type { History, Mode } from "./history.ts";
 
 export type Layout = Pick<History, "nodes" | "mode">;

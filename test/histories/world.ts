@@ -1,7 +1,7 @@
 // Connects the simulated ring, hosts and receivers, and records what holds at each moment.
 import assert from "node:assert/strict";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
-import type { Pager, PagerDeps } from "../../src/notify/pager.ts";
+import type { Pager, PagerDeps } from "../../src/alerting/delivery/pager.ts";
 import { simulateClient } from "./client.ts";
 import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";

@@ -1,7 +1,7 @@
 // Incidents with the notifications that Alertmanager is expected to send. steps.ts lists the steps.
 import type { ClusterOptions } from "../../lab/cluster.ts";
 import { PROFILES } from "../../lab/profiles.ts";
-import { RESOLVE_AFTER_MS } from "../../src/alerting/alert.ts";
+import { RESOLVE_AFTER_MS } from "../../src/alerting/rules/alert.ts";
 
 /** An expected number of notifications. */
 export type Count = number | { readonly min: number; readonly max: number };

@@ -1,7 +1,7 @@
 // `npm run incidents`: see the help below.
 import { parseArgs } from "node:util";
-import { playWithNtfy } from "../messages/play.ts";
-import { messageIncidents } from "../messages/rows.ts";
+import { playWithNtfy } from "../alerting/messages/play.ts";
+import { messageIncidents } from "../alerting/messages/rows.ts";
 import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
 import { webhookIncidents } from "./webhook-incidents.ts";

@@ -8,7 +8,7 @@ import {
 import { startExporters } from "../../lab/exporter.ts";
 import { startMonitoring } from "../../lab/monitoring.ts";
 import { until } from "../../lab/until.ts";
-import { startRecorder } from "../notify/recorder.ts";
+import { startRecorder } from "../alerting/delivery/recorder.ts";
 import type { Incident } from "./incidents.ts";
 import { judge, judgeMessages, type Outcome } from "./judge.ts";
 import { playSteps } from "./steps.ts";

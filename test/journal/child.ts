@@ -1,12 +1,12 @@
 // A small exporter. Reads the quorum state from standard input and answers with a scrape.
 import { createInterface } from "node:readline";
-import { now } from "../../src/clock.ts";
+import { now } from "../../src/runtime/clock.ts";
 import { openJournal } from "../../src/journal/journal.ts";
 import { parseSavedState } from "../../src/journal/saved-state.ts";
-import type { CorosyncEvent } from "../../src/quorum/corosync-event.ts";
-import { initialState, save } from "../../src/quorum/state.ts";
-import { createStore } from "../../src/store.ts";
-import { connected, FRESH_MS, membership } from "../quorum/events.ts";
+import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
+import { initialState, save } from "../../src/state/quorum/state.ts";
+import { createStore } from "../../src/state/store.ts";
+import { connected, FRESH_MS, membership } from "../state/quorum/events.ts";
 
 const [path = ""] = process.argv.slice(2);
 const log = { debug: fail, info: fail, warn: fail, error: fail };

@@ -20,11 +20,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { until } from "../../lab/until.ts";
-import { now } from "../../src/clock.ts";
+import { now } from "../../src/runtime/clock.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
 import type { Lock } from "../../src/journal/file.ts";
 import { type Journal, openJournal } from "../../src/journal/journal.ts";
-import type { Change } from "../../src/quorum/change.ts";
+import type { Change } from "../../src/state/quorum/change.ts";
 
 const lost = (): Change => ({ kind: "quorum-lost", at: now() });
 

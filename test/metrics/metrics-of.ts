@@ -1,7 +1,7 @@
 import { createMetrics } from "../../src/metrics/metrics.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
-import type { State } from "../../src/quorum/state.ts";
-import { at } from "../quorum/events.ts";
+import type { State } from "../../src/state/quorum/state.ts";
+import { at } from "../state/quorum/events.ts";
 
 /** The metrics of an exporter with this state at `ms`. */
 export function metricsOf(

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { sections } from "../../src/metrics/metrics.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
-import { CMAP_INTERVAL_MS } from "../../src/cmap/cmap-stats.ts";
-import { flagBits } from "../../src/quorum/flags.ts";
-import type { State } from "../../src/quorum/state.ts";
+import { CMAP_INTERVAL_MS } from "../../src/state/cmap/cmap-stats.ts";
+import { flagBits } from "../../src/state/quorum/flags.ts";
+import type { State } from "../../src/state/quorum/state.ts";
 import {
   cmap,
   config,
@@ -17,7 +17,7 @@ import {
   membership,
   poll,
   run,
-} from "../quorum/events.ts";
+} from "../state/quorum/events.ts";
 import { needs } from "../needs.ts";
 import { metricsOf } from "./metrics-of.ts";
 

@@ -5,7 +5,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
-import { defaultClient } from "../../src/config/http-client.ts";
+import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createClient, type HttpRequest } from "../../src/net/client.ts";
 import {
   RequestError,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import dns from "node:dns";
 import { test } from "node:test";
-import { defaultClient } from "../../src/config/http-client.ts";
+import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createClient } from "../../src/net/client.ts";
 
 test("while DNS is down, retries share one lookup, and peers take four", async (t) => {

@@ -11,11 +11,11 @@ import { findNodes } from "../../src/api/node-names.ts";
 import { explainFailures } from "../../src/peers/failure.ts";
 import { findExporter } from "../../src/peers/find-exporter.ts";
 import { askNodes, type NodeAnswer } from "../../src/peers/peers.ts";
-import { readCommandLine } from "../../src/config/command-line.ts";
-import { flagTable } from "../../src/config/flag-table.ts";
-import { folderOf, makeCertificate } from "../http/serve.ts";
+import { readCommandLine } from "../../src/config/flags/command-line.ts";
+import { flagTable } from "../../src/config/flags/flag-table.ts";
+import { folderOf, makeCertificate } from "../service/http/serve.ts";
 import { needs } from "../needs.ts";
-import { type Seen, statusOf } from "../cluster/statuses.ts";
+import { type Seen, statusOf } from "../commands/cluster/statuses.ts";
 
 const LOGIN = `Basic ${btoa("bob:s3cret")}`;
 const basic_auth = { username: "bob", password: "s3cret" };

@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { launchCommand } from "../../lab/launcher.ts";
 import { type Outcome, outcomeOf } from "../../lab/process.ts";
 import { partition } from "../api/statuses.ts";
-import { folderOf, serve } from "../http/serve.ts";
+import { folderOf, serve } from "../service/http/serve.ts";
 
 /** In the script, "$@" is the program. */
 function shell(script: string): Promise<Outcome> {

@@ -12,9 +12,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
-import { createLog, type Log, logChange } from "../../src/log.ts";
-import type { ServerConfig } from "../../src/config/flags.ts";
-import { until } from "../http/serve.ts";
+import { createLog, type Log, logChange } from "../../src/runtime/log.ts";
+import type { ServerConfig } from "../../src/config/flags/server-flags.ts";
+import { until } from "../service/http/serve.ts";
 
 /** The first `count` lines in the file. */
 async function written(

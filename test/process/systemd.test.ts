@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { notifySystemd } from "../../src/systemd.ts";
+import { notifySystemd } from "../../src/service/systemd.ts";
 
 test("systemd is notified of readiness, liveness and status, even if a message was lost", (t) => {
   mock.timers.enable({ apis: ["setInterval"] });

@@ -11,7 +11,7 @@ import { askQnetd } from "../../src/qnetd/ask.ts";
 import { parseSavedClusters } from "../../src/qnetd/cluster.ts";
 import { createDevice } from "../../src/qnetd/device.ts";
 import { render } from "../../src/qnetd/metrics.ts";
-import { folderOf } from "../http/serve.ts";
+import { folderOf } from "../service/http/serve.ts";
 import { type Clusters, list, status } from "./answers.ts";
 
 const clusters: Clusters = {

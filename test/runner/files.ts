@@ -10,7 +10,7 @@ const NEEDS: Readonly<Record<string, Need>> = {
   "lab/monitoring.ts": "prometheus",
   "lab/certificates.ts": "openssl",
   "test/alerts/promtool.ts": "prometheus",
-  "test/http/tls.test.ts": "openssl",
+  "test/service/http/tls.test.ts": "openssl",
   "test/native/standin.ts": "addon",
   "test/native/process.test.ts": "addon",
   "test/process/main.test.ts": "addon",

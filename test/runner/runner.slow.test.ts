@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test, type TestContext } from "node:test";
-import { folderOf } from "../http/serve.ts";
+import { folderOf } from "../service/http/serve.ts";
 
 /** Runs `source` and a file that needs a cluster, on a machine that has only Node.js. */
 function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {

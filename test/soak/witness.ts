@@ -6,7 +6,7 @@ import type { ClusterNode } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import type { Scrape } from "../../lab/samples.ts";
-import { now } from "../../src/clock.ts";
+import { now } from "../../src/runtime/clock.ts";
 
 export interface Span {
   readonly fromMs: number;

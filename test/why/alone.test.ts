@@ -1,9 +1,9 @@
 // What one node says alone: no more than its own journal decides.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apply } from "../../src/quorum/apply.ts";
+import { apply } from "../../src/state/quorum/apply.ts";
 import { explainMissing, explainReset } from "../../src/why/alone.ts";
-import { cmap, healthy } from "../quorum/events.ts";
+import { cmap, healthy } from "../state/quorum/events.ts";
 import { absence, type Lines, recorded, timeOf } from "./journals.ts";
 
 const { state: read } = apply(healthy, cmap(2000));

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import type { IncidentDocument } from "../../src/api/incidents.ts";
-import { incidentDocument } from "../../src/why/document.ts";
-import { findIncidents } from "../../src/why/incidents.ts";
+import { incidentDocument } from "../../src/why/text/document.ts";
+import { findIncidents } from "../../src/why/causes/incidents.ts";
 import type { NodeRecord } from "../../src/why/records.ts";
 import {
   clusterOf,

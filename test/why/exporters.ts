@@ -4,9 +4,12 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { StatusDocument } from "../../src/api/status.ts";
 import { command } from "../../src/commands/why.ts";
-import { readCommandLine } from "../../src/config/command-line.ts";
-import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
-import { changeKinds, type RecordedEvent } from "../../src/quorum/change.ts";
+import { readCommandLine } from "../../src/config/flags/command-line.ts";
+import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
+import {
+  changeKinds,
+  type RecordedEvent,
+} from "../../src/state/quorum/change.ts";
 import { timeOf } from "./journals.ts";
 
 export interface StandIn {

@@ -1,8 +1,8 @@
 // It never lies: a cause is named only where the journals decide it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
-import { findIncidents } from "../../src/why/incidents.ts";
+import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
+import { findIncidents } from "../../src/why/causes/incidents.ts";
 import {
   absence,
   clusterOf,

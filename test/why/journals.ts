@@ -1,10 +1,13 @@
 // Journals written as short lines. A node's name ends with its ID: n1, node2.
 import assert from "node:assert/strict";
 import { parseEvent } from "../../src/api/events.ts";
-import type { TotemSettings } from "../../src/cmap/cluster-config.ts";
-import { type ChangeKind, isKnownChange } from "../../src/quorum/change.ts";
-import { bootedAfter } from "../../src/why/fault.ts";
-import type { Incident } from "../../src/why/incidents.ts";
+import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
+import {
+  type ChangeKind,
+  isKnownChange,
+} from "../../src/state/quorum/change.ts";
+import { bootedAfter } from "../../src/why/causes/fault.ts";
+import type { Incident } from "../../src/why/causes/incidents.ts";
 import type {
   ClusterRecords,
   Journal,

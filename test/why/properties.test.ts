@@ -4,9 +4,9 @@ import { test } from "node:test";
 import fc from "fast-check";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
-import { changeKinds } from "../../src/quorum/change.ts";
-import { incidentDocument } from "../../src/why/document.ts";
-import { findIncidents } from "../../src/why/incidents.ts";
+import { changeKinds } from "../../src/state/quorum/change.ts";
+import { incidentDocument } from "../../src/why/text/document.ts";
+import { findIncidents } from "../../src/why/causes/incidents.ts";
 import { indexPeriods } from "../../src/why/periods.ts";
 import {
   clusterOf,

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Cause, causes } from "../../src/api/incidents.ts";
-import { createFault, type Fault } from "../../src/why/fault.ts";
-import { headline } from "../../src/why/headline.ts";
-import type { Impact, Incident } from "../../src/why/incidents.ts";
-import type { Outage } from "../../src/why/observations.ts";
-import { explainFault } from "../../src/why/text.ts";
+import { createFault, type Fault } from "../../src/why/causes/fault.ts";
+import { headline } from "../../src/why/text/headline.ts";
+import type { Impact, Incident } from "../../src/why/causes/incidents.ts";
+import type { Outage } from "../../src/why/timeline/observations.ts";
+import { explainFault } from "../../src/why/text/text.ts";
 import { shortName } from "./journals.ts";
 
 const period = { nodes: [3], startMs: 0, endMs: 1 };

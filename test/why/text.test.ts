@@ -1,12 +1,12 @@
 // The headline is what happened to the cluster, and evidence replaces guesses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findIncidents } from "../../src/why/incidents.ts";
+import { findIncidents } from "../../src/why/causes/incidents.ts";
 import {
   type ExplainedFault,
   explainIncident,
   type LogFact,
-} from "../../src/why/text.ts";
+} from "../../src/why/text/text.ts";
 import {
   absence,
   before,

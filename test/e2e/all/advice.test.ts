@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
-import { says } from "../../doctor/says.ts";
+import { says } from "../../commands/doctor/says.ts";
 
 test("doctor notices the ping timeout that a reload leaves behind, and its advice ends that", async () => {
   await using cluster = await startCluster({

@@ -5,7 +5,7 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter, startExporters } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import { assertExample } from "../../docs/example.ts";
-import { says } from "../../doctor/says.ts";
+import { says } from "../../commands/doctor/says.ts";
 
 const CONF = "/etc/corosync/corosync.conf";
 

@@ -6,7 +6,7 @@ import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
 import { parseWith } from "../../../src/api/schema.ts";
 import { type ReceivedStatus, statusSchema } from "../../../src/api/status.ts";
-import type { FindingCode } from "../../../src/health/table.ts";
+import type { FindingCode } from "../../../src/state/health/table.ts";
 
 const GAPS = "corosync_totem_token_gaps_total";
 

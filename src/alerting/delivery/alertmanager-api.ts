@@ -1,0 +1,95 @@
+// The requests to version 2 of Alertmanager's API. Only the start of each response is read.
+import type { Labels, Notification } from "../rules/alert.ts";
+import { type HttpResponse, isSuccess } from "../../net/client.ts";
+import type { Endpoint } from "./endpoint.ts";
+import type { ReceiverDeps } from "./receiver.ts";
+
+/** `endsAt` of an open alert. Long, so that the alert of a node that was powered off does not resolve. */
+const FIRES_FOR_MS = 4 * 3_600_000;
+const MAX_CLOCK_SKEW_MS = 60_000;
+
+export interface AlertmanagerApi {
+  readonly post: (notification: Notification) => Promise<void>;
+  /** Whether an alert with these labels is firing. @param ignored a label that may have any value */
+  readonly hasAlert: (labels: Labels, ignored?: string) => Promise<boolean>;
+  /** Its random name in its cluster, which changes with each restart. undefined if it has none or does not answer. */
+  readonly processName: () => Promise<string | undefined>;
+  /** Positive if its clock is ahead; null below one minute. */
+  readonly clockSkewSeconds: () => number | null;
+}
+
+export function connectAlertmanager(
+  endpoint: Endpoint,
+  { log, now, generatorUrl }: ReceiverDeps,
+): AlertmanagerApi {
+  let clockSkewSeconds: number | null = null;
+
+  async function request(
+    method: "GET" | "POST",
+    path: string,
+    body?: string,
+  ): Promise<string> {
+    const { url } = await endpoint.reload();
+    const response = await endpoint.request(
+      { method, url: url + path, body },
+      objection,
+    );
+    compareClocks(response);
+    return response.text;
+  }
+
+  /** A difference is reported but not corrected, because the header can come from a proxy. */
+  function compareClocks({ date = "" }: HttpResponse): void {
+    // The header has a resolution of one second.
+    const skewMs = Date.parse(date) + 500 - now().realtimeMs;
+    const wasSkewed = clockSkewSeconds !== null;
+    const isSkewed = Math.abs(skewMs) > MAX_CLOCK_SKEW_MS;
+    clockSkewSeconds = isSkewed ? Math.round(skewMs / 1_000) : null;
+    if (isSkewed && !wasSkewed) {
+      log.warn(
+        { alertmanager: endpoint.status().name, clockSkewSeconds },
+        "The clocks of this node and Alertmanager differ: alerts may resolve late or not at all",
+      );
+    }
+  }
+
+  return {
+    async post({ labels, annotations, startsAtMs, endsAtMs }) {
+      const untilMs = endsAtMs ?? now().realtimeMs + FIRES_FOR_MS;
+      const alert = {
+        labels,
+        annotations,
+        // The clock may have been set back.
+        startsAt: new Date(Math.min(startsAtMs, untilMs)),
+        endsAt: new Date(untilMs),
+        generatorURL: generatorUrl(),
+      };
+      await request("POST", "/api/v2/alerts", JSON.stringify([alert]));
+    },
+    async hasAlert(labels, ignored) {
+      const query = new URLSearchParams();
+      for (const [name, value] of Object.entries(labels)) {
+        if (name === ignored) continue;
+        query.append("filter", `${name}=${JSON.stringify(value)}`);
+      }
+      const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
+      if (!alerts.startsWith("[")) throw new Error("is not an Alertmanager");
+      return !/^\[\s*\]/.test(alerts);
+    },
+    async processName() {
+      const status = await request("GET", "/api/v2/status").catch(() => "");
+      return /^\{"cluster":\{"name":"([\dA-Z]{26})"/.exec(status)?.[1];
+    },
+    clockSkewSeconds: () => clockSkewSeconds,
+  };
+}
+
+/** The URL of an Alertmanager is no secret, so its answer may be quoted. */
+function objection(response: HttpResponse): string | undefined {
+  const { status, contentType, text } = response;
+  // The login page of a proxy can have status 200.
+  if (/html/i.test(contentType)) return `answered ${status} with a web page`;
+  if (isSuccess(response)) return undefined;
+  const excerpt = text.replace(/\s+/g, " ").trim().slice(0, 200);
+  return `answered ${status}${excerpt && `: ${excerpt}`}`;
+}

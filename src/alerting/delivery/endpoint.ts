@@ -1,0 +1,154 @@
+// The way to one receiver of any kind: its current secrets, its requests, Retry-After, and its health.
+import { createHash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+import type { ReceiverStatus } from "../../api/status.ts";
+import type {
+  EndpointConfig,
+  Target,
+} from "../../config/receivers/endpoint-config.ts";
+import {
+  type HttpRequest,
+  type HttpResponse,
+  isSuccess,
+} from "../../net/client.ts";
+import { errorText } from "../../text.ts";
+import { assertAccepted, type Objection, Rejection } from "./answer.ts";
+import { createOutageLog } from "./outage-log.ts";
+import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
+
+/** A proxy that asks for an hour must not hold back a page once the receiver is back. */
+const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
+  alertmanager: 30_000,
+  webhook: 120_000,
+  notify: 120_000,
+  heartbeat: 120_000,
+};
+/** A disk can be stuck. */
+const RELOAD_TIMEOUT_MS = 250;
+
+/** What is wrong although the receiver has accepted a message. */
+export type Caveat = string | undefined;
+
+export type Outcome =
+  | { readonly kind: "accepted"; readonly reason?: Caveat }
+  /** "rejected" stands for a `Rejection`. */
+  | { readonly kind: "failed" | "rejected"; readonly reason: string };
+
+export interface Endpoint<To extends Target = Target> {
+  /** Identifies the current URL without revealing it. The same on every node. */
+  readonly id: () => string;
+  /** Reads the files of the receiver again, so that a renewed secret needs no restart. */
+  readonly reload: () => Promise<To>;
+  /** Rejects unless the receiver accepts it. */
+  readonly request: (
+    request: HttpRequest,
+    objection: Objection,
+  ) => Promise<HttpResponse>;
+  /** Counts an attempt to deliver as sent or failed. */
+  readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
+  /** Logs and shows what is wrong, or that nothing is. */
+  readonly report: (error: string | null) => void;
+  /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
+  readonly deliver: (send: (target: To) => Promise<Caveat>) => Promise<Outcome>;
+  /** How much longer `Retry-After` applies. */
+  readonly waitMs: () => number;
+  readonly status: () => Omit<ReceiverStatus, "pending">;
+}
+
+export function connectEndpoint<To extends Target>(
+  kind: ReceiverKind,
+  config: EndpointConfig<To>,
+  { log, now, createClient }: ReceiverDeps,
+): Endpoint<To> {
+  const outageLog = createOutageLog(log, kind);
+  let target: To = config;
+  let send = createClient(target);
+  let reloading: Promise<void> | undefined;
+  /** On the monotonic clock. */
+  let notBeforeMs = 0;
+  let error: string | null = null;
+  let sent = 0;
+  let failed = 0;
+
+  async function readFiles(read: () => Promise<To>): Promise<void> {
+    // The last valid settings stay in use.
+    const next = await read().catch(() => target);
+    if (!isDeepStrictEqual(next.client, target.client))
+      send = createClient(next);
+    target = next;
+    reloading = undefined;
+  }
+
+  async function reload(): Promise<To> {
+    if (config.reload === undefined) return target;
+    // While a read is stuck, no further one starts and nobody waits again.
+    reloading ??= Promise.race([
+      readFiles(config.reload),
+      sleep(RELOAD_TIMEOUT_MS, undefined, { ref: false }),
+    ]);
+    await reloading;
+    return target;
+  }
+
+  function noteRetryAfter({ retryAfterMs = 0 }: HttpResponse): void {
+    const delayMs = Math.min(retryAfterMs, LONGEST_RETRY_AFTER_MS[kind]);
+    notBeforeMs = Math.max(notBeforeMs, now().monotonicMs + delayMs);
+  }
+
+  async function count<Result>(attempt: Promise<Result>): Promise<Result> {
+    try {
+      const result = await attempt;
+      sent += 1;
+      return result;
+    } catch (failure) {
+      failed += 1;
+      throw failure;
+    }
+  }
+
+  function report(latest: string | null): void {
+    error = latest;
+    if (error === null) outageLog.recovered(target.name);
+    else outageLog.failed(target.name, error);
+  }
+
+  return {
+    id: () => idOf(target.url),
+    reload,
+    async request(request, objection) {
+      const response = await send(request);
+      if (!isSuccess(response)) noteRetryAfter(response);
+      assertAccepted(response, objection);
+      return response;
+    },
+    count,
+    report,
+    async deliver(sendTo) {
+      try {
+        const reason = await count(reload().then(sendTo));
+        report(reason ?? null);
+        return { kind: "accepted", reason };
+      } catch (failure) {
+        const reason = errorText(failure);
+        report(reason);
+        const isRejected = failure instanceof Rejection;
+        return { kind: isRejected ? "rejected" : "failed", reason };
+      }
+    },
+    waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
+    status: () => ({ kind, name: target.name, error, sent, failed }),
+  };
+}
+
+/** For `test-alert`, which also fails on a caveat. */
+export function assertFlawless({ reason }: Outcome): void {
+  if (reason !== undefined) throw new Error(reason);
+}
+
+/** The digest is too short to reveal the secret part of the URL. */
+function idOf(url: string): string {
+  const { protocol, host } = new URL(url);
+  const digest = createHash("sha256").update(url).digest("hex");
+  return `${protocol}//${host} ${digest.slice(0, 4)}`;
+}

@@ -1,0 +1,45 @@
+// Logs each reason for a receiver's outage once, however often a request is retried, and then its recovery.
+import type { Log } from "../../runtime/log.ts";
+import type { ReceiverKind } from "./receiver.ts";
+
+const MAX_REASONS = 5;
+
+const messages = {
+  alertmanager: {
+    failed: "Cannot send alerts to Alertmanager",
+    recovered: "Alertmanager accepts alerts again",
+  },
+  webhook: {
+    failed: "Cannot send alerts to the webhook",
+    recovered: "The webhook accepts alerts again",
+  },
+  notify: {
+    failed: "Cannot send the notification",
+    recovered: "Notifications are delivered again",
+  },
+  heartbeat: {
+    failed: "Cannot send the heartbeat",
+    recovered: "The heartbeat is delivered again",
+  },
+} as const;
+
+export interface OutageLog {
+  readonly failed: (name: string, reason: string) => void;
+  readonly recovered: (name: string) => void;
+}
+
+export function createOutageLog(log: Log, kind: ReceiverKind): OutageLog {
+  const reasons = new Set<string>();
+  return {
+    failed(name, reason) {
+      if (reasons.has(reason) || reasons.size === MAX_REASONS) return;
+      reasons.add(reason);
+      log.warn({ [kind]: name, reason }, messages[kind].failed);
+    },
+    recovered(name) {
+      if (reasons.size > 0)
+        log.info({ [kind]: name }, messages[kind].recovered);
+      reasons.clear();
+    },
+  };
+}

@@ -1,0 +1,187 @@
+// What one webhook has been told, and what it is still owed. Pure functions on plain JSON, which the journal keeps.
+// Firing alerts are not queued but taken from the current ones, so that no retry reports what is no longer true.
+import * as v from "valibot";
+import {
+  type Alert,
+  awaitedPeers,
+  isOpen,
+  isWorthTelling,
+  keyOf,
+  type Notification,
+} from "../rules/alert.ts";
+import { labelsSchema, timeSchema } from "../rules/saved.ts";
+import type { Parsed } from "../../api/schema.ts";
+import type { Instant } from "../../instant.ts";
+
+/** Beyond this the oldest are dropped. docs/webhooks.md states it. */
+const MAX_RESOLVED = 32;
+const LATE =
+  "This incident is already over. It could not be reported while it lasted.";
+
+const announcedSchema = v.object({
+  key: v.string(),
+  startsAtMs: timeSchema,
+  /** Receivers match the resolved message by them, even if cluster or node are renamed. */
+  labels: labelsSchema,
+  /** Its end may have been sent as well, by a process that could not record that. */
+  isInDoubt: v.optional(v.boolean()),
+});
+
+const resolvedSchema = v.object({
+  ...announcedSchema.entries,
+  endsAtMs: timeSchema,
+  annotations: v.object({
+    summary: v.string(),
+    description: v.string(),
+    runbook_url: v.optional(v.string()),
+    local_runbook_url: v.optional(v.string()),
+  }),
+});
+
+/** Damaged content can repeat or lose a message, but not invent one. */
+export const outboxSchema = v.object({
+  /** Open alerts that have been sent. */
+  announced: v.fallback(v.array(announcedSchema), []),
+  /** The keys of open alerts that may have arrived, although no response has confirmed it. */
+  attempted: v.fallback(v.array(v.string()), []),
+  /** Still to be sent, oldest first. */
+  resolved: v.fallback(
+    v.pipe(v.array(resolvedSchema), v.maxLength(MAX_RESOLVED)),
+    [],
+  ),
+});
+
+export type Outbox = Parsed<typeof outboxSchema>;
+export type ResolvedMessage = Parsed<typeof resolvedSchema>;
+
+export interface Message extends Notification {
+  /** `keyOf` its alert. */
+  readonly key: string;
+}
+
+export const emptyOutbox: Outbox = {
+  announced: [],
+  attempted: [],
+  resolved: [],
+};
+
+/** The most urgent first. */
+export function dueMessages(
+  outbox: Outbox,
+  alerts: readonly Alert[],
+  now: Instant,
+): readonly Message[] {
+  const firing = alerts.flatMap((alert) => {
+    const { text, openedAtMs: startsAtMs } = alert;
+    const announcement = announcementOf(alert, outbox);
+    const isDue =
+      alert.isForWebhooks &&
+      isWorthTelling(alert.phase, now) &&
+      (announcement === undefined || announcement.isInDoubt === true);
+    if (!isDue || text === undefined) return [];
+    return [{ ...text, key: keyOf(alert), startsAtMs, endsAtMs: undefined }];
+  });
+  const ends = outbox.resolved.filter(({ key }) => isStillOver(key, alerts));
+  return [...firing, ...ends];
+}
+
+/** An end that could not be sent at once must not arrive when the same thing, or this node, has failed again. */
+function isStillOver(key: string, alerts: readonly Alert[]): boolean {
+  const [name, ...peerIds] = key.split("/");
+  if (name === "test") return true;
+  const isWorking = alerts.every(
+    ({ name, condition }) =>
+      name !== "CorosyncQuorumLost" || condition === "gone",
+  );
+  const active = alerts.filter(
+    (alert) => isOpen(alert) || alert.phase.kind === "pending",
+  );
+  const awayIds = active.flatMap(awaitedPeers).map(({ nodeId }) => nodeId);
+  const hasFailedAgain =
+    active.some((alert) => keyOf(alert) === key) ||
+    (peerIds.length > 0 && peerIds.every((id) => awayIds.includes(Number(id))));
+  return isWorking && !hasFailedAgain;
+}
+
+function announcementOf(
+  alert: Alert,
+  { announced }: Outbox,
+): Outbox["announced"][number] | undefined {
+  return announced.find(
+    ({ key, startsAtMs }) =>
+      key === keyOf(alert) && startsAtMs === alert.openedAtMs,
+  );
+}
+
+export function markAttempted(outbox: Outbox, { key }: Message): Outbox {
+  return { ...outbox, attempted: [...new Set([...outbox.attempted, key])] };
+}
+
+/** Records that a message needs no further attempt. */
+export function markDone(
+  { announced, attempted, resolved }: Outbox,
+  message: Message,
+): Outbox {
+  const { key, startsAtMs, endsAtMs, labels } = message;
+  if (endsAtMs !== undefined) {
+    return {
+      announced,
+      attempted,
+      resolved: resolved.filter((each) => each !== message),
+    };
+  }
+  return {
+    announced: [...without(key, announced), { key, startsAtMs, labels }],
+    attempted,
+    // The end of an earlier incident would now be taken for the end of this one.
+    resolved: without(key, resolved),
+  };
+}
+
+/** The message about an alert that has just resolved, if this webhook is owed one. */
+export function resolvedMessage(
+  outbox: Outbox,
+  alert: Alert,
+): ResolvedMessage | undefined {
+  const { text, phase, isForWebhooks, coveredBy } = alert;
+  if (text === undefined || phase.kind !== "resolved") return undefined;
+  const { labels, annotations } = text;
+  const { endsAtMs } = phase;
+  const announcement = announcementOf(alert, outbox);
+  if (announcement !== undefined)
+    return { ...announcement, annotations, endsAtMs };
+  const isCovered =
+    coveredBy !== undefined && !outbox.attempted.includes(keyOf(alert));
+  if (!isForWebhooks || isCovered) return undefined;
+  const description = `${LATE} ${annotations.description}`;
+  return {
+    key: keyOf(alert),
+    labels,
+    annotations: { ...annotations, description },
+    startsAtMs: alert.openedAtMs,
+    endsAtMs,
+  };
+}
+
+/** Replaces an earlier message about the same alert, so that a long outage does not end in a flood. */
+export function enqueue(outbox: Outbox, message: ResolvedMessage): Outbox {
+  const resolved = [...without(message.key, outbox.resolved), message];
+  return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED) };
+}
+
+/** Forgets that alerts were sent once they are no longer open. */
+export function prune(outbox: Outbox, alerts: readonly Alert[]): Outbox {
+  const openKeys = alerts.filter(isOpen).map(keyOf);
+  const announced = outbox.announced.filter(({ key }) =>
+    openKeys.includes(key),
+  );
+  const attempted = outbox.attempted.filter((key) => openKeys.includes(key));
+  return { ...outbox, announced, attempted };
+}
+
+function without<Entry extends { readonly key: string }>(
+  key: string,
+  entries: readonly Entry[],
+): readonly Entry[] {
+  return entries.filter((entry) => entry.key !== key);
+}

@@ -1,0 +1,34 @@
+// Keeps names as text, and messages within the limits of a service.
+import { printable } from "../../text.ts";
+import type { Message } from "./message.ts";
+
+const MAX_TITLE_BYTES = 250;
+const ELLIPSIS = "…";
+
+/** One line. */
+export function titleOf({ title }: Message): string {
+  return shorten(printable(title), MAX_TITLE_BYTES);
+}
+
+/** Without control characters other than line breaks. */
+export function bodyOf({ body }: Message): string {
+  return body.split("\n").map(printable).join("\n");
+}
+
+/** Counts UTF-8, so the result also fits a limit in characters or in UTF-16. */
+export function shorten(text: string, maxBytes: number): string {
+  if (Buffer.byteLength(text) <= maxBytes) return text;
+  const room = new Uint8Array(maxBytes - Buffer.byteLength(ELLIPSIS));
+  const { read } = new TextEncoder().encodeInto(text, room);
+  return text.slice(0, read) + ELLIPSIS;
+}
+
+/** Leaves out what is missing or empty. */
+export function lines(...parts: readonly (string | undefined)[]): string {
+  return parts.filter(Boolean).join("\n");
+}
+
+/** For chats that find mentions in any text: puts a zero-width space after each @. */
+export function withoutMentions(text: string): string {
+  return text.replaceAll("@", "@\u200b");
+}

@@ -1,0 +1,320 @@
+// The words of the messages. A lock screen may show only the title, so it names cluster, node and what happened.
+import {
+  type Problem,
+  type ProblemKind,
+  problemKinds,
+} from "../../api/messages.ts";
+import { type Group, groupBy } from "../../groups.ts";
+import { type Finding, findingText } from "../../state/health/finding.ts";
+import { meaningOf } from "../../state/health/table.ts";
+import { hasFlag } from "../../state/quorum/flags.ts";
+import { durationText, listNames, listText, printable } from "../../text.ts";
+import type { View } from "./view.ts";
+
+export interface Text {
+  readonly title: string;
+  readonly body: string;
+}
+
+/** What follows the name of one subject, and the names of several. */
+interface Predicate {
+  readonly one: string;
+  readonly many?: string;
+}
+
+interface Wording {
+  readonly now: Predicate;
+  readonly past: Predicate;
+  readonly again: Predicate;
+}
+
+const WHY = 'Run "votequorum-exporter why" on any node.';
+const DOCTOR = 'Run "votequorum-exporter doctor" on any node.';
+const MAX_NAMES_IN_TITLE = 3;
+
+const AWAY = { one: "was away", many: "were away" };
+const BACK = { one: "is back", many: "are back" };
+const RESET = { one: "was reset", many: "were reset" };
+
+const wordings: Readonly<Record<ProblemKind, Wording>> = {
+  "no-quorum": {
+    now: { one: "has lost quorum", many: "have lost quorum" },
+    past: { one: "had no quorum" },
+    again: BACK,
+  },
+  "not-answering": {
+    now: { one: "has no working corosync", many: "have no working corosync" },
+    past: { one: "had no working corosync" },
+    again: BACK,
+  },
+  vanished: {
+    now: { one: "is down or cut off", many: "are down or cut off" },
+    past: AWAY,
+    again: BACK,
+  },
+  absent: {
+    now: { one: "has not come back", many: "have not come back" },
+    past: AWAY,
+    again: BACK,
+  },
+  reset: { now: RESET, past: RESET, again: BACK },
+  stuck: {
+    now: { one: "is stuck" },
+    past: { one: "was stuck" },
+    again: { one: "works again" },
+  },
+  qdevice: {
+    now: { one: "is not voting" },
+    past: { one: "did not vote" },
+    again: { one: "votes again" },
+  },
+};
+
+/** @param alike all problems of the kind and phase of `first`, as any node has seen them */
+export function problemText(
+  first: Problem,
+  alike: readonly Problem[],
+  view: View,
+): Text {
+  const { kind, phase } = first;
+  const problems = perSubject(alike);
+  const isShortened =
+    problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
+  const affected = isShortened ? [`Affected: ${listNames(problems)}.`] : [];
+  if (phase !== "firing") {
+    const failing = { one: "keeps failing", many: "keep failing" };
+    const title = headline(problems, failing, view);
+    return textOf(view, title, [...affected, ...history(problems, view), WHY]);
+  }
+  const title =
+    kind === "no-quorum" && isEveryNode(problems, view)
+      ? "no node has quorum"
+      : headline(problems, wordings[kind].now, view);
+  return textOf(view, title, [
+    ...affected,
+    details(first, problems, view).join(" "),
+    kind === "qdevice" ? DOCTOR : WHY,
+  ]);
+}
+
+/** @param lasting what is not over */
+export function allClearText(
+  over: readonly Problem[],
+  lasting: readonly Problem[],
+  view: View,
+): Text {
+  const problems = perSubject(over);
+  const missing = missingNames(view);
+  const remaining = perSubject(lasting)
+    .filter(({ name }) => !missing.includes(name))
+    .map(({ name, kind }) => `${name} ${wordings[kind].now.one}`);
+  const isWhole = missing.length === 0 && remaining.length === 0;
+  const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
+  return textOf(view, allClearTitle(problems, { isWhole, isLate }, view), [
+    ...history(problems, view),
+    ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
+    ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
+    ...(isLate ? [`This is already over. ${WHY}`] : []),
+  ]);
+}
+
+export function warningText(
+  first: Finding,
+  findings: readonly Finding[],
+  view: View,
+): Text {
+  return textOf(view, meaningOf(first).headline, [
+    ...findings.map((each) => `On ${view.self.name}: ${findingText(each)}`),
+    `The cluster has quorum. ${DOCTOR}`,
+  ]);
+}
+
+function details(
+  { kind, beganMs, lastSeenMs }: Problem,
+  problems: readonly Problem[],
+  view: View,
+): readonly string[] {
+  const { self, quorum } = view;
+  if (quorum === undefined || kind === "not-answering")
+    return [`corosync does not answer on ${self.name}, which may be fenced.`];
+  const votes = `${quorum.totalVotes} of ${quorum.expectedVotes} votes`;
+  const absent = missingNames(view);
+  const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];
+  const status = [
+    `The cluster has quorum with ${votes}.`,
+    ...(quorum.nodeFailuresTolerated === 0
+      ? ["The next failure stops it."]
+      : []),
+    ...missing,
+  ];
+  const isAlone = problems.length === 1;
+  switch (kind) {
+    case "no-quorum":
+      return [
+        `${isAlone ? "It" : self.name} sees ${votes} and may be fenced.`,
+        ...missing,
+      ];
+    case "stuck":
+      return [
+        `Cluster services on ${self.name} are blocked although corosync reports quorum, and nodes may be reset.`,
+      ];
+    case "vanished":
+    case "reset":
+      return [
+        `${isAlone ? "It" : "They"} left without a clean stop.`,
+        ...status,
+        ...(hasFlag(quorum.flags, "two_node")
+          ? [
+              "With two_node, a node that is only cut off keeps quorum too: make sure that it is off or fenced.",
+            ]
+          : []),
+      ];
+    case "absent":
+    case "qdevice":
+      return [
+        `This has lasted for at least ${durationText(lastSeenMs - (beganMs ?? lastSeenMs))}.`,
+        ...status,
+      ];
+  }
+}
+
+function allClearTitle(
+  problems: readonly Problem[],
+  { isWhole, isLate }: { readonly isWhole: boolean; readonly isLate: boolean },
+  view: View,
+): string {
+  const isListed = (problem: Problem) => !isRemoved(problem, view);
+  const listed = problems.filter(isListed);
+  const kind = problemKinds.find((each) =>
+    listed.some((problem) => problem.kind === each),
+  );
+  if (kind === undefined) {
+    const removed = { one: "was removed", many: "were removed" };
+    return headline(problems, removed, view);
+  }
+  const { past, again } = wordings[kind];
+  const ofKind = listed.filter((problem) => problem.kind === kind);
+  if (isLate)
+    return `${headline(ofKind, past, view)} and ${conjugate(again, ofKind)}`;
+  const nodes = listed.filter(isNode);
+  if (nodes.length === 0) return headline(ofKind, again, view);
+  return headline(isWhole ? view.nodes : nodes, again, view);
+}
+
+/** One sentence for the subjects to which the same happened. */
+function history(problems: readonly Problem[], view: View): readonly string[] {
+  const groups = groupBy(problems, (problem) =>
+    [
+      wordings[problem.kind].past.one,
+      problem.count,
+      problem.wasReset,
+      problem.lastedMs === null,
+      isRemoved(problem, view),
+    ].join(),
+  );
+  return [...groups.values()].map((group) => {
+    const [first] = group;
+    const { kind, wasReset } = first;
+    const clauses = [
+      conjugate(wordings[kind].past, group) + extentOf(group),
+      ...(wasReset && kind !== "reset" ? [conjugate(RESET, group)] : []),
+      ...(isRemoved(first, view) ? ["left the configuration"] : []),
+    ];
+    const sentence = `${listNames(group)} ${listText(clauses)}.`;
+    return isNode(first)
+      ? sentence
+      : sentence.charAt(0).toUpperCase() + sentence.slice(1);
+  });
+}
+
+/** " for 95 s", or " 7 times (4 min in all)" */
+function extentOf(group: Group<Problem>): string {
+  const [{ count }] = group;
+  const times = count > 1 ? ` ${count} times` : "";
+  const durations = group.flatMap(({ lastedMs }) => lastedMs ?? []);
+  if (durations.length === 0) return times;
+  const shortest = durationText(Math.min(...durations));
+  const longest = durationText(Math.max(...durations));
+  const lasted = shortest === longest ? longest : `${shortest} to ${longest}`;
+  return count > 1 ? `${times} (${lasted} in all)` : ` for ${lasted}`;
+}
+
+/** Takes the figures of the node that saw the most of each problem. Sorted by node ID. */
+function perSubject(problems: readonly Problem[]): readonly Problem[] {
+  return [...groupBy(problems, ({ subject }) => subject).values()]
+    .map((group) => ({
+      ...group.reduce((a, b) => (compareWitnesses(a, b) <= 0 ? a : b)),
+      wasReset: group.some(({ wasReset }) => wasReset),
+      wasAnnounced: group.some(({ wasAnnounced }) => wasAnnounced),
+    }))
+    .sort(
+      (a, b) =>
+        a.subject.length - b.subject.length || (a.subject < b.subject ? -1 : 1),
+    );
+}
+
+function compareWitnesses(a: Problem, b: Problem): number {
+  return (
+    b.count - a.count ||
+    problemKinds.indexOf(a.kind) - problemKinds.indexOf(b.kind) ||
+    (b.lastedMs ?? -1) - (a.lastedMs ?? -1)
+  );
+}
+
+type Named = Pick<Problem, "subject" | "name">;
+
+function headline(
+  subjects: readonly Named[],
+  predicate: Predicate,
+  view: View,
+): string {
+  return `${namesInTitle(subjects, view)} ${conjugate(predicate, subjects)}`;
+}
+
+function namesInTitle(subjects: readonly Named[], view: View): string {
+  const names = subjects.map(({ name }) => name);
+  if (isEveryNode(subjects, view))
+    return names.length === 2 ? "both nodes" : `all ${names.length} nodes`;
+  if (names.length <= MAX_NAMES_IN_TITLE) return listText(names);
+  const shown = names.slice(0, MAX_NAMES_IN_TITLE - 1);
+  return listText([...shown, `${names.length - shown.length} more nodes`]);
+}
+
+function conjugate(
+  { one, many = one }: Predicate,
+  subjects: readonly Named[],
+): string {
+  return subjects.length === 1 ? one : many;
+}
+
+function isEveryNode(subjects: readonly Named[], { nodes }: View): boolean {
+  return (
+    nodes.length > 1 &&
+    nodes.every((node) =>
+      subjects.some(({ subject }) => subject === node.subject),
+    )
+  );
+}
+
+function isNode({ kind }: Problem): boolean {
+  return kind !== "stuck" && kind !== "qdevice";
+}
+
+function isRemoved(problem: Problem, { nodes, quorum }: View): boolean {
+  if (problem.kind === "qdevice") return quorum?.qdevice.isRegistered === false;
+  return (
+    isNode(problem) && !nodes.some(({ subject }) => subject === problem.subject)
+  );
+}
+
+function missingNames({ nodes }: View): readonly string[] {
+  return nodes.filter(({ isMember }) => !isMember).map(({ name }) => name);
+}
+
+/** A line break in a name must not start a line of its own. */
+function textOf(view: View, title: string, lines: readonly string[]): Text {
+  return {
+    title: printable(`${view.clusterName}: ${title}`),
+    body: lines.map(printable).join("\n"),
+  };
+}

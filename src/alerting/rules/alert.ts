@@ -1,0 +1,229 @@
+// An alert and its phases:
+//
+//   idle ──► (pending) ──► firing ◄──► recovering ──► resolved
+//                             ▲            ▲
+//                             └ unconfirmed┘
+import type { Instant } from "../../instant.ts";
+
+/**
+ * How long the condition must be gone before an alert resolves. If it returns earlier, it is the same incident. After
+ * this time plus two `group_interval`, Alertmanager is certain to page again.
+ */
+export const RESOLVE_AFTER_MS = 30_000;
+/** Incidents with less than this in between are in a row. From the third on, the condition must be gone for this long. */
+const IN_A_ROW_MS = 120_000;
+const FLAPPING_INCIDENTS = 3;
+/** Enough for corosync to start and join. */
+const CONFIRM_WITHIN_MS = 60_000;
+
+export const alertNames = [
+  "CorosyncQuorumLost",
+  "CorosyncMembershipStuck",
+  "CorosyncNodeReset",
+  "CorosyncPeerVanished",
+  "CorosyncNodeLost",
+  "CorosyncQdeviceNotVoting",
+] as const;
+
+export type AlertName = (typeof alertNames)[number];
+export type Labels = Readonly<Record<string, string>>;
+
+export interface Annotations {
+  readonly summary: string;
+  readonly description: string;
+  readonly runbook_url?: string | undefined;
+  /** The same runbook, served by the node. */
+  readonly local_runbook_url?: string | undefined;
+}
+
+/** What a receiver is told about an alert. */
+export interface Notification {
+  readonly labels: Labels;
+  readonly annotations: Annotations;
+  readonly startsAtMs: number;
+  /** undefined while the alert is open. */
+  readonly endsAtMs: number | undefined;
+}
+
+export interface Peer {
+  readonly nodeId: number;
+  readonly nodeName: string;
+}
+
+/** A node has at most one alert per subject. */
+export interface Subject {
+  readonly name: AlertName;
+  /** The nodes that it is about, sorted by ID. Empty if it is about this node. */
+  readonly peers: readonly Peer[];
+}
+
+export type Phase =
+  /** Nothing is known to be open. A previous process may have been killed before it could record an alert. */
+  | { readonly kind: "idle" }
+  /** The condition holds, but not yet for long enough. */
+  | { readonly kind: "pending"; readonly since: Instant }
+  | { readonly kind: "firing" }
+  /** Neither over nor known to continue, as after a restart of corosync or the exporter. */
+  | { readonly kind: "unconfirmed"; readonly since: Instant }
+  /** The condition is gone, but not yet for long enough. */
+  | { readonly kind: "recovering"; readonly since: Instant }
+  | { readonly kind: "resolved"; readonly endsAtMs: number };
+
+export interface Alert extends Subject {
+  readonly phase: Phase;
+  /** As last observed. Unless it is `gone`, an end that has not been delivered yet has to wait. */
+  readonly condition?: Condition;
+  /** Including this one. */
+  readonly incidentsInARow?: number | undefined;
+  /** undefined while there is nothing to send, or the names of cluster and node are unknown. */
+  readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
+  /** When the condition first began in this incident. */
+  readonly openedAtMs: number;
+  /** When it last began. Alertmanager gets this time, because it skips `group_wait` for an older alert. */
+  readonly beganAt: Instant;
+  /** `State.life` at that time. */
+  readonly life?: string | undefined;
+  /** The part of the description that is written once, at the beginning. */
+  readonly details?: string | undefined;
+  /** Those of `peers` that have come back while others are still away. */
+  readonly returnedIds?: readonly number[] | undefined;
+  /** Set once an Alertmanager has accepted it. It resolves with these labels even if cluster or node are renamed. */
+  readonly acceptedLabels?: Labels | undefined;
+  readonly isForAlertmanagers: boolean;
+  /** Whether this node is one of those that report the incident to webhooks. */
+  readonly isForWebhooks: boolean;
+  /** What else reports this incident, so that it need not be reported afterwards if it could not be sent in time. */
+  readonly coveredBy?: "reset" | "peers" | undefined;
+}
+
+export type Condition =
+  | "present"
+  /** Not what raised the alert, but not healthy either. */
+  | "unclear"
+  | "gone"
+  /** corosync does not answer. */
+  | "unknown";
+
+/** "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5" */
+export function keyOf({ name, peers }: Subject): string {
+  return [name, ...peers.map(({ nodeId }) => nodeId)].join("/");
+}
+
+/** The nodes that it is still about. */
+export function awaitedPeers({
+  peers,
+  returnedIds = [],
+}: Alert): readonly Peer[] {
+  return peers.filter(({ nodeId }) => !returnedIds.includes(nodeId));
+}
+
+export function idleAlert({ name, peers }: Subject, now: Instant): Alert {
+  // It will resolve at this time, which has to be in the past on Alertmanager's clock as well.
+  const beganAt = {
+    realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS,
+    monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS,
+  };
+  return {
+    name,
+    peers,
+    phase: { kind: "idle" },
+    openedAtMs: beganAt.realtimeMs,
+    beganAt,
+    isForAlertmanagers: false,
+    isForWebhooks: false,
+  };
+}
+
+/** Whether it has fired and not resolved. */
+export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
+  switch (phase.kind) {
+    case "firing":
+    case "unconfirmed":
+    case "recovering":
+      return true;
+    case "idle":
+    case "pending":
+    case "resolved":
+      return false;
+  }
+}
+
+/** Whether it fires, or has been neither over nor confirmed for longer than a restart explains. */
+export function isWorthTelling(phase: Phase, now: Instant): boolean {
+  return (
+    phase.kind === "firing" ||
+    (phase.kind === "unconfirmed" && hasLasted(phase, CONFIRM_WITHIN_MS, now))
+  );
+}
+
+/** Whether another incident would be in a row with this one. */
+export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
+  return (
+    phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < IN_A_ROW_MS
+  );
+}
+
+/** @param forMs how long it stays pending, like `for` in a Prometheus rule */
+export function nextPhase(
+  { phase, openedAtMs, incidentsInARow = 1 }: Alert,
+  condition: Condition,
+  forMs: number,
+  now: Instant,
+): Phase {
+  if (condition === "unknown") return phase;
+  const isFlapping = incidentsInARow >= FLAPPING_INCIDENTS;
+  const resolveAfterMs = isFlapping ? IN_A_ROW_MS : RESOLVE_AFTER_MS;
+  switch (phase.kind) {
+    case "idle":
+      return condition === "gone" ? resolvedAt(openedAtMs, now) : phase;
+    case "pending":
+      if (condition !== "present") return { kind: "idle" };
+      return hasLasted(phase, forMs, now) ? { kind: "firing" } : phase;
+    case "firing":
+    case "unconfirmed":
+    case "recovering":
+      return nextOpenPhase(phase, condition, resolveAfterMs, now);
+    case "resolved":
+      return resolvedAt(phase.endsAtMs, now);
+  }
+}
+
+function nextOpenPhase(
+  phase: Phase,
+  condition: Exclude<Condition, "unknown">,
+  resolveAfterMs: number,
+  now: Instant,
+): Phase {
+  switch (condition) {
+    case "present":
+      return { kind: "firing" };
+    case "unclear":
+      return phase.kind === "unconfirmed"
+        ? phase
+        : { kind: "unconfirmed", since: now };
+    case "gone":
+      if (phase.kind !== "recovering")
+        return { kind: "recovering", since: now };
+      return hasLasted(phase, resolveAfterMs, now)
+        ? resolvedAt(onPresentClock(phase.since, now), now)
+        : phase;
+  }
+}
+
+/** After the clock was set back, the end can be in the future, and Alertmanager would keep the alert firing until then. */
+function resolvedAt(ms: number, { realtimeMs }: Instant): Phase {
+  const endsAtMs = ms > realtimeMs ? realtimeMs - RESOLVE_AFTER_MS : ms;
+  return { kind: "resolved", endsAtMs };
+}
+
+function onPresentClock({ monotonicMs }: Instant, now: Instant): number {
+  return Math.round(now.realtimeMs - (now.monotonicMs - monotonicMs));
+}
+
+export function hasLasted(
+  { since }: { readonly since: Instant },
+  ms: number,
+  now: Instant,
+): boolean {
+  return now.monotonicMs - since.monotonicMs >= ms;
+}

@@ -1,0 +1,14 @@
+import { MEMBER } from "../../state/quorum/corosync-event.ts";
+import { isQdeviceVoting } from "../../state/quorum/flags.ts";
+import { nodeName } from "../../state/quorum/names.ts";
+import type { State } from "../../state/quorum/state.ts";
+
+/** Names of the members that lack the vote of the quorum device. Each has its own connection to it. */
+export function membersWithoutQdevice({
+  infos,
+  config,
+}: State): readonly string[] {
+  return infos
+    .filter(({ state, flags }) => state === MEMBER && !isQdeviceVoting(flags))
+    .map(({ nodeId }) => nodeName(config, nodeId));
+}

@@ -1,0 +1,33 @@
+// Which nodes report an incident to webhooks. A webhook does not merge notifications as Alertmanager does, and a node
+// cannot know whether another one has reached it. So the two members with the lowest IDs report: the number of messages
+// does not grow with the cluster, and one dead exporter does not silence it.
+import type { State } from "../../state/quorum/state.ts";
+import type { Peer } from "./alert.ts";
+import { hasFailed } from "./outage.ts";
+
+const REPORTERS = 2;
+
+/** Whether this node reports for its partition. In doubt it does. */
+export function isReporter(state: State): boolean {
+  const { infos, config, known } = state;
+  const ownId = infos[0]?.nodeId ?? config?.ownNodeId;
+  if (ownId === undefined || hasFailed(state)) return true;
+  return reportersOf([ownId, ...(known.members ?? [])]).includes(ownId);
+}
+
+/** Whether all reporters of the previous membership are among the nodes that have just vanished. */
+export function haveReportersVanished(
+  { known }: State,
+  vanished: readonly Peer[],
+): boolean {
+  const vanishedIds = vanished.map(({ nodeId }) => nodeId);
+  const reporters = reportersOf([...vanishedIds, ...(known.members ?? [])]);
+  return (
+    vanished.length > 0 &&
+    reporters.every((nodeId) => vanishedIds.includes(nodeId))
+  );
+}
+
+function reportersOf(members: readonly number[]): readonly number[] {
+  return [...new Set(members)].sort((a, b) => a - b).slice(0, REPORTERS);
+}

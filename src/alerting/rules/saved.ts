@@ -1,0 +1,173 @@
+// The alerts in the journal. Version 0.1.0 wrote, and can read, the fields of `savedAlertSchema` up to `details`.
+import * as v from "valibot";
+import { count, type Parsed } from "../../api/schema.ts";
+import { type Instant, instantAt } from "../../instant.ts";
+import {
+  type Alert,
+  alertNames,
+  idleAlert,
+  keyOf,
+  type Subject,
+} from "./alert.ts";
+import { noAlerts, type Paging } from "./paging.ts";
+
+/** For how long after an alert has resolved a restarted Alertmanager may not have reported that. */
+const RECENT_MS = 900_000;
+
+/** Within the years that RFC 3339 can express. */
+export const timeSchema = v.pipe(
+  v.number(),
+  v.minValue(0),
+  v.maxValue(Date.UTC(9999, 0)),
+);
+
+/** Alertmanager refuses other label names. */
+export const labelsSchema = v.record(
+  v.pipe(v.string(), v.regex(/^[a-zA-Z_]\w*$/)),
+  v.string(),
+);
+
+const savedAlertSchema = v.object({
+  startsAtMs: timeSchema,
+  /** Missing while it is open. */
+  endsAtMs: v.optional(timeSchema),
+  acceptedLabels: v.optional(labelsSchema),
+  life: v.optional(v.string()),
+  details: v.optional(v.string()),
+
+  isPending: v.optional(v.boolean()),
+  /** CLOCK_MONOTONIC, which continues as long as `life` does, even if the clock is set. */
+  pendingSinceMs: v.optional(v.number()),
+  openedAtMs: v.optional(timeSchema),
+  peers: v.optional(v.array(v.object({ nodeId: count, nodeName: v.string() }))),
+  isForAlertmanagers: v.optional(v.boolean()),
+  isForWebhooks: v.optional(v.boolean()),
+  returnedIds: v.optional(v.array(count)),
+  coveredBy: v.optional(v.picklist(["reset", "peers"])),
+});
+
+type SavedAlert = Parsed<typeof savedAlertSchema>;
+
+/** A damaged part is left out, and the others are restored. */
+const savedPagingSchema = v.fallback(
+  v.object({
+    alerts: v.fallback(v.record(v.string(), v.unknown()), {}),
+    /** The first release saved only this: an open CorosyncQuorumLost. */
+    loss: v.optional(v.unknown()),
+    missed: v.fallback(count, 0),
+  }),
+  { alerts: {}, missed: 0 },
+);
+
+export interface SavedPaging {
+  /** By `keyOf`. */
+  readonly alerts: Readonly<
+    Record<string, SavedAlert & Partial<Alert["text"]>>
+  >;
+  readonly missed: number;
+}
+
+/** Version 0.1.0 needs these fields after a downgrade, and fills them in again. */
+const noText = { labels: {}, annotations: { summary: "", description: "" } };
+
+export function savePaging({ alerts, missed }: Paging): SavedPaging {
+  const entries = alerts
+    .filter(
+      (alert) =>
+        endOf(alert) === undefined || alert.acceptedLabels !== undefined,
+    )
+    .map(
+      (alert) => [keyOf(alert), { ...noText, ...saveAlert(alert) }] as const,
+    );
+  return { alerts: Object.fromEntries(entries), missed };
+}
+
+function saveAlert(alert: Alert): SavedAlert {
+  const { phase } = alert;
+  return {
+    startsAtMs: alert.beganAt.realtimeMs,
+    endsAtMs: endOf(alert),
+    acceptedLabels: alert.acceptedLabels,
+    life: alert.life,
+    details: alert.details,
+    isPending: phase.kind === "pending",
+    pendingSinceMs:
+      phase.kind === "pending" ? phase.since.monotonicMs : undefined,
+    openedAtMs: alert.openedAtMs,
+    peers: alert.peers,
+    returnedIds: alert.returnedIds,
+    isForAlertmanagers: alert.isForAlertmanagers,
+    isForWebhooks: alert.isForWebhooks,
+    coveredBy: alert.coveredBy,
+  };
+}
+
+function endOf({ phase, openedAtMs }: Alert): number | undefined {
+  if (phase.kind === "resolved") return phase.endsAtMs;
+  return phase.kind === "idle" ? openedAtMs : undefined;
+}
+
+/** Continues from whatever a previous process saved. No alert fires before its rule has confirmed it. */
+export function restorePaging(input: unknown, now: Instant): Paging {
+  const { alerts, loss, missed } = v.parse(savedPagingSchema, input);
+  const entries = Object.entries({ CorosyncQuorumLost: loss, ...alerts });
+  const restored = entries.flatMap(([key, value]) => {
+    const parsed = v.safeParse(savedAlertSchema, value);
+    if (!parsed.success) return [];
+    const subject = subjectOf(key, parsed.output);
+    return subject ? [restoreAlert(subject, parsed.output, now)] : [];
+  });
+  return { ...noAlerts, alerts: restored, missed };
+}
+
+/** Returns undefined for an alert of a newer version, and if key, peers and labels disagree. */
+function subjectOf(
+  key: string,
+  { peers = [], acceptedLabels }: SavedAlert,
+): Subject | undefined {
+  const name = alertNames.find((name) => keyOf({ name, peers }) === key);
+  const isMislabelled =
+    acceptedLabels !== undefined && acceptedLabels["alertname"] !== name;
+  return name === undefined || isMislabelled ? undefined : { name, peers };
+}
+
+function restoreAlert(
+  subject: Subject,
+  saved: SavedAlert,
+  now: Instant,
+): Alert {
+  const { startsAtMs, endsAtMs, acceptedLabels, life, details } = saved;
+  const idle = idleAlert(subject, now);
+  const accepted = {
+    ...idle,
+    acceptedLabels,
+    isForAlertmanagers: acceptedLabels !== undefined,
+  };
+  // Idle rather than resolved: the previous process may have been killed just after it sent the alert again.
+  if (endsAtMs !== undefined)
+    return now.realtimeMs - endsAtMs < RECENT_MS ? accepted : idle;
+  // Version 0.1.0 also saved alerts that never began, and only a damaged `endsAtMs` makes them look open.
+  const hasBegun =
+    subject.name === "CorosyncNodeReset"
+      ? details !== undefined
+      : life !== undefined || saved.isForWebhooks === true;
+  if (!hasBegun) return accepted;
+  const beganAt = instantAt(startsAtMs, now);
+  const { pendingSinceMs: monotonicMs = beganAt.monotonicMs } = saved;
+  return {
+    ...accepted,
+    phase: saved.isPending
+      ? { kind: "pending", since: { ...beganAt, monotonicMs } }
+      : { kind: "unconfirmed", since: now },
+    openedAtMs: saved.openedAtMs ?? startsAtMs,
+    beganAt,
+    life,
+    details,
+    isForAlertmanagers:
+      accepted.isForAlertmanagers ||
+      (saved.isForAlertmanagers ?? subject.name === "CorosyncQuorumLost"),
+    isForWebhooks: saved.isForWebhooks ?? false,
+    returnedIds: saved.returnedIds,
+    coveredBy: saved.coveredBy,
+  };
+}

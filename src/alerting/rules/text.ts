@@ -1,0 +1,297 @@
+// Labels and annotations of the alerts.
+import type { Change, RecordedChange } from "../../state/quorum/change.ts";
+import type { Instant } from "../../instant.ts";
+import type { Current } from "../../state/quorum/current.ts";
+import {
+  causes,
+  missing,
+  missingIds,
+  summary,
+} from "../../state/health/explain.ts";
+import type { Severity } from "../../state/health/finding.ts";
+import { hasFlag } from "../../state/quorum/flags.ts";
+import { identity } from "../../state/quorum/names.ts";
+import type { State } from "../../state/quorum/state.ts";
+import { dateText } from "../../text.ts";
+import { explainMissing, explainReset } from "../../why/alone.ts";
+import {
+  type Alert,
+  type AlertName,
+  awaitedPeers,
+  type Labels,
+} from "./alert.ts";
+import { hasFailed } from "./outage.ts";
+import { membersWithoutQdevice } from "./qdevice.ts";
+
+/** What the text of an alert is derived from. */
+export interface Facts {
+  readonly state: State;
+  /** undefined while corosync does not answer. */
+  readonly quorum: Current | undefined;
+  readonly now: Instant;
+  /** The latest changes of this node, oldest first. */
+  readonly history: readonly RecordedChange[];
+  /** Added to each alert, unless it has such a label. */
+  readonly externalLabels: Labels;
+  /** Of the status page, with a slash at its end. "" if it has none. */
+  readonly exporterUrl?: string;
+}
+
+interface Wording {
+  readonly severity: Severity;
+  /** The same on all nodes, so that it is common to Alertmanager's group. */
+  readonly summary: string;
+  readonly describe: (alert: Alert, names: Names, facts: Facts) => string;
+}
+
+interface Names {
+  /** "Node node1 of cluster prod" */
+  readonly self: string;
+  /** "node4, node5" */
+  readonly peers: string;
+}
+
+const wordings: Readonly<Record<AlertName, Wording>> = {
+  CorosyncQuorumLost: {
+    severity: "critical",
+    summary: "A cluster node has lost quorum.",
+    describe: describeLoss,
+  },
+  CorosyncMembershipStuck: {
+    severity: "critical",
+    summary: "Cluster membership is stuck.",
+    describe: describeStuck,
+  },
+  CorosyncNodeReset: {
+    severity: "warning",
+    summary: "A cluster node was reset.",
+    describe: ({ details = "was reset." }, { self }) => `${self} ${details}`,
+  },
+  CorosyncPeerVanished: {
+    severity: "warning",
+    summary: "A node left the cluster without a clean stop.",
+    describe: describeVanished,
+  },
+  CorosyncNodeLost: {
+    severity: "warning",
+    summary: "A cluster node is down.",
+    describe: describeAbsent,
+  },
+  CorosyncQdeviceNotVoting: {
+    severity: "warning",
+    summary: "The quorum device is not voting.",
+    describe: describeQdevice,
+  },
+};
+
+const RUNBOOKS =
+  "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks";
+
+export function isPage(name: AlertName): boolean {
+  return wordings[name].severity === "critical";
+}
+
+/** The labels of all alerts of this node. Returns undefined until the name of the cluster is known. */
+export function nodeLabels(
+  state: State,
+  externalLabels: Labels,
+): Labels | undefined {
+  const { config } = state;
+  const { clusterName, nodeName } = identity(state);
+  // Two clusters without a name must not look like one.
+  const [first = { name: nodeName, addresses: [] }] = config?.nodes ?? [];
+  const labels = {
+    ...(config && { cluster_name: [first.name, ...first.addresses].join(" ") }),
+    ...externalLabels,
+    ...(clusterName !== "" && { cluster_name: clusterName }),
+    node_name: nodeName,
+    source: "node",
+  };
+  return "cluster_name" in labels ? labels : undefined;
+}
+
+export function textOf(alert: Alert, facts: Facts): Alert["text"] {
+  const { name, phase } = alert;
+  if (phase.kind === "idle" || phase.kind === "pending") return undefined;
+  const labels = alert.acceptedLabels ?? labelsOf(alert, facts);
+  if (labels === undefined) return undefined;
+  const names = {
+    self: selfOf(labels),
+    peers: listNodes(
+      awaitedPeers(alert).map(({ nodeName }) => nodeName),
+      facts.state,
+    ),
+  };
+  const annotations = {
+    summary: wordings[name].summary,
+    description: wordings[name].describe(alert, names, facts),
+    runbook_url: `${RUNBOOKS}/${name}.md`,
+    ...(facts.exporterUrl && {
+      local_runbook_url: `${facts.exporterUrl}runbooks/${name}`,
+    }),
+  };
+  return { labels, annotations };
+}
+
+/** @param labels from `nodeLabels` */
+export function testText(
+  labels: Labels,
+  severity: Severity,
+): NonNullable<Alert["text"]> {
+  return {
+    labels: { ...labels, alertname: "CorosyncTestAlert", severity },
+    annotations: {
+      summary: "This is a test.",
+      description: `${selfOf(labels)} can send alerts here. No action is needed.`,
+    },
+  };
+}
+
+function labelsOf(
+  { name, peers }: Alert,
+  { state, externalLabels }: Facts,
+): Labels | undefined {
+  const labels = nodeLabels(state, externalLabels);
+  if (labels === undefined) return undefined;
+  const peerNames = peers.map(({ nodeName }) => nodeName).join(", ");
+  return {
+    ...labels,
+    alertname: name,
+    severity: wordings[name].severity,
+    ...(peers.length > 0 && { peer_name: peerNames }),
+  };
+}
+
+function selfOf(labels: Labels): string {
+  return `Node ${labels["node_name"]} of cluster ${labels["cluster_name"]}`;
+}
+
+/** Adds the addresses of nodes without a name, because nobody remembers their IDs. */
+function listNodes(names: readonly string[], { config }: State): string {
+  return names
+    .map((name) => {
+      const node = config?.nodes.find(({ nodeId }) => String(nodeId) === name);
+      return node ? `${name} (${node.addresses.join(" ")})` : name;
+    })
+    .join(", ");
+}
+
+function describeLoss(
+  { phase, beganAt }: Alert,
+  { self }: Names,
+  { state, quorum, now, history }: Facts,
+): string {
+  if (hasFailed(state)) {
+    const failure =
+      state.connection.kind === "timeout" ? "does not answer" : "has crashed";
+    return `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`;
+  }
+  if (quorum === undefined) {
+    return `${self} lost quorum, and now corosync does not answer.`;
+  }
+  const areVotesOutdated =
+    (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
+  if (phase.kind === "firing" && areVotesOutdated)
+    return `${self} has lost quorum.`;
+  const absent = missing(quorum);
+  const sentences = [`${self}: ${summary(quorum)}.`];
+  if (!quorum.quorate)
+    sentences.push("Its services are blocked, and it may be fenced.");
+  if (absent.length > 0)
+    sentences.push(`Missing: ${listNodes(absent, state)}.`);
+  return [
+    ...sentences,
+    ...explainMissing(missingIds(quorum), state, history),
+    ...causes(state, quorum, now),
+  ].join(" ");
+}
+
+function describeStuck(
+  _alert: Alert,
+  { self }: Names,
+  { quorum }: Facts,
+): string {
+  if (quorum === undefined) {
+    return `${self}: cluster membership was stuck, and now corosync does not answer.`;
+  }
+  if (quorum.blockedSince === undefined) {
+    return `${self}: cluster membership is no longer stuck. ${statusSentence(quorum)}`;
+  }
+  return `${self}: cluster membership has been stuck since ${dateText(quorum.blockedSince.realtimeMs)} UTC. Cluster services are blocked even if corosync reports quorum, and nodes may be reset.`;
+}
+
+/**
+ * What a node knows about its own reset, as the rest of a sentence that starts with its name.
+ * @param lostAtMs when it lost quorum before that, if it did
+ */
+export function describeReset(
+  boot: Change,
+  lostAtMs: number | undefined,
+  { state, history }: Facts,
+): string {
+  const lastSeen = dateText((boot.since ?? boot.at).realtimeMs);
+  const sentences = [`was reset after ${lastSeen} UTC.`];
+  if (lostAtMs !== undefined)
+    sentences.push(`It had lost quorum at ${dateText(lostAtMs)} UTC.`);
+  const cause =
+    explainReset(state, history) || "It went down without a clean shutdown.";
+  return [...sentences, cause].join(" ");
+}
+
+function describeVanished(
+  alert: Alert,
+  names: Names,
+  { quorum }: Facts,
+): string {
+  if (isOver(alert)) return describeReturn(alert, names, quorum);
+  const sentences = [
+    `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, without a clean stop.`,
+    statusSentence(quorum),
+  ];
+  if (quorum !== undefined && hasFlag(quorum.flags, "two_node")) {
+    sentences.push(
+      `With two_node, ${names.peers} also keeps quorum if it is only cut off: make sure that it is off or fenced.`,
+    );
+  }
+  return sentences.join(" ");
+}
+
+function describeAbsent(alert: Alert, names: Names, { quorum }: Facts): string {
+  if (isOver(alert)) return describeReturn(alert, names, quorum);
+  return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
+}
+
+function describeReturn(
+  { peers }: Alert,
+  names: Names,
+  quorum: Current | undefined,
+): string {
+  const isRemoved = peers.some((peer) =>
+    quorum?.nodes.every(({ nodeId }) => nodeId !== peer.nodeId),
+  );
+  const news = isRemoved
+    ? `is no longer waiting for ${names.peers}: the node list has changed`
+    : `sees ${names.peers} again`;
+  return `${names.self} ${news}. ${statusSentence(quorum)}`;
+}
+
+function describeQdevice(
+  alert: Alert,
+  { self }: Names,
+  { state, quorum }: Facts,
+): string {
+  if (isOver(alert)) {
+    const news = state.config?.hasQdevice ? "is voting again" : "was removed";
+    return `${self}: the quorum device ${news}. ${statusSentence(quorum)}`;
+  }
+  const members = listNodes(membersWithoutQdevice(state), state);
+  return `${self}: the quorum device has not voted${members && ` for ${members}`} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
+}
+
+function isOver({ phase }: Alert): boolean {
+  return phase.kind === "recovering" || phase.kind === "resolved";
+}
+
+function statusSentence(quorum: Current | undefined): string {
+  return `Status: ${quorum ? summary(quorum) : "corosync does not answer"}.`;
+}

@@ -1,8 +1,0 @@
-// Sets of nodes.
-import type { StatusQuorum } from "../api/status.ts";
-
-export function memberIds({ nodes }: StatusQuorum): readonly number[] {
-  return nodes
-    .filter(({ state }) => state === "member")
-    .map(({ nodeId }) => nodeId);
-}

@@ -1,0 +1,218 @@
+// Settings that should be the same on all nodes and are not, and what else can keep running nodes apart.
+import { hasFinding } from "../../api/health.ts";
+import type { Severity } from "../../state/health/finding.ts";
+import {
+  areApart,
+  type Conclusion,
+  groupByValue,
+  namesOf,
+  type NodeStatus,
+  type View,
+  viewsOf,
+} from "./compare.ts";
+import { transportSteps } from "../../state/health/transport.ts";
+import { listNames } from "../../text.ts";
+
+export type SettingsCode =
+  | "expected-votes-differ"
+  | "config-versions-differ"
+  | "node-lists-differ"
+  | "timeouts-differ"
+  | "transports-differ"
+  | "authentication-differs"
+  | "ring-addresses-differ"
+  | "mtus-differ"
+  | "qdevices-differ"
+  | "network-suspected"
+  | "authkey-suspected";
+
+interface Setting {
+  readonly code: SettingsCode;
+  /** "info" if the difference is harmless, or else shows as a partition. */
+  readonly severity: Severity;
+  /** In the plural. */
+  readonly name: string;
+  /** undefined if the node does not report it. */
+  readonly read: (view: View) => string | undefined;
+  readonly advice?: string;
+}
+
+/** The limit of knet. */
+const MAX_LINKS = 8;
+const SAME_FILE = "Use the same corosync.conf on all nodes.";
+
+const settings: readonly Setting[] = [
+  {
+    code: "expected-votes-differ",
+    severity: "warning",
+    name: "expected votes",
+    read: ({ quorum }) => String(quorum.expectedVotes),
+    advice:
+      'Compare corosync.conf on all nodes, and check whether somebody ran "corosync-quorumtool -e" or "pvecm expected".',
+  },
+  {
+    code: "config-versions-differ",
+    severity: "warning",
+    name: "configuration versions",
+    read: ({ status: { config } }) =>
+      config ? String(config.version ?? "none") : undefined,
+  },
+  {
+    code: "node-lists-differ",
+    severity: "warning",
+    name: "node lists",
+    read: ({ status }) =>
+      status.config?.nodes
+        .map(({ nodeId, name }) => `${nodeId} ${name}`)
+        .join(", "),
+  },
+  {
+    code: "qdevices-differ",
+    severity: "warning",
+    name: "quorum devices",
+    read: ({ quorum }) => (quorum.qdevice === null ? "none" : "one"),
+  },
+  {
+    code: "timeouts-differ",
+    severity: "info",
+    name: "token + consensus timeouts",
+    read({ status }) {
+      const totem = status.config?.totem;
+      return totem
+        ? `${totem.tokenTimeoutSeconds} + ${totem.consensusTimeoutSeconds} s`
+        : undefined;
+    },
+  },
+  {
+    code: "transports-differ",
+    severity: "info",
+    name: "transports",
+    read: ({ status }) => status.config?.totem?.transport,
+  },
+  {
+    code: "authentication-differs",
+    severity: "info",
+    name: "crypto settings",
+    read({ status }) {
+      const isAuthenticated = status.config?.totem?.authenticated;
+      if (isAuthenticated === undefined) return undefined;
+      return isAuthenticated ? "an authkey" : "no authkey";
+    },
+  },
+];
+
+export function compareSettings(
+  nodes: readonly NodeStatus[],
+): readonly Conclusion<SettingsCode>[] {
+  const views = viewsOf(nodes);
+  const differences = [
+    ...settings,
+    ...nodes.map(ringAddressesOf),
+    ...linkNumbers(views).map(mtuOf),
+  ].flatMap((setting) => compare(setting, views));
+  const hasLikelierCause =
+    differences.some(
+      ({ code }) =>
+        code === "ring-addresses-differ" || code === "transports-differ",
+    ) || views.some(({ status }) => hasFinding(status, "bound-to-loopback"));
+  return hasLikelierCause
+    ? differences
+    : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
+}
+
+function compare(
+  { code, severity, name, read, advice = SAME_FILE }: Setting,
+  views: readonly View[],
+): readonly Conclusion<SettingsCode>[] {
+  const values = groupByValue(views, read).map(
+    ({ value, items }) => `${value} on ${namesOf(items)}`,
+  );
+  if (values.length < 2) return [];
+  return [
+    { code, severity, text: `${name} differ: ${values.join("; ")}`, advice },
+  ];
+}
+
+function ringAddressesOf({ nodeId, name }: NodeStatus): Setting {
+  return {
+    code: "ring-addresses-differ",
+    severity: "info",
+    name: `the ring addresses of ${name}`,
+    read: ({ status }) =>
+      status.config?.nodes
+        .find((node) => node.nodeId === nodeId)
+        // The zone of a link-local address is an interface of the node that reads the file.
+        ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase())
+        .join(" and "),
+  };
+}
+
+function linkNumbers(views: readonly View[]): readonly number[] {
+  const all = views.flatMap(({ status }) =>
+    status.links.map(({ link }) => link),
+  );
+  return [...new Set(all)].slice(0, MAX_LINKS);
+}
+
+/** A node with a small MTU measures it to all its peers, while they measure it only to that node. */
+function mtuOf(linkNumber: number): Setting {
+  return {
+    code: "mtus-differ",
+    severity: "info",
+    name: `the MTUs of link ${linkNumber}`,
+    read({ status }) {
+      const largest = status.links
+        .filter(({ link, connected }) => link === linkNumber && connected)
+        .reduce((bytes, { mtuBytes }) => Math.max(bytes, mtuBytes ?? 0), 0);
+      return largest === 0 ? undefined : `${largest} bytes of payload`;
+    },
+    advice: "Set the same MTU on the interfaces and switch ports of this link.",
+  };
+}
+
+/** The exporters cannot read the keys. But they can tell that corosync runs on two nodes that have never met. */
+function suspectAuthkey(
+  views: readonly View[],
+): readonly Conclusion<SettingsCode>[] {
+  const keyed = views.filter(
+    ({ status }) => status.config?.totem?.authenticated === true,
+  );
+  const strangers = keyed.filter((a) =>
+    keyed.some((b) => hasNeverSeen(a, b) || hasNeverSeen(b, a)),
+  );
+  if (strangers.length === 0) return [];
+  return [
+    {
+      code: "authkey-suspected",
+      severity: "info",
+      text: `the nodes ${listNames(strangers)} have not formed one cluster since corosync started`,
+      advice:
+        'Their keys may differ: compare "sha256sum /etc/corosync/authkey".',
+    },
+  ];
+}
+
+function suspectNetwork(
+  views: readonly View[],
+): readonly Conclusion<SettingsCode>[] {
+  const apart = views.find((a) => views.some((b) => areApart(a, b)));
+  if (apart === undefined) return [];
+  return [
+    {
+      code: "network-suspected",
+      severity: "info",
+      text: "the partitions do not reach each other, although corosync is running in each",
+      advice: [
+        "Check the ring network, and the firewall for corosync's UDP ports (5405 and up).",
+        ...transportSteps(apart.status.config?.totem?.transport),
+      ].join(" "),
+    },
+  ];
+}
+
+/** corosync learns the votes of a node when it first joins. */
+function hasNeverSeen({ quorum }: View, other: View): boolean {
+  return quorum.nodes.some(
+    ({ nodeId, votes }) => nodeId === other.nodeId && votes === null,
+  );
+}

@@ -1,0 +1,169 @@
+// The state of the whole cluster, from what each of its nodes sees.
+import { hasFinding, type Health, healthOfSeverity } from "../../api/health.ts";
+import type { StatusDocument } from "../../api/status.ts";
+import { severities } from "../../state/health/finding.ts";
+import { hasEffect, meaningOf, severityOf } from "../../state/health/table.ts";
+import { findingsOfViews, type NodeFinding } from "./findings.ts";
+import { compareSettings, type SettingsCode } from "./compare-settings.ts";
+import {
+  areApart,
+  type Conclusion,
+  groupByValue,
+  namesOf,
+  type NodeStatus,
+  type View,
+  viewsOf,
+} from "./compare.ts";
+import { memberIds } from "../../api/members.ts";
+
+export type ClusterCode =
+  | SettingsCode
+  | "split-brain"
+  | "partitioned"
+  | "membership-changing"
+  | "no-answer";
+
+export interface ClusterState {
+  readonly health: Health;
+  readonly headline: string;
+  /** What only the comparison shows. One of them may be the headline. */
+  readonly conclusions: readonly Conclusion<ClusterCode>[];
+  /** What single nodes have noticed. */
+  readonly findings: readonly NodeFinding[];
+}
+
+type Concluded = Conclusion<ClusterCode> | undefined;
+
+/** @param first the status that the list of nodes is from */
+export function compareViews(
+  nodes: readonly NodeStatus[],
+  first: StatusDocument,
+): ClusterState {
+  const views = viewsOf(nodes);
+  if (views.length === 0) {
+    const headline =
+      nodes.length === 0
+        ? "the exporter does not know the nodes of the cluster yet"
+        : "no exporter sees corosync";
+    return { health: "UNKNOWN", headline, conclusions: [], findings: [] };
+  }
+  const findings = findingsOfViews(views, nodes);
+  const split = splitBrain(views);
+  const aboutMembers = [differentMembers(views), noAnswer(nodes, views)];
+  const aboutSettings = compareSettings(nodes);
+  const conclusions = bySeverity([split, ...aboutMembers, ...aboutSettings]);
+  const found = worstFound(findings);
+  // Where services are down matters more than why. While they work, the comparison says more than a single node.
+  const [worst] = bySeverity<Conclusion>(
+    found?.severity === "critical"
+      ? [split, found]
+      : [split, ...aboutMembers, found, ...aboutSettings],
+  );
+  const agreement =
+    nodes.length === 1
+      ? first.summary
+      : `${nodes.length} nodes agree: ${first.summary}`;
+  const { severity, text } =
+    worst === undefined || worst.severity === "info"
+      ? ({ severity: "info", text: agreement } as const)
+      : worst;
+  return {
+    health: healthOfSeverity[severity],
+    headline: text,
+    conclusions,
+    findings,
+  };
+}
+
+function bySeverity<Item extends Conclusion>(
+  conclusions: readonly (Item | undefined)[],
+): readonly Item[] {
+  return conclusions
+    .filter((conclusion) => conclusion !== undefined)
+    .sort(
+      (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+    );
+}
+
+/** @param findings the worst first */
+function worstFound(findings: readonly NodeFinding[]): Conclusion | undefined {
+  const effective = findings.filter(hasEffect);
+  const [worst] = effective;
+  if (worst === undefined) return undefined;
+  const { effect, headline } = meaningOf(worst);
+  const names = new Set(
+    effective
+      .filter((each) => meaningOf(each).headline === headline)
+      .map(({ name }) => name),
+  );
+  // The node that notices a risk is often not the one that causes it.
+  const where =
+    effect === "outage" || effect === "fault" ? " on" : ", as seen on";
+  return {
+    code: worst.code,
+    severity: severityOf(worst),
+    text: `${headline}${where} ${[...names].join(", ")}`,
+  };
+}
+
+export function splitBrain(views: readonly View[]): Concluded {
+  const quorate = views.filter(
+    (view) => view.quorum.quorate && !isPending(view),
+  );
+  const isSplit = quorate.some((a) => quorate.some((b) => areApart(a, b)));
+  if (!isSplit) return undefined;
+  return {
+    code: "split-brain",
+    severity: "critical",
+    text: "split brain: several partitions have quorum",
+  };
+}
+
+/** Partitions have no member in common. Views that overlap are from before and after a membership change. */
+export function differentMembers(views: readonly View[]): Concluded {
+  const membersOf = ({ quorum }: View) => memberIds(quorum).join();
+  const sides = groupByValue(views, membersOf).map(({ items }) =>
+    namesOf(items),
+  );
+  if (sides.length < 2) return undefined;
+  const isSettled = views.every((a) =>
+    views.every((b) => membersOf(a) === membersOf(b) || areApart(a, b)),
+  );
+  if (isSettled) {
+    return {
+      code: "partitioned",
+      severity: "critical",
+      text: `${sides.length} partitions: ${sides.join(" / ")}`,
+    };
+  }
+  return {
+    code: "membership-changing",
+    severity: "warning",
+    text: `the nodes disagree about the membership: ${sides.join(" / ")}`,
+    advice:
+      "Nodes are probably joining or leaving: run this again in a moment.",
+  };
+}
+
+function noAnswer(
+  nodes: readonly NodeStatus[],
+  views: readonly View[],
+): Concluded {
+  const silent = nodes.filter(({ status }) => !status?.quorum);
+  if (silent.length === 0) return undefined;
+  const mayBeQuorate =
+    views.every(({ quorum }) => !quorum.quorate) &&
+    silent.some(({ status }) => status === null);
+  const caveat = mayBeQuorate
+    ? "there may be quorum, so run this there as well"
+    : '"?" means unknown, not down';
+  return {
+    code: "no-answer",
+    severity: "warning",
+    text: `no answer from ${namesOf(silent)}: ${caveat}`,
+  };
+}
+
+function isPending({ status }: View): boolean {
+  return hasFinding(status, "quorum-pending");
+}

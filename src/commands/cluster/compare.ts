@@ -1,0 +1,72 @@
+// What the comparisons between nodes share.
+import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { groupBy } from "../../groups.ts";
+import { capitalized, type Severity } from "../../state/health/finding.ts";
+import { memberIds } from "../../api/members.ts";
+
+export interface NodeStatus {
+  readonly nodeId: number;
+  readonly name: string;
+  /** null if its exporter cannot be queried. */
+  readonly status: StatusDocument | null;
+}
+
+/** The cluster as seen by a node whose corosync answers. */
+export interface View extends NodeStatus {
+  readonly status: StatusDocument;
+  readonly quorum: StatusQuorum;
+}
+
+/** What follows from the views of several nodes. */
+export interface Conclusion<Code extends string = string> {
+  readonly code: Code;
+  readonly severity: Severity;
+  /** A clause that can be a headline: "no quorum on node1, node2". */
+  readonly text: string;
+  /** Whole sentences. */
+  readonly advice?: string;
+}
+
+export interface ValueGroup<Item> {
+  readonly value: string;
+  readonly items: readonly Item[];
+}
+
+export function viewsOf(nodes: readonly NodeStatus[]): readonly View[] {
+  return nodes.flatMap(({ nodeId, name, status }) =>
+    status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
+  );
+}
+
+/** Whether they have no member in common. */
+export function areApart(a: View, b: View): boolean {
+  const members = new Set(memberIds(a.quorum));
+  return a !== b && !memberIds(b.quorum).some((id) => members.has(id));
+}
+
+/** Why exporters that answer cannot read corosync, in one paragraph for each reason. */
+export function explainMissingViews(
+  nodes: readonly NodeStatus[],
+): readonly string[] {
+  return groupByValue(nodes, ({ status }) =>
+    status?.quorum === null ? status.summary : undefined,
+  ).map(({ value, items }) => `On ${namesOf(items)}: ${value}.`);
+}
+
+/** Items whose value is unknown are left out. */
+export function groupByValue<Item>(
+  items: readonly Item[],
+  valueOf: (item: Item) => string | undefined,
+): readonly ValueGroup<Item>[] {
+  return [...groupBy(items, valueOf)].flatMap(([value, group]) =>
+    value === undefined ? [] : [{ value, items: group }],
+  );
+}
+
+export function namesOf(nodes: readonly { readonly name: string }[]): string {
+  return nodes.map(({ name }) => name).join(", ");
+}
+
+export function conclusionText({ text, advice = "" }: Conclusion): string {
+  return `${capitalized(text)}. ${advice}`.trimEnd();
+}

@@ -1,0 +1,69 @@
+// The findings of single nodes, in the light of what the other nodes answer.
+import type { StatusDocument } from "../../api/status.ts";
+import type { Finding } from "../../state/health/finding.ts";
+import { hasCode, worstFirst } from "../../state/health/table.ts";
+import {
+  groupByValue,
+  namesOf,
+  type NodeStatus,
+  type View,
+} from "./compare.ts";
+
+export interface NodeFinding extends Finding {
+  /** Of the node that reports it. */
+  readonly name: string;
+}
+
+/** A node can only guess why others are missing. Once one of them answers, comparing the views says more. */
+export function findingsNotRuledOut(
+  { findings, quorum }: StatusDocument,
+  nodes: readonly NodeStatus[],
+): readonly Finding[] {
+  const answering = new Set(
+    nodes.filter(({ status }) => status !== null).map(({ nodeId }) => nodeId),
+  );
+  const isKnownBetter = (quorum?.nodes ?? []).some(
+    ({ nodeId, state }) => state !== "member" && answering.has(nodeId),
+  );
+  return isKnownBetter
+    ? findings.filter((each) => !hasCode(each, "node-missing", "never-joined"))
+    : findings;
+}
+
+/** The worst first. */
+export function findingsOfViews(
+  views: readonly View[],
+  nodes: readonly NodeStatus[],
+): readonly NodeFinding[] {
+  return worstFirst(
+    views.flatMap(({ name, status }) =>
+      findingsNotRuledOut(status, nodes).map((finding) => ({
+        ...finding,
+        name,
+      })),
+    ),
+  );
+}
+
+/**
+ * Many nodes see the same fault, so each message and each step is said once.
+ * @param above the notes that precede these
+ */
+export function findingNotes(
+  findings: readonly NodeFinding[],
+  above: readonly string[] = [],
+): readonly string[] {
+  const saidSteps = new Set<string>();
+  return groupByValue(findings, ({ message }) => message).map(
+    ({ value: message, items }) => {
+      const sentences = [message];
+      for (const step of items.flatMap(({ nextSteps }) => nextSteps)) {
+        const isSaid =
+          saidSteps.has(step) || above.some((note) => note.includes(step));
+        if (!isSaid) sentences.push(step);
+        saidSteps.add(step);
+      }
+      return `On ${namesOf(items)}: ${sentences.join(" ")}`;
+    },
+  );
+}

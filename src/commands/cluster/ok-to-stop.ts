@@ -1,0 +1,398 @@
+// May these nodes be stopped? YES needs proof: whatever no exporter can confirm counts against it.
+import { findNodes, type NamedNode } from "../../api/node-names.ts";
+import type { StatusDocument } from "../../api/status.ts";
+import { listNames } from "../../text.ts";
+import { hasCode, hasEffect, meaningOf } from "../../state/health/table.ts";
+import { viewsOf } from "./compare.ts";
+import { findingNotes } from "./findings.ts";
+import { memberIds } from "../../api/members.ts";
+import {
+  couldBeQuorate,
+  countRemainingVotes,
+  hasNode,
+  mayHoldLastVote,
+  type Partition,
+  sumVotes,
+  type View,
+  type VoteCount,
+  type Voter,
+} from "./stop-votes.ts";
+
+export type StopAnswer = "yes" | "no" | "unknown";
+
+/** By the code of a verdict. Scripts rely on the codes, which docs/maintenance.md lists. */
+export const stopAnswers = {
+  "quorum-kept": "yes",
+  "not-a-member": "yes",
+  "too-few-votes": "no",
+  "no-quorum": "no",
+  "split-brain": "no",
+  "unconfirmed-votes": "unknown",
+  "maybe-quorum-elsewhere": "unknown",
+  "membership-changing": "unknown",
+  "ring-failing": "unknown",
+  "no-state": "unknown",
+  "no-exporter": "unknown",
+  "no-such-node": "unknown",
+} as const satisfies Record<string, StopAnswer>;
+
+export interface Verdict {
+  readonly code: keyof typeof stopAnswers;
+  /** Continues "YES: ". */
+  readonly reason: string;
+  readonly advice?: string;
+}
+
+export interface NodeReport extends NamedNode {
+  /** null if its exporter cannot be queried. */
+  readonly status: StatusDocument | null;
+}
+
+const ASK_AGAIN = "Ask again soon.";
+
+/** @param asked names, IDs or host names */
+export function okToStop(
+  reports: readonly NodeReport[],
+  asked: readonly string[],
+): Verdict {
+  const views = viewsOf(reports);
+  const partition = findPartition(reports, views);
+  if (partition === undefined) {
+    const reason = "no exporter reports quorum and its settings.";
+    return {
+      code: "no-state",
+      reason,
+      advice: 'Run "votequorum-exporter doctor".',
+    };
+  }
+  const matches = asked.map((word) => findNodes(partition.nodes, word));
+  const unknown = asked.find((_, index) => matches[index]?.length === 0);
+  if (unknown !== undefined) {
+    const names = partition.nodes.map(({ name }) => name).join(", ");
+    return {
+      code: "no-such-node",
+      reason: `no such node: "${unknown}".`,
+      advice: `Nodes: ${names}.`,
+    };
+  }
+  const stopping = partition.nodes.filter((node) =>
+    matches.flat().includes(node),
+  );
+  const obstacle =
+    agreeOnMembership(views, partition) ??
+    requireQuorum(reports, partition, stopping);
+  if (
+    obstacle?.code === "membership-changing" ||
+    obstacle?.code === "ring-failing"
+  ) {
+    return requireEnoughNodes(partition, stopping) ?? obstacle;
+  }
+  if (obstacle) return obstacle;
+
+  const leaving = stopping.filter(({ isMember }) => isMember);
+  const verdict =
+    leaving.length > 0
+      ? judgeVotes(reports, partition, leaving)
+      : judgeNonMembers(views, partition, stopping);
+  // A further failure cannot turn a NO into a YES.
+  if (stopAnswers[verdict.code] === "no") return verdict;
+  return (
+    requireLinks(partition) ??
+    requireToken(partition) ??
+    requireDelivery(partition) ??
+    verdict
+  );
+}
+
+/** What `status` warns about on the nodes with quorum. Enough votes do not make a stop wise. */
+export function stopWarnings(
+  reports: readonly NodeReport[],
+): readonly string[] {
+  const quorate = viewsOf(reports).filter(({ quorum }) => quorum.quorate);
+  return findingNotes(
+    quorate.flatMap(({ name, status }) =>
+      status.findings
+        .filter(hasEffect)
+        .map((finding) => ({ ...finding, name })),
+    ),
+  );
+}
+
+function findPartition(
+  reports: readonly NodeReport[],
+  all: readonly View[],
+): Partition | undefined {
+  const views = all
+    .filter(({ quorum }) => quorum.quorate)
+    .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
+  const quorum = (views[0] ?? all[0])?.quorum;
+  // Those of a member if possible.
+  const settings = [...views, ...reports]
+    .map(({ status }) => status?.config?.quorum ?? {})
+    .find((each) => Object.keys(each).length > 0);
+  if (quorum === undefined || settings === undefined) return undefined;
+  const nodes = quorum.nodes.map(
+    ({ nodeId, name: label, state, votes }): Voter => {
+      const { name = label, aliases = [] } =
+        reports.find((node) => node.nodeId === nodeId) ?? {};
+      return {
+        nodeId,
+        name,
+        label,
+        aliases,
+        votes: votes ?? 1,
+        isMember: state === "member",
+      };
+    },
+  );
+  return { nodes, quorum, views, settings };
+}
+
+/** Votes mean nothing until all nodes with quorum see the same members. */
+function agreeOnMembership(
+  all: readonly View[],
+  partition: Partition,
+): Verdict | undefined {
+  const { views } = partition;
+  const changing: Verdict = {
+    code: "membership-changing",
+    reason: "nodes are joining or leaving.",
+    advice: ASK_AGAIN,
+  };
+  const split: Verdict = {
+    code: "split-brain",
+    reason: "the cluster is split, and two partitions have quorum.",
+  };
+  // A node that is cut off can be stuck for good, without any effect on those with quorum.
+  const relevant = views.length > 0 ? views : all;
+  if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
+    const advice = `${ASK_AGAIN} If it lasts, run "votequorum-exporter why".`;
+    return { ...changing, reason: "cluster membership is stuck.", advice };
+  }
+  const isSyncing = all.some(
+    ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
+  );
+  // Links that are down say more.
+  if (isSyncing) return requireLinks(partition) ?? changing;
+
+  const memberships = views.map(({ quorum }) => memberIds(quorum));
+  const overlap = (a: readonly number[], b: readonly number[]) =>
+    a.some((id) => b.includes(id));
+  if (new Set(memberships.map(String)).size > 1) {
+    // An exporter can be a moment behind, also after corosync has stopped on its node.
+    const allOverlap = memberships.every((a) =>
+      memberships.every((b) => overlap(a, b)),
+    );
+    return allOverlap ? changing : split;
+  }
+  const rings = new Set(
+    views.flatMap(({ quorum }) => quorum.ringRepresentative ?? []),
+  );
+  return rings.size > 1 ? split : undefined;
+}
+
+/** Holds however a membership change ends. */
+function requireEnoughNodes(
+  partition: Partition,
+  stopping: readonly Voter[],
+): Verdict | undefined {
+  const others = partition.nodes.filter((node) => !stopping.includes(node));
+  if (couldBeQuorate(partition, others)) return undefined;
+  const votes = `${sumVotes(others)} of ${partition.quorum.expectedVotes} votes`;
+  const reason = `without ${listNames(stopping)}, at most ${votes} would remain.`;
+  return { code: "too-few-votes", reason };
+}
+
+function requireQuorum(
+  reports: readonly NodeReport[],
+  partition: Partition,
+  stopping: readonly Voter[],
+): Verdict | undefined {
+  if (partition.quorum.quorate) return undefined;
+  const answering = reports.filter(({ status }) => status !== null);
+  const missing = partition.nodes.filter(({ isMember }) => !isMember);
+  const silent = missing.filter((node) => !hasNode(answering, node));
+  const elsewhere = silent.filter((node) => !stopping.includes(node));
+  if (couldBeQuorate(partition, elsewhere)) {
+    const reason = `no quorum here, and no answer from ${listNames(silent)}.`;
+    return { code: "maybe-quorum-elsewhere", reason };
+  }
+  const where =
+    silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
+  const reason = `there is no quorum${where}. Missing: ${listNames(missing) || "no node"}.`;
+  return { code: "no-quorum", reason };
+}
+
+/** corosync counts a failed member for token + consensus. Its links go down earlier. */
+function requireLinks({ nodes, views }: Partition): Verdict | undefined {
+  for (const view of views) {
+    const lost = nodes.filter(
+      (node) => node.isMember && linkState(view, [node]) === "down",
+    );
+    if (lost.length === 0) continue;
+    const reason = `all links from ${view.name} to ${listNames(lost)} are down.`;
+    return {
+      code: "ring-failing",
+      reason,
+      advice: `A node may be about to leave. ${ASK_AGAIN}`,
+    };
+  }
+  return undefined;
+}
+
+/** At first, only the node behind the fault in the ring misses the token. */
+function requireToken({ views }: Partition): Verdict | undefined {
+  const waiting = views.filter(
+    ({ quorum: { token } }) => token && token.state !== "circulating",
+  );
+  if (waiting.length === 0) return undefined;
+  const reason = `the token is overdue on ${listNames(waiting)}.`;
+  return {
+    code: "ring-failing",
+    reason,
+    advice: `A node may have failed. ${ASK_AGAIN}`,
+  };
+}
+
+/** A stop needs a new membership, which cannot form unless messages arrive. The token may circulate all the same. */
+function requireDelivery({ views }: Partition): Verdict | undefined {
+  for (const { name, status } of views) {
+    const obstacle = status.findings.find(
+      (each) =>
+        hasCode(each, "retransmit-storm") ||
+        meaningOf(each).effect === "outage",
+    );
+    if (obstacle === undefined) continue;
+    return {
+      code: "ring-failing",
+      reason: `${meaningOf(obstacle).headline}, as seen on ${name}.`,
+      advice: `${obstacle.message} Run "votequorum-exporter status --cluster".`,
+    };
+  }
+  return undefined;
+}
+
+/** "up" if any link to any of these nodes is. Only knet reports links. */
+function linkState(
+  from: View,
+  to: readonly Voter[],
+): "up" | "down" | "unknown" {
+  const links = from.status.links.filter(
+    (link) => link.nodeId !== from.nodeId && hasNode(to, link),
+  );
+  if (links.length === 0) return "unknown";
+  return links.some(({ connected }) => connected) ? "up" : "down";
+}
+
+function judgeNonMembers(
+  views: readonly View[],
+  { nodes }: Partition,
+  stopping: readonly Voter[],
+): Verdict {
+  const members = nodes.filter(({ isMember }) => isMember);
+  const running = views.filter((view) => hasNode(stopping, view));
+  const joining = running.filter((view) => mayBeJoining(view, members));
+  if (joining.length > 0) {
+    const reason = `${listNames(joining)} may be joining.`;
+    return { code: "membership-changing", reason, advice: ASK_AGAIN };
+  }
+  const reason = `the cluster runs without ${listNames(stopping)} already.`;
+  if (running.length === 0) return { code: "not-a-member", reason };
+  const advice = `corosync is running on ${listNames(running)}, but is cut off from the cluster.`;
+  return { code: "not-a-member", reason, advice };
+}
+
+/** It reaches a member, or its corosync has not had the time to find one. */
+function mayBeJoining(view: View, members: readonly Voter[]): boolean {
+  const links = linkState(view, members);
+  const { observedSeconds } = view.quorum;
+  const totem = view.status.config?.totem;
+  if (observedSeconds === undefined || !totem) return links !== "down";
+  const joinSeconds = totem.tokenTimeoutSeconds + totem.consensusTimeoutSeconds;
+  return links === "up" || observedSeconds < joinSeconds;
+}
+
+function judgeVotes(
+  reports: readonly NodeReport[],
+  partition: Partition,
+  leaving: readonly Voter[],
+): Verdict {
+  const count = countRemainingVotes(partition, leaving);
+  const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } =
+    count;
+  const range = (low: number, high: number) =>
+    low === high ? `${low}` : `${low} to ${high}`;
+  const remain = `${range(confirmedVotes, possibleVotes)} of ${partition.quorum.expectedVotes} votes would remain`;
+  const needed = `${range(leastNeededVotes, neededVotes)} ${neededVotes === 1 ? "is" : "are"} needed`;
+  const reason = `without ${listNames(leaving)}, ${remain}, and ${needed}.`;
+  if (possibleVotes < leastNeededVotes) {
+    return {
+      code: "too-few-votes",
+      reason,
+      advice: adviseOnNo(partition, leaving, count),
+    };
+  }
+  if (confirmedVotes < neededVotes) {
+    return {
+      code: "unconfirmed-votes",
+      reason,
+      advice: explainDoubt(reports, partition, count),
+    };
+  }
+  if (confirmedVotes - count.largestVote >= neededVotes)
+    return { code: "quorum-kept", reason };
+  return {
+    code: "quorum-kept",
+    reason,
+    advice: "The next failure can then stop the cluster.",
+  };
+}
+
+function adviseOnNo(
+  { nodes, views }: Partition,
+  leaving: readonly Voter[],
+  { possibleVotes, neededVotes }: VoteCount,
+): string {
+  const missing = nodes.filter(({ isMember }) => !isMember);
+  if (sumVotes(missing) > 0) {
+    const enough = missing.filter(
+      ({ votes }) => possibleVotes + votes >= neededVotes,
+    );
+    return `First bring back ${listNames(enough, "or") || listNames(missing)}.`;
+  }
+  const withoutDevice = views.filter(
+    ({ quorum }) => quorum.qdevice?.voting === false,
+  );
+  if (withoutDevice.length > 0) {
+    return `The quorum device does not vote on ${listNames(withoutDevice)}.`;
+  }
+  return leaving.length > 1
+    ? "Ask about fewer nodes at once."
+    : "Plan a downtime, or add nodes or a quorum device.";
+}
+
+function explainDoubt(
+  reports: readonly NodeReport[],
+  partition: Partition,
+  count: VoteCount,
+): string {
+  if (count.unconfirmed.length > 0) {
+    const states = reports
+      .filter((node) => hasNode(count.unconfirmed, node))
+      .flatMap(({ name, status }) =>
+        status ? `${name} reports: ${status.summary}.` : [],
+      );
+    return [
+      `The votes of ${listNames(count.unconfirmed)} cannot be confirmed.`,
+      ...states,
+    ].join(" ");
+  }
+  if (count.leastNeededVotes < count.neededVotes) {
+    return "It depends on the auto_tie_breaker_node that corosync was started with, which cannot be read after a reload or from an older exporter.";
+  }
+  if (mayHoldLastVote(partition)) {
+    return 'With lms and wait_for_all, the quorum device keeps its last vote even if qnetd is gone. Check that "corosync-qnetd-tool -l" on the qnetd host lists the remaining nodes.';
+  }
+  const missing = partition.nodes.filter(({ isMember }) => !isMember);
+  return `qnetd may vote for ${listNames(missing)}.`;
+}

@@ -1,0 +1,201 @@
+// The votes that remain when nodes stop. Counts like corosync (exec/votequorum.c) and corosync-qnetd
+// (qdevices/qnetd-algo-*.c).
+import type { NamedNode } from "../../api/node-names.ts";
+import type {
+  StatusConfig,
+  StatusDocument,
+  StatusQuorum,
+} from "../../api/status.ts";
+
+export interface Voter extends Omit<NamedNode, "addresses"> {
+  readonly votes: number;
+  readonly isMember: boolean;
+}
+
+/** What the exporter of a node reports while its corosync answers. */
+export interface View {
+  readonly nodeId: number;
+  readonly name: string;
+  readonly status: StatusDocument;
+  readonly quorum: StatusQuorum;
+}
+
+/** The partition that has quorum, or else one without. */
+export interface Partition {
+  /** All nodes of the cluster, in the order of their IDs. */
+  readonly nodes: readonly Voter[];
+  /** As the node with the highest expected votes reports it, because corosync uses the highest. */
+  readonly quorum: StatusQuorum;
+  /** Of the nodes that report quorum. */
+  readonly views: readonly View[];
+  readonly settings: StatusConfig["quorum"];
+}
+
+export interface VoteCount {
+  /** Of members that report quorum themselves, and of the quorum device if it is sure to vote for them. */
+  readonly confirmedVotes: number;
+  /** If everything that is unknown turns out well. */
+  readonly possibleVotes: number;
+  /** Enough for certain. */
+  readonly neededVotes: number;
+  /** Lower than `neededVotes` if the remaining nodes may or may not win a tie. */
+  readonly leastNeededVotes: number;
+  /** The most that one further failure can take from `confirmedVotes`. */
+  readonly largestVote: number;
+  /** Remaining members that do not report quorum themselves. They may have failed. */
+  readonly unconfirmed: readonly Voter[];
+}
+
+/** Values of runtime.votequorum.atb_type */
+const ATB_NONE = 0;
+const ATB_LOWEST = 1;
+const ATB_HIGHEST = 2;
+const ATB_LIST = 3;
+
+export function countRemainingVotes(
+  partition: Partition,
+  leaving: readonly Voter[],
+): VoteCount {
+  const { nodes, quorum, views } = partition;
+  const remaining = nodes.filter(
+    (node) => node.isMember && !leaving.includes(node),
+  );
+  const confirmed = remaining.filter((node) => hasNode(views, node));
+  // Each node applies its own settings, and counts the vote that its own corosync-qdevice received. If none of the
+  // remaining ones answers, they are taken to be like those that do.
+  const deciding =
+    confirmed.length > 0
+      ? views.filter((view) => hasNode(confirmed, view))
+      : views;
+  const isDeviceVoting = deciding.every((view) => view.quorum.qdevice?.voting);
+  const deviceVotes = isDeviceVoting ? (quorum.qdevice?.votes ?? 0) : 0;
+  // Any other node may be running in a rival partition.
+  const rivals = nodes.length - leaving.length - confirmed.length;
+  const isDeviceSure =
+    !mayHoldLastVote(partition) &&
+    winsDevice(partition, confirmed.length, rivals);
+  const isDevicePossible = winsDevice(partition, remaining.length, 0);
+  const confirmedDeviceVotes = isDeviceSure ? deviceVotes : 0;
+  return {
+    confirmedVotes: sumVotes(confirmed) + confirmedDeviceVotes,
+    possibleVotes: sumVotes(remaining) + (isDevicePossible ? deviceVotes : 0),
+    ...countNeededVotes(partition, deciding, remaining),
+    largestVote: Math.max(
+      confirmedDeviceVotes,
+      ...confirmed.map(({ votes }) => votes),
+    ),
+    unconfirmed: remaining.filter((node) => !confirmed.includes(node)),
+  };
+}
+
+/** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
+export function mayHoldLastVote(partition: Partition): boolean {
+  const { quorum, settings } = partition;
+  const waitsForAll =
+    quorum.flags.includes("wait_for_all") ||
+    Number(settings["quorum.wait_for_all"]) > 0;
+  return algorithmOf(partition) === "lms" && waitsForAll;
+}
+
+/** Whether these nodes could have quorum without any other, unless expected votes were lowered by hand. */
+export function couldBeQuorate(
+  { quorum }: Partition,
+  nodes: readonly Voter[],
+): boolean {
+  if (nodes.length === 0) return false;
+  const exceptions = [
+    "two_node",
+    "last_man_standing",
+    "auto_tie_breaker",
+    "allow_downscale",
+  ];
+  if (quorum.flags.some((flag) => exceptions.includes(flag))) return true;
+  // The votes of a quorum device are unknown while corosync-qdevice is not running.
+  return quorum.qdevice !== null || sumVotes(nodes) * 2 > quorum.expectedVotes;
+}
+
+export function sumVotes(nodes: readonly Voter[]): number {
+  return nodes.reduce((total, { votes }) => total + votes, 0);
+}
+
+export function hasNode(
+  nodes: readonly { readonly nodeId: number }[],
+  { nodeId }: { readonly nodeId: number },
+): boolean {
+  return nodes.some((node) => node.nodeId === nodeId);
+}
+
+/** ffsplit votes for half of the nodes or more, lms for the largest partition. */
+function winsDevice(
+  partition: Partition,
+  size: number,
+  rivalSize: number,
+): boolean {
+  return algorithmOf(partition) === "ffsplit"
+    ? size * 2 >= partition.nodes.length
+    : size > rivalSize;
+}
+
+function algorithmOf({ settings }: Partition): string {
+  return String(settings["quorum.device.net.algorithm"] ?? "ffsplit");
+}
+
+function countNeededVotes(
+  { nodes, quorum }: Partition,
+  deciding: readonly View[],
+  remaining: readonly Voter[],
+): Pick<VoteCount, "neededVotes" | "leastNeededVotes"> {
+  if (deciding.every((view) => view.quorum.flags.includes("two_node"))) {
+    return { neededVotes: 1, leastNeededVotes: 1 };
+  }
+  const half = Math.floor(quorum.expectedVotes / 2);
+  const majority = Math.max(half + 1, quorum.quorumVotes);
+  const members = nodes.filter(({ isMember }) => isMember);
+  const isTie =
+    remaining.length > 0 &&
+    sumVotes(remaining) === half &&
+    members.length - remaining.length < majority;
+  const tieBreakers = deciding.map((view) => tieBreakerOf(view, members));
+  const remains = (node: TieBreaker) => remaining.some((each) => each === node);
+  const isWon = isTie && tieBreakers.every(remains);
+  const mayBeWon =
+    isTie && tieBreakers.every((node) => node === "unknown" || remains(node));
+  return {
+    neededVotes: isWon ? half : majority,
+    leastNeededVotes: mayBeWon ? half : majority,
+  };
+}
+
+type TieBreaker = Voter | "none" | "unknown";
+
+/** With auto_tie_breaker, half of the votes is enough for the side of this member. */
+function tieBreakerOf(
+  { status, quorum }: View,
+  members: readonly Voter[],
+): TieBreaker {
+  const settings = status.config?.quorum ?? {};
+  switch (Number(settings["runtime.votequorum.atb_type"])) {
+    case ATB_NONE:
+      return "none";
+    case ATB_LOWEST:
+      return members[0] ?? "none";
+    case ATB_HIGHEST:
+      return members.at(-1) ?? "none";
+    case ATB_LIST: {
+      // corosync reads the list only when it starts, but a reload replaces it in cmap.
+      if (status.config?.reloaded !== false) return "unknown";
+      const listed = String(settings["quorum.auto_tie_breaker_node"]);
+      // Like strtol(3), it stops at anything but digits and spaces.
+      const ids = listed
+        .replace(/[^\d\s].*/, "")
+        .split(/\s+/)
+        .map(Number);
+      return (
+        ids.flatMap((id) => members.filter(({ nodeId }) => nodeId === id))[0] ??
+        "none"
+      );
+    }
+    default:
+      return quorum.flags.includes("auto_tie_breaker") ? "unknown" : "none";
+  }
+}

@@ -1,0 +1,95 @@
+// corosync on this host: its configuration file and its shared memory.
+import type { StatusDocument } from "../../api/status.ts";
+import { type Check, failed, passed, warning } from "./check.ts";
+import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
+import type { Host } from "./host.ts";
+
+const MIB = 1024 * 1024;
+/** libqb creates three ring buffers of just over 1 MiB for each connection. */
+const CONNECTION_BYTES = 3.1 * MIB;
+
+/** Why it does not answer. */
+export async function checkCorosyncStart(
+  host: Host,
+): Promise<readonly Check[]> {
+  const { state, text } = await host.read(COROSYNC_CONF);
+  // Administrators of Proxmox VE remove the file to separate a node from its cluster.
+  if (state === "missing") {
+    return [
+      failed(
+        "corosync-conf",
+        `${COROSYNC_CONF} does not exist: this node is not part of a cluster.`,
+      ),
+    ];
+  }
+  if (state === "read" && !text.includes("{")) {
+    return [
+      failed(
+        "corosync-conf",
+        `${COROSYNC_CONF} is empty: this node was removed from its cluster.`,
+      ),
+    ];
+  }
+  const { logFile } = parseCorosyncConf(text);
+  const showLog = logFile ? `tail ${logFile}` : "journalctl -eu corosync";
+  return [
+    ...(await testConfiguration(host)),
+    passed("corosync-log", `To see corosync's log, run "${showLog}"`),
+  ];
+}
+
+async function testConfiguration(host: Host): Promise<readonly Check[]> {
+  const result = await host.run("corosync", ["-t"]);
+  switch (result.state) {
+    case "succeeded":
+      return [];
+    case "not-run":
+      return [
+        warning("corosync-conf", `Cannot test corosync.conf: ${result.error}.`),
+      ];
+    case "failed": {
+      // The first error, without the warnings before it.
+      const [, reason = result.error.replace(/\s+/g, " ")] =
+        /error +\[MAIN *\] (.*)/.exec(result.error) ?? [];
+      return [
+        failed(
+          "corosync-conf",
+          `corosync refuses its configuration: ${reason}`,
+        ),
+      ];
+    }
+  }
+}
+
+/** Whether corosync runs with the nodes in its file. Nodes that have removed this one do not make it reload. */
+export async function checkNodeList(
+  host: Host,
+  { clusterName, config }: StatusDocument,
+): Promise<readonly Check[]> {
+  const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
+  // In a container, the file may not be that of the monitored corosync.
+  if (config === null || conf.clusterName !== clusterName) return [];
+  const listed = conf.nodes
+    .flatMap(({ nodeId }) => nodeId ?? [])
+    .sort((a, b) => a - b);
+  const running = config.nodes.map(({ nodeId }) => nodeId);
+  if (listed.length === 0 || listed.join() === running.join()) return [];
+  return [
+    failed(
+      "node-list",
+      `corosync is not running with the node IDs in ${COROSYNC_CONF}. Make sure that all nodes have the same file, and that the running nodes have a majority in it. Then run "corosync-cfgtool -R", which reloads all nodes. If this node's ID was changed, move its services away and restart corosync instead.`,
+    ),
+  ];
+}
+
+/** Clients that are already connected keep working, so the exporter does not notice this until it reconnects. */
+export async function checkSharedMemory(host: Host): Promise<readonly Check[]> {
+  const freeBytes = await host.freeBytes("/dev/shm");
+  if (freeBytes === undefined || freeBytes >= CONNECTION_BYTES) return [];
+  return [
+    failed(
+      "shared-memory",
+      `/dev/shm is full (${(freeBytes / MIB).toFixed(1)} MiB free), so corosync cannot accept new clients. Run "du -sh /dev/shm/*" to see what fills it.`,
+    ),
+  ];
+}

@@ -1,0 +1,70 @@
+// Choices in corosync.conf that work now, but can stop the cluster or mislead somebody later.
+import type {
+  StatusConfig,
+  StatusDocument,
+  StatusQuorum,
+} from "../../api/status.ts";
+import { type Check, warning } from "./check.ts";
+
+/** Of Debian's package and of crmsh. */
+const DEFAULT_NAMES = ["debian", "hacluster"];
+
+export function checkDesign({
+  clusterName,
+  config,
+  quorum,
+}: StatusDocument): readonly Check[] {
+  if (config === null || quorum === null) return [];
+  return [
+    duplicateName(config),
+    defaultClusterName(clusterName),
+    singleLink(config),
+    evenSplit(quorum),
+  ].filter((check) => check !== undefined);
+}
+
+function duplicateName({ nodes }: StatusConfig): Check | undefined {
+  const names = nodes.map(({ name }) => name);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate === undefined) return undefined;
+  return warning(
+    "duplicate-name",
+    `Two nodes are called ${duplicate}, so alerts and metrics mix them up. Remove one from the cluster, and add it again under another name: Pacemaker and Proxmox VE know nodes by name.`,
+  );
+}
+
+function defaultClusterName(name: string | null): Check | undefined {
+  if (name === null || !DEFAULT_NAMES.includes(name)) return undefined;
+  return warning(
+    "default-cluster-name",
+    `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart.`,
+  );
+}
+
+function singleLink({ nodes }: StatusConfig): Check | undefined {
+  if (nodes.length < 2 || nodes.some(({ addresses }) => addresses.length !== 1))
+    return undefined;
+  return warning(
+    "single-link",
+    "There is only one link between the nodes, so its network is a single point of failure. Consider a second link on a separate network.",
+  );
+}
+
+function evenSplit({
+  nodes,
+  flags,
+  qdevice,
+  quorumVotes,
+}: StatusQuorum): Check | undefined {
+  const votes = nodes.reduce((sum, node) => sum + (node.votes ?? 1), 0);
+  const hasTieBreaker =
+    qdevice !== null ||
+    flags.includes("two_node") ||
+    flags.includes("auto_tie_breaker");
+  if (hasTieBreaker || votes % 2 === 1 || quorumVotes <= votes / 2)
+    return undefined;
+  return warning(
+    "even-split",
+    `If the ${votes} votes split evenly, neither side has quorum. Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both. A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
+  );
+}

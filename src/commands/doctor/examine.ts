@@ -1,0 +1,65 @@
+// All checks of `doctor`.
+import type { StatusDocument } from "../../api/status.ts";
+import type { NodeStatus } from "../cluster/compare.ts";
+import { failureText } from "../../peers/failure.ts";
+import type { Found } from "../../peers/find-exporter.ts";
+import { askNodes } from "../../peers/peers.ts";
+import { type Check, failed, passed } from "./check.ts";
+import {
+  checkCorosyncStart,
+  checkNodeList,
+  checkSharedMemory,
+} from "./corosync.ts";
+import { checkDesign } from "./design.ts";
+import { checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
+import type { Host } from "./host.ts";
+import { checkPeers } from "./peers.ts";
+import { checkRingAddresses } from "./ring-addresses.ts";
+import { checkServiceFiles, checkServiceStart } from "./service.ts";
+import { checkWatchdogs } from "./watchdogs.ts";
+
+/** @param host undefined if the exporter may be on another host */
+export async function examine(
+  { exporter, failures }: Found,
+  host: Host | undefined,
+  addonDirectory: string,
+): Promise<readonly Check[]> {
+  if (exporter === undefined) {
+    const unanswered = failures.map((failure) =>
+      failed("exporter", `No exporter answers at ${failureText(failure)}`),
+    );
+    if (host === undefined) return unanswered;
+    return [
+      ...unanswered,
+      ...(await checkServiceStart(host, addonDirectory)),
+      ...(await checkHost(host, undefined, [])),
+    ];
+  }
+  const { status, target } = exporter;
+  const nodes = await askNodes(exporter);
+  return [
+    passed("exporter", `The exporter answers at ${target.name}`),
+    ...checkQuorum(status, nodes),
+    ...checkExporter(status),
+    ...(host === undefined ? [] : await checkHost(host, status, nodes)),
+    ...checkPeers(status, nodes),
+    ...checkReceivers(status),
+    ...checkDesign(status),
+  ];
+}
+
+async function checkHost(
+  host: Host,
+  status: StatusDocument | undefined,
+  nodes: readonly NodeStatus[],
+): Promise<readonly Check[]> {
+  const checks = await Promise.all([
+    checkRingAddresses(host, status, nodes),
+    checkSharedMemory(host),
+    ...(status?.up
+      ? [checkNodeList(host, status), checkWatchdogs(host, status)]
+      : [checkCorosyncStart(host)]),
+    checkServiceFiles(host),
+  ]);
+  return checks.flat();
+}

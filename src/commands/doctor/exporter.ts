@@ -1,0 +1,127 @@
+// What the running exporter reports. It sees corosync and the receivers with its own user and sandbox, unlike root.
+import { isWorking } from "../../api/health.ts";
+import type {
+  AlertmanagerStatus,
+  ReceiverStatus,
+  StatusDocument,
+} from "../../api/status.ts";
+import type { NodeStatus } from "../cluster/compare.ts";
+import { findingsNotRuledOut } from "../cluster/findings.ts";
+import { findingText } from "../../state/health/finding.ts";
+import { type Effect, meaningOf } from "../../state/health/table.ts";
+import { type Check, failed, type Outcome, passed, warning } from "./check.ts";
+
+const outcomes: Readonly<Record<Effect, Outcome>> = {
+  outage: "failed",
+  fault: "failed",
+  risk: "warning",
+  degraded: "warning",
+  none: "warning",
+};
+
+export function checkQuorum(
+  status: StatusDocument,
+  nodes: readonly NodeStatus[] = [],
+): readonly Check[] {
+  const { quorum, summary } = status;
+  if (quorum === null)
+    return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
+  const works = isWorking(status);
+  return [
+    works
+      ? passed("quorum", `corosync answers: ${summary}`)
+      : failed(
+          "quorum",
+          `The cluster is not working on this node: ${summary}. To see what happened, run "votequorum-exporter why".`,
+        ),
+    ...findingsNotRuledOut(status, nodes).map((finding) => ({
+      code: finding.code,
+      // During an outage, any finding may be its cause.
+      outcome: works ? outcomes[meaningOf(finding).effect] : "failed",
+      text: findingText(finding),
+    })),
+  ];
+}
+
+export function checkExporter({
+  up,
+  clusterName,
+  config,
+  counters,
+  problems,
+}: StatusDocument): readonly Check[] {
+  const checks = problems.map((text) => failed("exporter", text));
+  if (up && config === null) {
+    checks.push(
+      failed(
+        "cmap",
+        "Cannot read the cluster and node names from cmap. Check the exporter's log.",
+      ),
+    );
+  }
+  if (config !== null && clusterName === null) {
+    checks.push(
+      failed(
+        "cluster-name",
+        "Prometheus raises no alerts about this node, because corosync runs without a cluster name. Set totem.cluster_name in corosync.conf on all nodes. It takes effect with a restart of the whole cluster.",
+      ),
+    );
+  }
+  if (counters === null) {
+    checks.push(
+      failed(
+        "journal",
+        "The journal has not been read yet. If this lasts, check its disk.",
+      ),
+    );
+  }
+  return checks;
+}
+
+export function checkReceivers({
+  alertmanagers,
+  receivers,
+}: StatusDocument): readonly Check[] {
+  // `alertmanagers` also has their clocks.
+  const others = receivers.filter(({ kind }) => kind !== "alertmanager");
+  const checks = [
+    ...alertmanagers.map(checkAlertmanager),
+    ...others.map(checkReceiver),
+  ];
+  if (
+    alertmanagers.length === 0 &&
+    others.every(({ kind }) => kind === "heartbeat")
+  ) {
+    checks.push(
+      warning(
+        "no-receiver",
+        "This node can notify nobody when it loses quorum. Set --notify.url, --alertmanager.url or --webhook.url, unless you rely on alerts from outside the cluster.",
+      ),
+    );
+  }
+  return checks;
+}
+
+function checkAlertmanager({
+  url,
+  error,
+  clockSkewSeconds,
+}: AlertmanagerStatus): Check {
+  const title = `Alertmanager ${url}`;
+  if (error !== null) return failed("receiver", `${title}: ${error}`);
+  if (clockSkewSeconds === null) return passed("receiver", title);
+  return failed(
+    "receiver",
+    `${title}: its clock differs by ${Math.abs(clockSkewSeconds)} s. Enable NTP on both hosts.`,
+  );
+}
+
+function checkReceiver({ kind, name, error, sent }: ReceiverStatus): Check {
+  const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
+  if (error !== null) return failed("receiver", `${title}: ${error}`);
+  if (sent > 0) return passed("receiver", title);
+  return warning(
+    "receiver",
+    `${title}: not tested since the exporter started. To test it, run "votequorum-exporter test-alert".`,
+  );
+}

@@ -1,0 +1,111 @@
+// What the checks can read on this host. Nothing here rejects, and everything has a time limit: `doctor` is run on hosts
+// whose name servers and file systems may be stuck.
+import { lookup } from "node:dns/promises";
+import { readFile, statfs } from "node:fs/promises";
+import { hostname, networkInterfaces } from "node:os";
+import type { Environment } from "../../config/flags/command-line.ts";
+import { toolRunner } from "../subprocess.ts";
+import { codeOf } from "../../text.ts";
+
+export interface Host {
+  readonly env: Environment;
+  readonly name: string;
+  readonly read: (path: string) => Promise<FileContent>;
+  readonly run: (
+    program: string,
+    args: readonly string[],
+  ) => Promise<ToolResult>;
+  /** For ordinary users, on the file system of `path`. undefined if unknown. */
+  readonly freeBytes: (path: string) => Promise<number | undefined>;
+  /** The IP addresses of a host name, or the IP address itself. Empty if there are none. */
+  readonly resolve: (name: string) => Promise<readonly string[]>;
+  /** Of the interfaces that are up and have a carrier. undefined if a sandbox hides them. */
+  readonly addresses: () => readonly string[] | undefined;
+}
+
+export interface FileContent {
+  readonly state: "read" | "missing" | "unreadable";
+  /** Empty unless it was read. */
+  readonly text: string;
+}
+
+export type ToolResult =
+  | { readonly state: "succeeded"; readonly output: string }
+  /** "not-run": it is not installed, or did not finish. */
+  | { readonly state: "failed" | "not-run"; readonly error: string };
+
+const TIMEOUT_MS = 3_000;
+const UNREADABLE: FileContent = { state: "unreadable", text: "" };
+
+export function thisHost(env: Environment): Host {
+  return {
+    env,
+    name: hostname(),
+    read: (path) => orElse(read(path), UNREADABLE),
+    run: (program, args) => run(program, args, env),
+    freeBytes: (path) => orElse(freeBytes(path), undefined),
+    resolve: (name) => orElse(resolve(name), []),
+    addresses,
+  };
+}
+
+async function read(path: string): Promise<FileContent> {
+  try {
+    return { state: "read", text: await readFile(path, "utf8") };
+  } catch (error) {
+    return codeOf(error) === "ENOENT"
+      ? { state: "missing", text: "" }
+      : UNREADABLE;
+  }
+}
+
+async function run(
+  program: string,
+  args: readonly string[],
+  env: Environment,
+): Promise<ToolResult> {
+  const runTool = toolRunner(env, TIMEOUT_MS);
+  const { stdout, stderr, failure } = await runTool(program, args);
+  switch (failure) {
+    case undefined:
+      return { state: "succeeded", output: stdout.trim() };
+    case "failed":
+      return { state: "failed", error: stderr.trim() || `${program} failed` };
+    case "not-installed":
+      return { state: "not-run", error: `${program} is not in the PATH` };
+    case "too-slow":
+    case "too-large":
+    case "aborted":
+      return { state: "not-run", error: `${program} did not finish` };
+  }
+}
+
+async function freeBytes(path: string): Promise<number | undefined> {
+  const { blocks, bavail, bsize } = await statfs(path);
+  // A tmpfs without a size limit reports no blocks at all.
+  return blocks === 0 ? undefined : bavail * bsize;
+}
+
+async function resolve(name: string): Promise<readonly string[]> {
+  const found = await lookup(name, { all: true });
+  return found.map(({ address }) => address);
+}
+
+function addresses(): readonly string[] | undefined {
+  try {
+    return Object.values(networkInterfaces()).flatMap((entries = []) =>
+      entries.map(({ address }) => address),
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+/** Resolves with `fallback` if the work fails or takes too long. */
+function orElse<Value>(work: Promise<Value>, fallback: Value): Promise<Value> {
+  return new Promise((done) => {
+    const giveUp = () => done(fallback);
+    setTimeout(giveUp, TIMEOUT_MS).unref();
+    work.then(done, giveUp);
+  });
+}

@@ -1,0 +1,66 @@
+// The exporters of the other nodes, which `status --cluster`, `why`, `ok-to-stop` and molly-guard depend on.
+import { isWorking } from "../../api/health.ts";
+import type { StatusDocument } from "../../api/status.ts";
+import { compareSettings } from "../cluster/compare-settings.ts";
+import { differentMembers, splitBrain } from "../cluster/compare-views.ts";
+import {
+  conclusionText,
+  explainMissingViews,
+  viewsOf,
+} from "../cluster/compare.ts";
+import { explainFailures, type FailureCode } from "../../peers/failure.ts";
+import { listNames } from "../../text.ts";
+import type { NodeAnswer } from "../../peers/peers.ts";
+import { type Check, failed, passed, warning } from "./check.ts";
+
+/**
+ * Nothing answered: the node may be off, have no exporter yet, or be behind a firewall on purpose. After any other
+ * failure, something did answer, and the setup is wrong.
+ */
+const ABSENT: readonly FailureCode[] = [
+  "refused",
+  "timeout",
+  "unreachable",
+  "unknown-host",
+  "no-address",
+  "no-interface",
+];
+
+export function checkPeers(
+  status: StatusDocument,
+  nodes: readonly NodeAnswer[],
+): readonly Check[] {
+  const peers = nodes.filter((node) => node.status !== status);
+  const report = isWorking(status) ? warning : failed;
+  const views = viewsOf(nodes);
+  const split = splitBrain(views);
+  const differences = [
+    differentMembers(views) ?? [],
+    compareSettings(nodes),
+  ].flat();
+  return [
+    ...checkConnections(peers),
+    ...explainMissingViews(peers).map((text) => warning("peer-corosync", text)),
+    ...(split ? [failed(split.code, conclusionText(split))] : []),
+    ...differences.map((difference) =>
+      report(difference.code, conclusionText(difference)),
+    ),
+  ];
+}
+
+function checkConnections(peers: readonly NodeAnswer[]): readonly Check[] {
+  const reached = peers.filter(({ failure }) => failure === null);
+  const absent = peers.filter(
+    ({ failure }) => failure && ABSENT.includes(failure.code),
+  );
+  const misconfigured = peers.filter(
+    ({ failure }) => failure && !ABSENT.includes(failure.code),
+  );
+  return [
+    ...(reached.length === 0
+      ? []
+      : [passed("peers", `The commands can query ${listNames(reached)}`)]),
+    ...explainFailures(misconfigured).map((text) => failed("peers", text)),
+    ...explainFailures(absent).map((text) => warning("peers", text)),
+  ];
+}

@@ -1,0 +1,143 @@
+// Whether the ring addresses lead to the right hosts, as seen from this one.
+import { isIP, isIPv6, SocketAddress } from "node:net";
+import { hasFinding } from "../../api/health.ts";
+import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
+import type { StatusDocument } from "../../api/status.ts";
+import { type NodeStatus, type View, viewsOf } from "../cluster/compare.ts";
+import { memberIds } from "../../api/members.ts";
+import { type Check, failed, warning } from "./check.ts";
+import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
+import type { Host } from "./host.ts";
+
+export async function checkRingAddresses(
+  host: Host,
+  status: StatusDocument | undefined,
+  nodes: readonly NodeStatus[],
+): Promise<readonly Check[]> {
+  if (!status?.quorum || status.config === null) return checkFile(host);
+  const listed = status.config.nodes;
+  if (listed.length < 2) return [];
+  const addressesOf = (id: number | undefined) =>
+    listed.find(({ nodeId }) => nodeId === id)?.addresses ?? [];
+  const ownId = ownNodeId(status);
+  const peers = viewsOf(nodes).filter(({ nodeId }) => nodeId !== ownId);
+  const found = await Promise.all([
+    ...addressesOf(ownId).map((address) => checkOwnAddress(host, address)),
+    ...peers.flatMap((peer) =>
+      addressesOf(peer.nodeId).map((address) =>
+        checkPeerAddress(host, peer, address),
+      ),
+    ),
+  ]);
+  const isLoopbackReported = hasFinding(status, "bound-to-loopback");
+  const checks = found
+    .flat()
+    .filter(
+      ({ code }) => !(isLoopbackReported && code === "ring-address-loopback"),
+    );
+  // A node that has joined still works: over another link, or with what the name resolved to when corosync started.
+  const hasJoined = memberIds(status.quorum).length > 1;
+  return hasJoined
+    ? checks.map(({ code, text }) => warning(code, text))
+    : checks;
+}
+
+/** Finds this node in corosync.conf as corosync does: by its host name, or else by its addresses. */
+async function checkFile(host: Host): Promise<readonly Check[]> {
+  const { nodes } = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
+  if (nodes.length < 2) return [];
+  const named = (matches: (name: string) => boolean) =>
+    nodes.filter(({ name, addresses }) => matches(name ?? addresses[0] ?? ""));
+  const [own] = [
+    ...named((name) => name === host.name),
+    ...named((name) => withoutDomain(name) === withoutDomain(host.name)),
+  ];
+  if (own !== undefined) {
+    const checks = await Promise.all(
+      own.addresses.map((address) => checkOwnAddress(host, address)),
+    );
+    return checks.flat();
+  }
+  const listed = nodes.flatMap(({ addresses }) => addresses);
+  const checks = await Promise.all(
+    listed.map((address) => checkOwnAddress(host, address)),
+  );
+  if (checks.some((problems) => problems.length === 0)) return [];
+  return [
+    failed(
+      "ring-address-not-local",
+      `No node in ${COROSYNC_CONF} has the name of this host (${host.name}) or one of its addresses. Compare the ring addresses with "ip address".`,
+    ),
+    ...checks.flat().filter(({ code }) => code === "ring-address-loopback"),
+  ];
+}
+
+async function checkOwnAddress(
+  host: Host,
+  address: string,
+): Promise<readonly Check[]> {
+  const resolved = await host.resolve(address);
+  if (resolved.length === 0) return [unresolved(address)];
+  const shown = isIP(address) ? address : `${address} (${resolved.join(", ")})`;
+  if (resolved.some(isLoopback)) {
+    const file = isIP(address) ? "corosync.conf" : "/etc/hosts";
+    return [
+      failed(
+        "ring-address-loopback",
+        `The ring address ${shown} is a loopback address, which other nodes cannot reach. Correct it in ${file}.`,
+      ),
+    ];
+  }
+  const local = host.addresses();
+  if (local === undefined || overlap(resolved, local)) return [];
+  return [
+    failed(
+      "ring-address-not-local",
+      `Either the ring's interface is down, or the ring address ${shown} is not on this host. Check the cable, "ip address" and corosync.conf.`,
+    ),
+  ];
+}
+
+/** The same name can stand for different addresses on different nodes. */
+async function checkPeerAddress(
+  host: Host,
+  peer: View,
+  address: string,
+): Promise<readonly Check[]> {
+  if (isIP(address)) return [];
+  const resolved = await host.resolve(address);
+  if (resolved.length === 0) return [unresolved(address)];
+  const bound = peer.status.config?.boundAddresses ?? [];
+  // corosync records these addresses when the node joins, so a link that was added later is missing.
+  const linkCount = peer.status.config?.totem?.links.length ?? 1;
+  if (bound.length < linkCount || overlap(resolved, bound)) return [];
+  return [
+    failed(
+      "ring-address-differs",
+      `The ring address ${address} resolves to ${resolved.join(", ")} on this host, but ${peer.name} uses ${bound.join(", ")}. Compare /etc/hosts and DNS on both nodes.`,
+    ),
+  ];
+}
+
+function unresolved(name: string): Check {
+  return failed(
+    "ring-address-unresolved",
+    `The ring address ${name} does not resolve on this host. Add it to /etc/hosts.`,
+  );
+}
+
+function isLoopback(address: string): boolean {
+  return address.startsWith("127.") || canonical(address) === "::1";
+}
+
+function overlap(some: readonly string[], others: readonly string[]): boolean {
+  return some.some((a) => others.some((b) => canonical(a) === canonical(b)));
+}
+
+/** An IPv6 address can be written in many ways. */
+function canonical(text: string): string {
+  const address = text.replace(/%.*/, "");
+  return isIPv6(address)
+    ? new SocketAddress({ address, family: "ipv6" }).address
+    : address;
+}

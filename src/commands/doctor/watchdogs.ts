@@ -1,0 +1,100 @@
+// Whether corosync decides before a watchdog resets the node.
+import type { StatusDocument } from "../../api/status.ts";
+import { type Check, passed, warning } from "./check.ts";
+import type { Host } from "./host.ts";
+
+const PROXMOX_WATCHDOG_SECONDS = 60;
+/** The most that Proxmox VE allows for with HA. */
+const PROXMOX_LIMIT_SECONDS = 45;
+/** Above this, Proxmox VE's manual suggests lowering the token coefficient. */
+const PROXMOX_SUGGESTED_SECONDS = 30;
+const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
+const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
+const SBD_MARGIN_SECONDS = 5;
+const RESTART =
+  'restart corosync on one node at a time, each after a YES from "votequorum-exporter ok-to-stop"';
+
+export async function checkWatchdogs(
+  host: Host,
+  status: StatusDocument,
+): Promise<readonly Check[]> {
+  return [
+    ...(await checkProxmox(host, status)),
+    ...checkPingTimeout(status),
+    ...(await checkSbd(host, status)),
+  ];
+}
+
+/** On Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
+async function checkProxmox(
+  host: Host,
+  { config }: StatusDocument,
+): Promise<readonly Check[]> {
+  if (!config?.totem || (await host.read("/etc/pve")).state === "missing")
+    return [];
+  const { tokenTimeoutSeconds, consensusTimeoutSeconds } = config.totem;
+  const seconds = Number(
+    (tokenTimeoutSeconds + consensusTimeoutSeconds).toFixed(1),
+  );
+  const fact = `token + consensus is ${seconds} s`;
+  const watchdog = `Proxmox VE's ${PROXMOX_WATCHDOG_SECONDS} s watchdog`;
+  if (seconds <= PROXMOX_SUGGESTED_SECONDS) {
+    return [passed("proxmox-watchdog", `${fact}, well within ${watchdog}`)];
+  }
+  const risk =
+    seconds > PROXMOX_LIMIT_SECONDS
+      ? `too long for ${watchdog}, which allows for ${PROXMOX_LIMIT_SECONDS} s: when one node fails, all nodes with active HA can be reset`
+      : `more than half of ${watchdog}: if recovery from a node failure is delayed, all nodes with active HA can be reset`;
+  return [
+    warning(
+      "proxmox-watchdog",
+      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in /etc/pve/corosync.conf, and increase config_version. A reload leaves knet_ping_timeout at its old value, so then ${RESTART}.`,
+    ),
+  ];
+}
+
+/** A reload derives it from the token timeout that was in force before. */
+function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
+  if (!config?.totem) return [];
+  const { knetPingTimeoutSeconds = 0, tokenTimeoutSeconds } = config.totem;
+  if (knetPingTimeoutSeconds <= tokenTimeoutSeconds) return [];
+  return [
+    warning(
+      "ping-timeout",
+      `knet_ping_timeout (${knetPingTimeoutSeconds} s) is longer than the token timeout (${tokenTimeoutSeconds} s), so the token is lost before knet gives up a dead link. If corosync.conf sets it, lower it. Otherwise it is left over from before a reload: ${RESTART}.`,
+    ),
+  ];
+}
+
+async function checkSbd(
+  host: Host,
+  { config, quorum }: StatusDocument,
+): Promise<readonly Check[]> {
+  if (config === null || !quorum?.qdevice) return [];
+  const watchdogSeconds = await sbdWatchdogSeconds(host);
+  const syncSeconds =
+    Number(
+      config.quorum["quorum.device.sync_timeout"] ?? DEFAULT_SYNC_TIMEOUT_MS,
+    ) / 1_000;
+  if (watchdogSeconds === undefined || syncSeconds <= watchdogSeconds)
+    return [];
+  const advisedSeconds = Math.ceil(syncSeconds) + SBD_MARGIN_SECONDS;
+  return [
+    warning(
+      "sbd-watchdog",
+      `SBD_WATCHDOG_TIMEOUT (${watchdogSeconds} s) is shorter than the quorum device's sync_timeout (${syncSeconds} s), so SBD does not trust this quorum. First raise Pacemaker's stonith-watchdog-timeout to ${2 * advisedSeconds} s if it is positive and lower: Pacemaker exits if SBD's timeout exceeds it. Then set SBD_WATCHDOG_TIMEOUT=${advisedSeconds} on all nodes, and restart the cluster services on one node at a time.`,
+    ),
+  ];
+}
+
+/** undefined if SBD is not running, or uses disks, which have their own timeout. */
+async function sbdWatchdogSeconds(host: Host): Promise<number | undefined> {
+  if ((await host.read("/run/sbd.pid")).text === "") return undefined;
+  const files = await Promise.all(
+    ["/etc/default/sbd", "/etc/sysconfig/sbd"].map(host.read),
+  );
+  const settings = files.map(({ text }) => text).join("\n");
+  if (/^SBD_DEVICE=["']?\//m.test(settings)) return undefined;
+  const [, seconds] = /^SBD_WATCHDOG_TIMEOUT=["']?(\d+)/m.exec(settings) ?? [];
+  return Number(seconds ?? DEFAULT_SBD_WATCHDOG_SECONDS);
+}

@@ -1,0 +1,42 @@
+// Plain text for a terminal with 80 columns. Control characters are escaped.
+import { printable } from "../../text.ts";
+
+const WIDTH = 80;
+
+export type Row = readonly (string | number)[];
+
+/** Columns as wide as their longest cell, two spaces apart. */
+export function table(rows: readonly Row[]): readonly string[] {
+  const texts = rows.map((row) => row.map((cell) => printable(String(cell))));
+  const widths: number[] = [];
+  for (const row of texts) {
+    // The last cell of a row does not count.
+    for (const [column, cell] of row.slice(0, -1).entries()) {
+      widths[column] = Math.max(widths[column] ?? 0, cell.length);
+    }
+  }
+  return texts.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join("  ")
+      .trimEnd(),
+  );
+}
+
+/** Wraps `words`, indented by `label`. A quoted command stays on one line, so that it can be copied. */
+export function paragraph(label: string, words: string): readonly string[] {
+  const lines: string[] = [];
+  let line = label;
+  for (const word of printable(words).match(/"[^"]*"\S*|\S+/g) ?? []) {
+    if (line.length + word.length > WIDTH && line.length > label.length) {
+      lines.push(line.trimEnd());
+      line = " ".repeat(label.length);
+    }
+    line += `${word} `;
+  }
+  return [...lines, line.trimEnd()];
+}
+
+export function bullets(items: readonly string[]): readonly string[] {
+  return items.flatMap((text) => paragraph("- ", text));
+}

@@ -1,0 +1,94 @@
+// The output of --help.
+import type { Flag } from "../../config/flags/command-line.ts";
+import {
+  type CommandName,
+  commandNames,
+  flagTable,
+} from "../../config/flags/flag-table.ts";
+import { paragraph } from "./layout.ts";
+import {
+  DOCS_FOLDER,
+  flagDescription,
+  flagSyntax,
+  generalFlags,
+  PROGRAM,
+  synopsis,
+  topics,
+} from "./topics.ts";
+
+interface Definition {
+  readonly term: string;
+  readonly text: string;
+}
+
+/** The commands and the flags of the exporter, on one screen. */
+export function overview(): string {
+  const flags = [...flagTable.exporter.flags, ...generalFlags];
+  return [
+    `usage: ${synopsis("exporter")}`,
+    `       ${PROGRAM} COMMAND [FLAGS]`,
+    "",
+    `${topics.exporter.summary}.`,
+    "",
+    "Commands:",
+    ...definitions(
+      commandNames.map((name) => ({ term: name, text: topics[name].summary })),
+    ),
+    "",
+    "Flags of the exporter, which runs when no command is given:",
+    ...definitions(
+      flags.map((flag) => ({ term: withDefault(flag), text: flag.summary })),
+    ),
+    "",
+    `For more, see "${PROGRAM} COMMAND --help" or "man ${PROGRAM}".`,
+  ].join("\n");
+}
+
+export function commandHelp(name: CommandName): string {
+  const { description, exitCodes, example, page } = topics[name];
+  return [
+    `usage: ${synopsis(name)}`,
+    "",
+    ...paragraph("", plain(description)),
+    "",
+    "Flags:",
+    ...definitions(
+      flagTable[name].flags.map((flag) => ({
+        term: flagSyntax(flag),
+        text: flagDescription(flag),
+      })),
+    ),
+    "",
+    "Exit codes:",
+    ...definitions(
+      Object.entries(exitCodes).map(([term, text]) => ({ term, text })),
+    ),
+    "",
+    "Example:",
+    `  # ${example.purpose}`,
+    `  ${PROGRAM} ${example.arguments}`,
+    "",
+    `Manual: ${DOCS_FOLDER}/${page}`,
+  ].join("\n");
+}
+
+/** Shows the default in place of the value, as Prometheus does. */
+function withDefault(flag: Flag): string {
+  return flag.default === undefined
+    ? flagSyntax(flag)
+    : `--${flag.name}=${flag.default}`;
+}
+
+function definitions(list: readonly Definition[]): readonly string[] {
+  const width = Math.max(...list.map(({ term }) => term.length));
+  return list.flatMap(({ term, text }) =>
+    paragraph(`  ${term.padEnd(width)}  `, plain(text)),
+  );
+}
+
+/** Flags and paths stand out by themselves. Other literals need quotes. */
+function plain(text: string): string {
+  return text.replace(/`([^`]*)`/g, (_match, literal: string) =>
+    /^[-/]/.test(literal) ? literal : `"${literal}"`,
+  );
+}

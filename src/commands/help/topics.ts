@@ -1,0 +1,156 @@
+// What the help says about each command, beside its flags. Literals are in backticks.
+import type { Flag } from "../../config/flags/command-line.ts";
+import { flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
+
+export const PROGRAM = "votequorum-exporter";
+export const DOCS_FOLDER = `/usr/share/doc/${PROGRAM}/docs`;
+
+export interface Topic {
+  /** One line, without a full stop. */
+  readonly summary: string;
+  readonly description: string;
+  /** The meaning of each exit code. */
+  readonly exitCodes: Readonly<Record<number, string>>;
+  readonly example: { readonly purpose: string; readonly arguments: string };
+  /** The page in docs/ that has more. */
+  readonly page: string;
+}
+
+const serviceExitCodes = {
+  0: "Stopped by SIGTERM or SIGINT, or `--config.check` found no error",
+  1: "Cannot listen on an address",
+  2: "Invalid flag or file",
+};
+
+export const topics: Readonly<Record<ProgramMode, Topic>> = {
+  exporter: {
+    summary:
+      "Prometheus exporter and alerting sidecar for corosync's votequorum",
+    description:
+      "Without a command, the program runs as a service on a cluster node. It watches corosync, serves metrics and a status page, and sends alerts. The packages read its flags from `ARGS` in `/etc/default/votequorum-exporter` (`/etc/sysconfig/votequorum-exporter` on RHEL and SLES).",
+    exitCodes: serviceExitCodes,
+    example: {
+      purpose: "Check flags before you restart the service",
+      arguments: "--alertmanager.url=http://am1:9093 --config.check",
+    },
+    page: "configure.md",
+  },
+  status: {
+    summary: "Show quorum, votes, nodes and links",
+    description:
+      "Shows the cluster as this node sees it now. With `--cluster`, it shows which nodes see each other, and where their configurations differ. The first line and the exit code make it a check for Nagios and Icinga.",
+    exitCodes: {
+      0: "OK: quorate with all nodes, and a node can fail",
+      1: "WARNING: the next failure costs quorum, a node is missing, a link is down, the quorum device is not voting, the configuration is unsafe or was refused, or the ring shows early signs of failure. With `--cluster` also: a node cannot be queried, or the nodes disagree",
+      2: "CRITICAL: no quorum, or services are blocked because the token is lost or membership is stuck. With `--cluster` also: the cluster is partitioned",
+      3: "UNKNOWN: the exporter or corosync does not answer, or a flag or file is invalid",
+    },
+    example: {
+      purpose: "See which nodes see each other",
+      arguments: "status --cluster",
+    },
+    page: "troubleshooting.md",
+  },
+  why: {
+    summary: "Explain why quorum or a node was lost",
+    description:
+      "Reads the events that the exporters of all nodes recorded, explains the latest incident, and lists the others. With a node name or ID, it explains the latest incident of that node. It names a cause only if the evidence is conclusive; otherwise it says what to check. Run it as root, so that it can also look in the system log for who fenced a node.",
+    exitCodes: {
+      0: "The events were read, whether or not there was an incident",
+      3: "No events could be read, the node is unknown, or a flag or file is invalid",
+    },
+    example: {
+      purpose: "Find out what happened to node3 in the last week",
+      arguments: "why node3 --since=7d",
+    },
+    page: "why.md",
+  },
+  "ok-to-stop": {
+    summary: "Check whether nodes can stop without losing quorum",
+    description:
+      "Queries all nodes, and works out whether the others keep quorum if the given nodes stop now. Nodes are given by name or ID; the default is this node. The answer is about quorum only: move services away first.",
+    exitCodes: {
+      0: "YES: the other nodes keep quorum",
+      1: "NO: they would lose quorum, or have none now",
+      3: "UNKNOWN: the answer depends on something that no exporter reports, or a node name, flag or file is invalid",
+    },
+    example: {
+      purpose: "Reboot this node only if the cluster keeps quorum",
+      arguments: "ok-to-stop && systemctl reboot",
+    },
+    page: "maintenance.md",
+  },
+  doctor: {
+    summary: "Check the setup, and say how to fix problems",
+    description:
+      "Checks the exporter, corosync, this host, the alert receivers, and the connection to the exporter of every other node. Lines marked `FAIL` are problems. Lines marked `WARN` are warnings: the cluster works now, but they can cause trouble later. Run it as root. With `--url`, the checks of this host are skipped.",
+    exitCodes: {
+      0: "No check failed; there may be warnings",
+      1: "At least one check failed",
+      2: "Invalid flag",
+      3: "The file of `--http.config.file` is invalid or unreadable",
+    },
+    example: {
+      purpose: "Check this node after installing the package",
+      arguments: "doctor",
+    },
+    page: "troubleshooting.md",
+  },
+  "test-alert": {
+    summary: "Send a test alert to every receiver",
+    description:
+      "Makes the running exporter send a test alert, so that its own configuration, user and network are tested. Run it as root.",
+    exitCodes: {
+      0: "Every receiver accepted the alert",
+      1: "A receiver did not accept it, none is configured, or the exporter does not answer",
+      2: "Invalid flag",
+    },
+    example: {
+      purpose: "Prove that a page reaches the person on call",
+      arguments: "test-alert --severity=critical",
+    },
+    page: "alertmanager.md",
+  },
+  qnetd: {
+    summary: "Run the exporter for a corosync-qnetd server",
+    description:
+      "Runs as a service beside corosync-qnetd, and serves metrics about the clusters that use it as their quorum device. It remembers a cluster that has disconnected, until `qnetd forget CLUSTER` is run.",
+    exitCodes: {
+      ...serviceExitCodes,
+      0: "Stopped by SIGTERM or SIGINT, or `--config.check` or `forget` succeeded",
+      1: "Cannot listen on an address, or `forget` failed",
+    },
+    example: {
+      purpose: "Stop the alerts about a decommissioned cluster",
+      arguments: "qnetd forget shop",
+    },
+    page: "qnetd.md",
+  },
+};
+
+/** Accepted with every command, and handled before its flags are parsed. */
+export const generalFlags: readonly Flag[] = [
+  { name: "help", summary: "Show help, then exit; also -h" },
+  { name: "help-man", summary: "Print the man page, then exit" },
+  { name: "version", summary: "Show the version, then exit" },
+];
+
+/** "votequorum-exporter why [FLAGS] [NODE]" */
+export function synopsis(mode: ProgramMode): string {
+  const command = mode === "exporter" ? PROGRAM : `${PROGRAM} ${mode}`;
+  return `${command} [FLAGS] ${flagTable[mode].words ?? ""}`.trimEnd();
+}
+
+/** "--since=DURATION" */
+export function flagSyntax({ name, value }: Flag): string {
+  return value === undefined ? `--${name}` : `--${name}=${value}`;
+}
+
+/** Everything about a flag, in whole sentences. */
+export function flagDescription(flag: Flag): string {
+  const sentences = [`${flag.summary}.`];
+  if (flag.details !== undefined) sentences.push(flag.details);
+  if (flag.default !== undefined)
+    sentences.push(`The default is \`${flag.default}\`.`);
+  return sentences.join(" ");
+}

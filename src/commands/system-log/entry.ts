@@ -1,0 +1,84 @@
+// One entry of the system log.
+import * as v from "valibot";
+import { dateText, printable } from "../../text.ts";
+
+const MAX_MESSAGE_LENGTH = 500;
+
+/** Its text is safe to print, and so is every part of it. */
+export interface Entry {
+  readonly timeMs: number;
+  /** Since the boot in which it was written. */
+  readonly uptimeMs: number;
+  /** The name of the program, or "kernel". */
+  readonly identifier: string;
+  readonly message: string;
+}
+
+const microsecondsAsMs = v.pipe(
+  v.string(),
+  v.regex(/^\d{1,17}$/),
+  v.transform((digits) => Math.floor(Number(digits) / 1000)),
+);
+// journalctl prints text with control characters as an array of bytes.
+const bytesAsText = v.pipe(
+  v.array(v.number()),
+  v.transform((bytes) => Buffer.from(bytes).toString()),
+);
+const safeText = v.pipe(
+  v.union([v.string(), bytesAsText]),
+  // Drivers append dumps of their registers.
+  v.transform((text) => text.trim().replace(/\n.*/s, "")),
+  v.transform((line) => printable(line.slice(0, MAX_MESSAGE_LENGTH))),
+);
+const lineSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    __REALTIME_TIMESTAMP: microsecondsAsMs,
+    __MONOTONIC_TIMESTAMP: microsecondsAsMs,
+    SYSLOG_IDENTIFIER: safeText,
+    MESSAGE: safeText,
+  }),
+);
+
+/** Parses the output of `journalctl --output=json`, and skips damaged lines. */
+export function parseEntries(text: string): readonly Entry[] {
+  return text.split("\n").flatMap((line) => {
+    const { success, output } = v.safeParse(lineSchema, line);
+    if (!success) return [];
+    return {
+      timeMs: output.__REALTIME_TIMESTAMP,
+      uptimeMs: output.__MONOTONIC_TIMESTAMP,
+      identifier: output.SYSLOG_IDENTIFIER,
+      message: output.MESSAGE,
+    };
+  });
+}
+
+/** A kind of entry. Anchor `pattern` at the start: programs also log text that others chose. */
+export interface EntryKind {
+  readonly identifier: string;
+  readonly pattern: RegExp;
+}
+
+export interface Match extends Entry {
+  /** The named groups of the pattern. */
+  readonly fields: Readonly<Record<string, string | undefined>>;
+}
+
+export function findAll(
+  entries: readonly Entry[],
+  { identifier, pattern }: EntryKind,
+): readonly Match[] {
+  return entries.flatMap((entry) => {
+    const found =
+      entry.identifier === identifier && pattern.exec(entry.message);
+    return found ? { ...entry, fields: found.groups ?? {} } : [];
+  });
+}
+
+/** "12:00:00 sbd: …", in UTC. */
+export function quote({ timeMs, identifier, message }: Entry): string {
+  const time = dateText(timeMs).slice("YYYY-MM-DD ".length);
+  return `${time} ${identifier}: ${message}`;
+}

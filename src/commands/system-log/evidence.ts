@@ -1,0 +1,114 @@
+// What the system log of this host adds to an incident. A missing entry proves nothing: a reset loses the last ones.
+import { printable } from "../../text.ts";
+import { ringInterfaces } from "./interfaces.ts";
+import { readSystemLog, type SystemLog } from "./journalctl.ts";
+import { interfaceFailures, oomKills } from "./kernel.ts";
+import { pacemakerFencing } from "./pacemaker.ts";
+import { type RunTool, toolRunner } from "../subprocess.ts";
+import type { Evidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
+import { ownFencing, proxmoxAcknowledgements } from "./watchdog.ts";
+
+const TIMEOUT_MS = 5000;
+const MAX_NODES_TO_ASK = 3;
+
+/** Never rejects: what cannot be read becomes a note. */
+export async function readEvidence(
+  query: EvidenceQuery,
+  env: NodeJS.ProcessEnv = process.env,
+  run: RunTool = toolRunner(env, TIMEOUT_MS),
+): Promise<LogReport> {
+  const nodes = query.nodes.map((node): LogNode => ({
+    ...node,
+    name: printable(node.name),
+  }));
+  const local = nodes.find(({ nodeId }) => nodeId === query.localNodeId);
+  const affected = nodes.filter(({ nodeId }) =>
+    query.affectedNodeIds.includes(nodeId),
+  );
+  if (local === undefined || affected.length === 0)
+    return { evidence: [], notes: [] };
+
+  const [log, interfaces] = await Promise.all([
+    readSystemLog(query, run),
+    ringInterfaces(local.addresses, run),
+  ]);
+  const { entries } = log;
+  const evidence = [
+    ...affected.flatMap((node) => pacemakerFencing(entries, node, local)),
+    ...affected.flatMap((node) => proxmoxAcknowledgements(entries, node)),
+    ...ownFencing(entries, local, query),
+    ...oomKills(entries, local),
+    ...interfaceFailures(entries, local, interfaces),
+  ]
+    .filter(({ nodeId }) => query.affectedNodeIds.includes(nodeId))
+    .sort((a, b) => a.timeMs - b.timeMs);
+
+  const gap = gapIn(log, evidence);
+  // If it is not, the logs of the other nodes are unlikely to be.
+  const isUsable = log.failure === undefined && !log.isEmpty;
+  const notes = [
+    ...(gap === undefined ? [] : [`The system log of ${local.name} ${gap}.`]),
+    ...(isUsable ? whereToAsk(evidence, affected, local) : []),
+  ];
+  return { evidence, notes };
+}
+
+/** Continues "The system log of node1". */
+function gapIn(
+  log: SystemLog,
+  evidence: readonly Evidence[],
+): string | undefined {
+  switch (log.failure) {
+    case "not-installed":
+      return "was not read: journalctl is not installed";
+    case "too-slow":
+      return `was not read completely: journalctl took more than ${TIMEOUT_MS / 1000} s`;
+    case "too-large":
+      return "was not read completely: it has too many entries for that time";
+    case "failed":
+    case "aborted": {
+      const lastLine = log.stderr.trim().split("\n").at(-1) ?? "";
+      const error =
+        printable(lastLine.slice(0, 200).replace(/\.$/, "")) ||
+        "journalctl failed";
+      const advice = process.getuid?.() === 0 ? "" : '. Run "why" as root';
+      return `was not read: ${error}${advice}`;
+    }
+    case undefined:
+      if (log.isEmpty) return "is empty";
+      if (log.reachesBack || evidence.length > 0) return undefined;
+      return "does not go back that far: it may be volatile or rotated";
+  }
+}
+
+function whereToAsk(
+  evidence: readonly Evidence[],
+  affected: readonly LogNode[],
+  local: LogNode,
+): readonly string[] {
+  const withReason = evidence.flatMap(({ reasonOn }) => reasonOn ?? []);
+  if (withReason.length > 0) {
+    return [
+      `To see the reason for the fencing, run "why" on ${listOf(withReason)}.`,
+    ];
+  }
+  const unexplained = affected.filter(
+    (node) =>
+      !evidence.some(
+        ({ nodeId, isCause }) => isCause && nodeId === node.nodeId,
+      ),
+  );
+  if (unexplained.length === 0) return [];
+  const others = unexplained
+    .filter((node) => node !== local)
+    .map(({ name }) => name);
+  const where = others.length > 0 ? listOf(others) : "a node that stayed up";
+  return [`Other system logs may say more: run "why" on ${where}.`];
+}
+
+function listOf(names: readonly string[]): string {
+  const unique = [...new Set(names)];
+  const shown = unique.slice(0, MAX_NODES_TO_ASK).join(", ");
+  const more = unique.length - MAX_NODES_TO_ASK;
+  return more > 0 ? `${shown} and ${more} more` : shown;
+}

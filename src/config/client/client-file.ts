@@ -1,0 +1,100 @@
+// `--http.config.file`: how commands connect to exporters. Prometheus' HTTP client format, and the key `peers`.
+import { existsSync } from "node:fs";
+import { isIPv4, isIPv6 } from "node:net";
+import {
+  type HttpClient,
+  httpClientKeys,
+  readHttpClient,
+} from "./http-client.ts";
+import {
+  entriesOf,
+  type Item,
+  keysOf,
+  refusal,
+  textOf,
+} from "../files/item.ts";
+import { UsageError } from "../usage-error.ts";
+import { readYaml } from "../files/yaml.ts";
+
+export const DEFAULT_CLIENT_FILE = "/etc/votequorum-exporter/client.yml";
+
+export interface ClientFile {
+  /** For messages. The default file need not exist. */
+  readonly path: string;
+  readonly client: HttpClient;
+  readonly hasTlsConfig: boolean;
+  /** By the name, ID or host name of a node. */
+  readonly peers: ReadonlyMap<string, PeerAddress>;
+}
+
+export type Scheme = "http" | "https";
+
+/** Without scheme or port, those of the local exporter apply. */
+export interface PeerAddress {
+  readonly scheme?: Scheme;
+  /** An IPv6 address has no brackets, and can have an interface: fe80::1%eth0 */
+  readonly host: string;
+  readonly port?: number;
+  /** The path of a reverse proxy, without a slash at the end. */
+  readonly prefix?: string;
+}
+
+/** Ends every command with exit code 3. */
+export class ClientFileError extends UsageError {}
+
+/** Exporters answer from memory, and never redirect. */
+const defaults = { timeoutMs: 3_000, followRedirects: false };
+
+/** @param chosen the value of the flag */
+export async function readClientFile(
+  chosen: string | undefined,
+): Promise<ClientFile> {
+  const path = chosen ?? DEFAULT_CLIENT_FILE;
+  try {
+    const isUsed = chosen !== undefined || existsSync(path);
+    const root = isUsed ? await readYaml(path) : undefined;
+    const map = keysOf(root, [...httpClientKeys, "peers"]);
+    const peers = [...entriesOf(map.peers, "a map of NODE: HOST")];
+    return {
+      path,
+      client: await readHttpClient(map, defaults),
+      hasTlsConfig: map.tls_config !== undefined,
+      peers: new Map(peers.map(([node, item]) => [node, readPeer(item)])),
+    };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new ClientFileError(error.message);
+  }
+}
+
+/** Ignores login and query. Returns undefined if `text` is not an HTTP or HTTPS URL. */
+export function addressOfUrl(text: string): Required<PeerAddress> | undefined {
+  if (!/^https?:\/\/[^/]/i.test(text) || !URL.canParse(text)) return undefined;
+  const { protocol, hostname, port, pathname } = new URL(text);
+  const isTls = protocol === "https:";
+  return {
+    scheme: isTls ? "https" : "http",
+    host: hostname.replace(/^\[|\]$/g, ""),
+    port: Number(port || (isTls ? 443 : 80)),
+    prefix: pathname.replace(/\/+$/, ""),
+  };
+}
+
+function readPeer(item: Item): PeerAddress {
+  const text = textOf(item).trim();
+  const address = /[@?#\s,]/.test(text) ? undefined : parsePeer(text);
+  // In a URL, 10.0.0.010 means 10.0.0.8.
+  const isMisread =
+    address && isIPv4(address.host) && !text.includes(address.host);
+  if (address && address.port !== 0 && !isMisread) return address;
+  throw refusal(item, "HOST, HOST:PORT or https://HOST:PORT, without a login");
+}
+
+function parsePeer(text: string): PeerAddress | undefined {
+  if (isIPv6(text)) return { host: text };
+  if (text.includes("/")) return addressOfUrl(text);
+  const address = addressOfUrl(`http://${text}`);
+  if (address === undefined) return undefined;
+  const { host, port } = address;
+  return /:\d+$/.test(text) ? { host, port } : { host };
+}

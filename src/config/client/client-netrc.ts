@@ -1,0 +1,78 @@
+// Logins in ~/.netrc, read as curl reads them.
+import { homedir } from "node:os";
+import { join } from "node:path";
+import type { Environment } from "../flags/command-line.ts";
+import { readBytes } from "../files/read.ts";
+import { basicLogin } from "./http-client.ts";
+
+interface Entry {
+  /** undefined for `default`. */
+  readonly machine: string | undefined;
+  login?: string;
+  password?: string;
+}
+
+const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
+
+/** The header `Authorization` from the first entry that applies to `host`. */
+export async function netrcLogin(
+  host: string,
+  env: Environment,
+): Promise<string | undefined> {
+  const entry = parseNetrc(await readNetrc(env)).find(
+    ({ machine = host }) => machine.toLowerCase() === host.toLowerCase(),
+  );
+  if (entry?.login === undefined) return undefined;
+  return basicLogin(entry.login, entry.password ?? "");
+}
+
+async function readNetrc({ HOME }: Environment): Promise<string> {
+  try {
+    const bytes = await readBytes(join(HOME ?? homedir(), ".netrc"));
+    // Byte by byte, because a password can be in any encoding. Without UTF-8's byte order mark.
+    return bytes.toString("latin1").replace(/^\xef\xbb\xbf/, "");
+  } catch {
+    return "";
+  }
+}
+
+function parseNetrc(text: string): readonly Entry[] {
+  const entries: Entry[] = [];
+  /** The keyword whose value comes next, possibly on another line. */
+  let keyword: string | undefined;
+  for (const line of withoutMacros(text).split("\n")) {
+    for (const word of line.match(/"(?:\\.|[^"\\])*"|[^ \t\r]+/g) ?? []) {
+      if (keyword !== undefined) {
+        addValue(entries, keyword, unquote(word));
+        keyword = undefined;
+      } else if (word.startsWith("#")) {
+        break;
+      } else if (/^default$/i.test(word)) {
+        entries.push({ machine: undefined });
+      } else if (/^(?:machine|login|password|account)$/i.test(word)) {
+        keyword = word.toLowerCase();
+      }
+    }
+  }
+  return entries;
+}
+
+function addValue(entries: Entry[], keyword: string, value: string): void {
+  const entry = entries.at(-1);
+  if (keyword === "machine") entries.push({ machine: value });
+  if (entry && (keyword === "login" || keyword === "password")) {
+    entry[keyword] = value;
+  }
+}
+
+/** A macro of ftp(1) ends at an empty line. */
+function withoutMacros(text: string): string {
+  return text.replace(/^[ \t]*macdef\b.*(?:\r?\n.+)*/gim, "");
+}
+
+function unquote(word: string): string {
+  if (!/^".*"$/.test(word)) return word;
+  return word
+    .slice(1, -1)
+    .replace(/\\(.)/g, (_, letter: string) => escapes[letter] ?? letter);
+}

@@ -1,0 +1,217 @@
+// The client settings of Prometheus' configuration (`http_config`). Only HTTP/1.1 is supported.
+import type { OutgoingHttpHeaders } from "node:http";
+import { unescape } from "node:querystring";
+import type { ConnectionOptions } from "node:tls";
+import {
+  contentOf,
+  durationOf,
+  entriesOf,
+  headerOf,
+  isOn,
+  type Item,
+  type Items,
+  keysOf,
+  listOf,
+  refusal,
+  textOf,
+  wordOf,
+} from "../files/item.ts";
+
+/** The client settings of Prometheus. */
+export interface HttpClient {
+  /** Sent with each request. */
+  readonly headers: Readonly<Record<string, string[]>>;
+  readonly tls: ConnectionOptions;
+  readonly proxy: HttpProxy | undefined;
+  readonly followRedirects: boolean;
+  readonly timeoutMs: number;
+}
+
+export interface HttpProxy {
+  readonly origin: string;
+  readonly headers: OutgoingHttpHeaders;
+}
+
+export const httpClientKeys = [
+  "basic_auth",
+  "authorization",
+  "bearer_token",
+  "bearer_token_file",
+  "http_headers",
+  "proxy_url",
+  "follow_redirects",
+  "enable_http2",
+  "timeout",
+  "tls_config",
+] as const;
+
+type ClientItems = Items<(typeof httpClientKeys)[number]>;
+
+/** Without any settings. */
+export const defaultClient: HttpClient = {
+  headers: {},
+  tls: {},
+  proxy: undefined,
+  followRedirects: true,
+  // Resolving the name can take 8 s if two of three name servers are down. Shorter than the 10 s after which the server of
+  // the exporter aborts `test-alert`.
+  timeoutMs: 9_000,
+};
+
+/** Also reads the files that it names. */
+export async function readHttpClient(
+  map: ClientItems,
+  defaults: Pick<HttpClient, "timeoutMs" | "followRedirects"> = defaultClient,
+): Promise<HttpClient> {
+  // Checked, but without effect.
+  isOn(map.enable_http2, true);
+  const timeoutMs = durationOf(map.timeout) || defaults.timeoutMs;
+  const authorization = await readLogin(map);
+  return {
+    headers: {
+      ...(await readHeaders(map.http_headers)),
+      ...(authorization && { Authorization: [authorization] }),
+    },
+    tls: await readTls(map.tls_config),
+    proxy: readProxy(map.proxy_url),
+    followRedirects: isOn(map.follow_redirects, defaults.followRedirects),
+    timeoutMs: Math.min(timeoutMs, defaultClient.timeoutMs),
+  };
+}
+
+/** The header `Authorization` */
+async function readLogin(map: ClientItems): Promise<string | undefined> {
+  const { basic_auth, authorization, bearer_token, bearer_token_file } = map;
+  const all = [basic_auth, authorization, bearer_token, bearer_token_file];
+  const [first, second] = all.filter((item) => item !== undefined);
+  if (first === undefined) return undefined;
+  if (second !== undefined) {
+    throw refusal(second, "either basic_auth, authorization or bearer_token");
+  }
+  const basic = keysOf(basic_auth, [
+    "username",
+    "username_file",
+    "password",
+    "password_file",
+  ]);
+  const user = await readSecret(basic.username, basic.username_file);
+  const password = await readSecret(basic.password, basic.password_file);
+  // ntfy takes a token as the password of an empty user, and other services as a user without a password.
+  if (user || password) return basicLogin(user ?? "", password ?? "");
+  const { type, credentials, credentials_file } = keysOf(authorization, [
+    "type",
+    "credentials",
+    "credentials_file",
+  ]);
+  const token = await readSecret(
+    bearer_token ?? credentials,
+    bearer_token_file ?? credentials_file,
+  );
+  if (token)
+    return oneLine(first, `${textOf(type).trim() || "Bearer"} ${token}`);
+  const accepted = basic_auth ? "username and password" : "credentials";
+  throw refusal(first, `${accepted}, each as text or as file`);
+}
+
+/** A header cannot have line breaks. One at the end comes from YAML's `|`. */
+function oneLine(item: Item, text: string): string {
+  const line = text.replace(/\n+$/, "");
+  if (/^[\t\x20-\x7e\x80-\xff]*$/.test(line)) return line;
+  throw refusal(item, "credentials in one line");
+}
+
+/** The header `Authorization` for USER:PASSWORD@ in a URL. */
+export function loginOfUrl({ username, password }: URL): string | undefined {
+  if (username === "" && password === "") return undefined;
+  return basicLogin(binary(unescape(username)), binary(unescape(password)));
+}
+
+/** The header `Authorization`. Both arguments have one character for each byte. */
+export function basicLogin(user: string, password: string): string {
+  const bytes = Buffer.from(`${user}:${password}`, "latin1");
+  return `Basic ${bytes.toString("base64")}`;
+}
+
+/** One character for each byte, as in headers, because a password can be in any encoding. */
+function binary(text: string): string {
+  return Buffer.from(text).toString("latin1");
+}
+
+/** One of two keys: the text itself, or its file. */
+async function readSecret(
+  text: Item | undefined,
+  file: Item | undefined,
+): Promise<string | undefined> {
+  const content = await contentOf(file);
+  if (file === undefined || content === undefined) {
+    return text && binary(textOf(text));
+  }
+  if (textOf(text) !== "") throw refusal(file, "either the text or its file");
+  return content.toString("latin1").replace(/^[\t-\r ]+|[\t-\r ]+$/g, "");
+}
+
+/** As in Prometheus, without those that belong to the connection or have their own key. */
+const headerName =
+  /^(?!(?:authorization|host|user-agent|connection|keep-alive|transfer-encoding|content-\w+|proxy-\w+|accept-encoding)$)[\w!#$%&'*+.^`|~-]+$/i;
+
+async function readHeaders(
+  item: Item | undefined,
+): Promise<HttpClient["headers"]> {
+  const headers: Record<string, string[]> = {};
+  for (const [name, header] of entriesOf(item, "HEADER: { values: [TEXT] }")) {
+    if (!headerName.test(name)) {
+      throw refusal(header, "the name of a header that can be set");
+    }
+    const { values, secrets, files } = keysOf(header, [
+      "values",
+      "secrets",
+      "files",
+    ]);
+    const lines = [values, secrets].flatMap(listOf).map(headerOf);
+    for (const file of listOf(files)) {
+      lines.push((await readSecret(undefined, file)) ?? "");
+    }
+    headers[name] = lines;
+  }
+  return headers;
+}
+
+function readProxy(item: Item | undefined): HttpClient["proxy"] {
+  const text = textOf(item);
+  if (item === undefined || text === "") return undefined;
+  if (!/^http:\/\/[^/]/i.test(text) || !URL.canParse(text)) {
+    throw refusal(item, "http://HOST:PORT");
+  }
+  const url = new URL(text);
+  const login = loginOfUrl(url);
+  const headers = login ? { "Proxy-Authorization": login } : {};
+  return { origin: url.origin, headers };
+}
+
+async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
+  if (item === undefined) return {};
+  // Node.js' TLS takes memory.
+  const { readAuthorities, readKeyPair, tlsVersions } =
+    await import("../files/pem.ts");
+  const map = keysOf(item, [
+    "ca",
+    "ca_file",
+    "cert",
+    "cert_file",
+    "key",
+    "key_file",
+    "server_name",
+    "insecure_skip_verify",
+    "min_version",
+    "max_version",
+  ]);
+  const rejectUnauthorized = !isOn(map.insecure_skip_verify, false);
+  return {
+    ca: await readAuthorities(map.ca, map.ca_file, rejectUnauthorized),
+    ...(await readKeyPair(item, map)),
+    servername: textOf(map.server_name) || undefined,
+    rejectUnauthorized,
+    minVersion: wordOf(map.min_version, tlsVersions),
+    maxVersion: wordOf(map.max_version, tlsVersions),
+  };
+}

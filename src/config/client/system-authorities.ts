@@ -1,0 +1,24 @@
+// The certificate authorities of the system, which Prometheus trusts too. By itself, only Debian's Node.js uses them.
+import { readBytes } from "../files/read.ts";
+
+const bundles = [
+  // Debian, Ubuntu
+  "/etc/ssl/certs/ca-certificates.crt",
+  // RHEL, Fedora
+  "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+  // SLES, openSUSE
+  "/etc/ssl/ca-bundle.pem",
+];
+
+/** In PEM format. Resolves with undefined if there are none: then Node.js uses its own. */
+export async function systemAuthorities(): Promise<Buffer[] | undefined> {
+  const { SSL_CERT_FILE: chosen, NODE_EXTRA_CA_CERTS: extra } = process.env;
+  const found = await readAll(chosen ? [chosen] : bundles);
+  if (found.length === 0) return undefined;
+  return [...found, ...(await readAll(extra ? [extra] : []))];
+}
+
+async function readAll(paths: readonly string[]): Promise<Buffer[]> {
+  const all = paths.map((path) => readBytes(path).catch(() => []));
+  return (await Promise.all(all)).flat();
+}

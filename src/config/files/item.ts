@@ -1,0 +1,137 @@
+// Values of a configuration file. Errors are one line with file, line, key and what is accepted. They never quote the file,
+// which can have secrets in the wrong place.
+import { dirname, resolve } from "node:path";
+import { nearest } from "../flags/command-line.ts";
+import { parseDuration } from "../duration.ts";
+import { readBytes, readFailure } from "./read.ts";
+import { UsageError } from "../usage-error.ts";
+
+/** A value and its place. Functions below accept undefined for a missing key. */
+export interface Item {
+  readonly path: string;
+  /** The file itself, and those that it names, as they were read. */
+  readonly files: Map<string, Buffer>;
+  readonly line: number;
+  /** The last known key on the way to it. Other keys can be secrets. */
+  readonly name: string;
+  /** undefined for a key without a value. */
+  readonly value: string | Item[] | Map<string, Item> | undefined;
+}
+
+/** @param shown the value, if it cannot be a secret and the reader needs it */
+export function refusal(
+  { path, line, name }: Item,
+  accepted: string,
+  shown?: string,
+): UsageError {
+  const place = `${path}:${line}: ${name && `${name}: `}`;
+  const what = shown ? `"${shown}" is not accepted, ` : "";
+  return new UsageError(`${place}${what}expected ${accepted}`);
+}
+
+export type Items<Key extends string> = Readonly<Partial<Record<Key, Item>>>;
+
+/** The values of a map with these keys only. Keys without a value are left out. */
+export function keysOf<const Key extends string>(
+  item: Item | undefined,
+  names: readonly Key[],
+): Items<Key> {
+  const accepted = names.join(", ");
+  const found: Partial<Record<Key, Item>> = {};
+  for (const [key, value] of entriesOf(item, `a map with ${accepted}`)) {
+    const name = names.find((each) => each === key);
+    if (name === undefined) {
+      // Without a value, it can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
+      const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
+      const meant = isKey ? nearest(key, names) : undefined;
+      throw refusal(value, meant ?? `only ${accepted}`, isKey ? key : "");
+    }
+    if (value.value !== undefined) found[name] = { ...value, name };
+  }
+  return found;
+}
+
+/** The values of a map with any keys. */
+export function entriesOf(
+  item: Item | undefined,
+  accepted = "a map",
+): ReadonlyMap<string, Item> {
+  if (item?.value === undefined) return new Map();
+  const { value, name } = item;
+  if (!(value instanceof Map)) throw refusal(item, accepted);
+  return new Map([...value].map(([key, child]) => [key, { ...child, name }]));
+}
+
+export function listOf(item: Item | undefined): readonly Item[] {
+  if (item?.value === undefined) return [];
+  const { value, name } = item;
+  if (!Array.isArray(value)) throw refusal(item, "a list");
+  return value.map((child) => ({ ...child, name }));
+}
+
+/** "" if it is missing. */
+export function textOf(item: Item | undefined): string {
+  if (item?.value === undefined) return "";
+  if (typeof item.value !== "string") {
+    throw refusal(item, "a text, in 'quotes' if it has special characters");
+  }
+  if (!item.value.includes("\ufffd")) return item.value;
+  throw refusal(
+    item,
+    "UTF-8, not an older encoding such as ISO 8859-1 or Windows-1252",
+  );
+}
+
+/** The value of a header. Its lines become one, as with `>`. */
+export function headerOf(item: Item): string {
+  const text = textOf(item)
+    .trim()
+    .replace(/\s*\n\s*/g, " ");
+  if (/^[\t\x20-\x7e]*$/.test(text)) return text;
+  throw refusal(item, "printable ASCII characters");
+}
+
+/** The value of a word from a table; undefined if it is missing. */
+export function wordOf<Value>(
+  item: Item | undefined,
+  words: Readonly<Record<string, Value>>,
+): Value | undefined {
+  const word = textOf(item).trim();
+  if (item === undefined || word === "") return undefined;
+  if (Object.hasOwn(words, word)) return words[word];
+  throw refusal(item, Object.keys(words).join(", "), word);
+}
+
+export function isOn(item: Item | undefined, byDefault: boolean): boolean {
+  const word = textOf(item);
+  if (item === undefined || word === "") return byDefault;
+  if (/^(?:true|yes|on)$/i.test(word)) return true;
+  if (/^(?:false|no|off)$/i.test(word)) return false;
+  throw refusal(item, "true or false");
+}
+
+/** In milliseconds; 0 if it is missing. */
+export function durationOf(item: Item | undefined): number {
+  const text = textOf(item) || "0";
+  const duration = text === "0" ? 0 : parseDuration(text);
+  if (item === undefined || duration !== undefined) return duration ?? 0;
+  throw refusal(item, "a duration such as 100ms or 5s", text);
+}
+
+/** The content of a file that is named relative to this one; undefined if none is named. */
+export async function contentOf(
+  item: Item | undefined,
+): Promise<Buffer | undefined> {
+  const name = textOf(item);
+  if (item === undefined || name === "") return undefined;
+  const path = resolve(dirname(item.path), name);
+  try {
+    const bytes = await readBytes(path);
+    item.files.set(path, bytes);
+    // A full disk can truncate a file.
+    if (bytes.length > 0) return bytes;
+  } catch (error) {
+    throw refusal(item, `a file that can be read (${readFailure(error)})`);
+  }
+  throw refusal(item, "a file that is not empty");
+}

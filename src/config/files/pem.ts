@@ -1,0 +1,80 @@
+// Certificates and keys in PEM format, as text or as files. They are checked, so that mistakes are found at the start and
+// not at the first connection.
+import { X509Certificate } from "node:crypto";
+import { createSecureContext } from "node:tls";
+import { errorText } from "../../text.ts";
+import { decode } from "./read.ts";
+import { contentOf, type Item, type Items, refusal, textOf } from "./item.ts";
+
+export const tlsVersions = {
+  TLS10: "TLSv1",
+  TLS11: "TLSv1.1",
+  TLS12: "TLSv1.2",
+  TLS13: "TLSv1.3",
+} as const;
+
+/** A file takes precedence, as in exporter-toolkit. "" if there is neither. */
+async function readPem(inline?: Item, file?: Item): Promise<string> {
+  const content = await contentOf(file);
+  return content === undefined ? textOf(inline) : decode(content);
+}
+
+/** Node.js accepts any text as certificate authority, and then trusts nobody. */
+function certificateOf(item: Item, text: string): X509Certificate {
+  try {
+    return new X509Certificate(text);
+  } catch {
+    throw refusal(item, "a certificate in PEM format");
+  }
+}
+
+/** Before versions 20.18 and 22.9, Node.js trusts only root CAs, unlike Go. */
+const trustsOnlyRoots = /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(
+  process.versions.node,
+);
+
+/** CA certificates. @param isNeeded whether certificates are verified against them */
+export async function readAuthorities(
+  inline: Item | undefined,
+  file: Item | undefined,
+  isNeeded: boolean,
+): Promise<string | undefined> {
+  const text = await readPem(inline, file);
+  const item = file ?? inline;
+  if (item === undefined || text === "") return undefined;
+  certificateOf(item, text);
+  const isRoot = (pem: string) => {
+    const certificate = certificateOf(item, pem);
+    return certificate.checkIssued(certificate);
+  };
+  const all = text.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
+  if (isNeeded && trustsOnlyRoots && !all.some(isRoot)) {
+    const { version } = process;
+    throw refusal(item, `the root certificate, which Node.js ${version} needs`);
+  }
+  return text;
+}
+
+/** A certificate with its private key. */
+export async function readKeyPair(
+  item: Item,
+  map: Items<"cert" | "cert_file" | "key" | "key_file">,
+): Promise<{ readonly cert: string; readonly key: string } | undefined> {
+  const cert = await readPem(map.cert, map.cert_file);
+  const key = await readPem(map.key, map.key_file);
+  if (cert === "" && key === "") return undefined;
+  if (cert === "") throw refusal(item, "cert or cert_file");
+  if (key === "") throw refusal(item, "key or key_file");
+  const place = map.cert_file ?? map.cert ?? item;
+  certificateOf(place, cert);
+  if (key.includes("ENCRYPTED")) {
+    throw refusal(map.key_file ?? item, "a private key without a password");
+  }
+  try {
+    createSecureContext({ cert, key });
+    return { cert, key };
+  } catch (error) {
+    const accepted = "a certificate with its private key, in PEM format";
+    throw refusal(place, `${accepted} (${errorText(error)})`);
+  }
+}

@@ -1,0 +1,39 @@
+// Reads configuration files, certificates and passwords. No file can fill the memory.
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
+import { errorText } from "../../text.ts";
+
+/** Enough for the certificate authorities of a whole system. */
+const MAX_KIB = 1_024;
+
+export async function readBytes(
+  path: string,
+  maxKib = MAX_KIB,
+): Promise<Buffer> {
+  // `end` is included, so one more byte is read if there is one.
+  const stream = createReadStream(path, { end: maxKib * 1_024 });
+  const bytes = await buffer(stream);
+  if (bytes.length <= maxKib * 1_024) return bytes;
+  throw new Error(`it is larger than ${maxKib} KiB`);
+}
+
+/** Why a file cannot be read, without its name, which can be a password in the wrong place. */
+export function readFailure(error: unknown): string {
+  return errorText(error).replace(/, \w+(?: '.*')?$/s, "");
+}
+
+/** Text in UTF-8 or UTF-16, with any line breaks. What is in another encoding becomes U+FFFD. */
+export function decode(bytes: Buffer): string {
+  return new TextDecoder(encodingOf(bytes))
+    .decode(bytes)
+    .replace(/\r\n?|[\x85\u2028\u2029]/g, "\n");
+}
+
+/** By the byte order mark, or because the first character is in ASCII. */
+function encodingOf(bytes: Buffer): string {
+  const start = bytes.toString("hex", 0, 4);
+  // `TextDecoder` does not know it, and says so.
+  if (/^(?:fffe0000|0000feff|000000..|..000000)$/.test(start)) return "utf-32";
+  if (/^(?:fffe|..00)/.test(start)) return "utf-16le";
+  return /^(?:feff|00)/.test(start) ? "utf-16be" : "utf-8";
+}

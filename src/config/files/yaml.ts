@@ -1,0 +1,93 @@
+// YAML files. A value stays text as it was written, and the caller decides what it means: `00123` can be a user, and
+// `True` a password.
+import type { Node, Pair } from "yaml";
+import { decode, readBytes, readFailure } from "./read.ts";
+import { entriesOf, type Item, listOf, refusal, textOf } from "./item.ts";
+import { UsageError } from "../usage-error.ts";
+
+/** Parsing takes 0.2 s then, during which a running exporter does nothing else. */
+const MAX_KIB = 256;
+/** Keys that `<<` copies. */
+const MAX_COPIED = 10_000;
+
+/** Rejects with a `UsageError`. */
+export async function readYaml(path: string): Promise<Item> {
+  const files = new Map<string, Buffer>();
+  const start: Item = { path, files, line: 1, name: "", value: undefined };
+  let text: string;
+  try {
+    const bytes = await readBytes(path, MAX_KIB);
+    files.set(path, bytes);
+    text = decode(bytes);
+  } catch (error) {
+    throw new UsageError(`Cannot read ${path}: ${readFailure(error)}`);
+  }
+  // Not needed without such a file, and takes memory.
+  const yaml = await import("yaml");
+  const lineCounter = new yaml.LineCounter();
+  const options = { lineCounter, prettyErrors: false, uniqueKeys: false };
+  const anchors = new Map<string, Item["value"]>();
+  let copied = 0;
+
+  function at(offset = 0): Item {
+    return { ...start, line: lineCounter.linePos(offset).line };
+  }
+
+  function itemOf(node: Node | null): Item {
+    const item = at(node?.range?.[0]);
+    if (yaml.isAlias(node)) {
+      const value = anchors.get(node.source);
+      if (value !== undefined) return { ...item, value };
+      throw refusal(item, "a text that starts with * in 'quotes'");
+    }
+    let value: Item["value"];
+    if (yaml.isScalar(node) && node.value !== null) value = node.source ?? "";
+    if (yaml.isSeq<Node>(node)) value = node.items.map(itemOf);
+    if (yaml.isMap<Node, Node | null>(node)) value = mapOf(node.items);
+    if (node?.anchor !== undefined) anchors.set(node.anchor, value);
+    return { ...item, value };
+  }
+
+  function mapOf(pairs: readonly Pair<Node, Node | null>[]): Map<string, Item> {
+    const map = new Map<string, Item>();
+    const sources: Item[] = [];
+    for (const pair of pairs) {
+      const key = itemOf(pair.key);
+      const name = textOf(key);
+      const item = { ...itemOf(pair.value), line: key.line };
+      if (map.has(name)) throw refusal(key, "each key once");
+      if (name !== "<<") map.set(name, item);
+      else if (Array.isArray(item.value)) sources.push(...listOf(item));
+      else sources.push(item);
+    }
+    for (const source of sources) {
+      const entries = entriesOf(source);
+      copied += entries.size;
+      if (copied > MAX_COPIED) throw refusal(source, "fewer keys behind <<");
+      // The first one has precedence.
+      for (const [name, item] of entries) {
+        if (!map.has(name)) map.set(name, item);
+      }
+    }
+    return map;
+  }
+
+  const documents = [...yaml.parseAllDocuments(text, options)];
+  const items = documents.map(({ errors, warnings, contents }) => {
+    const [problem] = [...errors, ...warnings];
+    if (problem === undefined) return itemOf(contents);
+    const place = at(problem.pos[0]);
+    const hasOddSpace = text.split("\n")[place.line - 1]?.includes("\u00a0");
+    // The message can quote the file.
+    const code = hasOddSpace ? "no-break space" : problem.code;
+    const reason = code.toLowerCase().replaceAll("_", " ");
+    throw refusal(
+      place,
+      `valid YAML (${reason}), with special characters only in 'quotes'`,
+    );
+  });
+  // A last line `---` begins an empty document.
+  const [first, second] = items.filter(({ value }) => value !== undefined);
+  if (second !== undefined) throw refusal(second, "only one YAML document");
+  return first ?? start;
+}

@@ -1,0 +1,231 @@
+// Every flag of the program. The parser takes names and defaults from here, and src/commands/help turns the same entries into
+// --help, the command reference and the man page.
+import type { Flag, Syntax } from "./command-line.ts";
+
+export const commandNames = [
+  "status",
+  "why",
+  "ok-to-stop",
+  "doctor",
+  "test-alert",
+  "qnetd",
+] as const;
+
+export type CommandName = (typeof commandNames)[number];
+
+/** The exporter runs when no command is given. */
+export type ProgramMode = CommandName | "exporter";
+
+function webFlags(defaultAddress: string): readonly Flag[] {
+  return [
+    {
+      name: "web.listen-address",
+      value: "ADDRESS",
+      default: defaultAddress,
+      summary: "Address to listen on; repeatable",
+      isRepeatable: true,
+      details:
+        "Accepts `:PORT`, `HOST:PORT`, `[IPv6]:PORT` and `unix:/PATH`. A host name stands for all its addresses.",
+    },
+    {
+      name: "web.telemetry-path",
+      value: "PATH",
+      default: "/metrics",
+      summary: "Path under which metrics are served",
+    },
+    {
+      name: "web.config.file",
+      value: "FILE",
+      summary: "TLS, logins and headers of the web server",
+      details: "The format is that of Prometheus' exporter-toolkit.",
+    },
+    { name: "web.systemd-socket", summary: "Use systemd socket activation" },
+  ];
+}
+
+function journalPath(summary: string, service: string): Flag {
+  return {
+    name: "journal.path",
+    value: "FILE",
+    summary,
+    details: `The default is \`journal.jsonl\` in the state directory of the service, \`/var/lib/${service}\`.`,
+  };
+}
+
+const logFlags: readonly Flag[] = [
+  {
+    name: "log.level",
+    value: "LEVEL",
+    default: "info",
+    summary: "One of debug, info, warn, error",
+  },
+  {
+    name: "log.format",
+    value: "FORMAT",
+    default: "logfmt",
+    summary: "One of logfmt, json",
+    details: "Logs go to standard error.",
+  },
+];
+
+const configCheck: Flag = {
+  name: "config.check",
+  summary: "Check flags and files, then exit",
+};
+
+const clientFlags: readonly Flag[] = [
+  {
+    name: "url",
+    value: "URL",
+    summary: "Query this exporter instead of the local one",
+    details: "For example `http://node2:10064`.",
+  },
+  {
+    name: "http.config.file",
+    value: "FILE",
+    summary: "CA, client certificate and login for the exporters",
+    details:
+      "The format is Prometheus' HTTP client configuration. The default is `/etc/votequorum-exporter/client.yml`, if it exists.",
+  },
+];
+
+export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
+  exporter: {
+    flags: [
+      ...webFlags(":10064"),
+      {
+        name: "web.external-url",
+        value: "URL",
+        summary: "URL of this exporter, for links in alerts",
+        details:
+          "The default is made of the host name and the port. If it has a path, the reverse proxy must remove that path from requests.",
+      },
+      {
+        name: "corosync.poll-interval",
+        value: "DURATION",
+        default: "1s",
+        summary: "How often to read the votes",
+        details: "Changes of quorum and membership are reported immediately.",
+      },
+      {
+        name: "corosync.timeout",
+        value: "DURATION",
+        default: "2s",
+        summary: "How long corosync may take to answer",
+        details: "After that, its state is unknown.",
+      },
+      {
+        name: "no-collector.cmap",
+        summary: "Do not read link and token statistics",
+        details:
+          "This turns off their metrics, the early warnings, and the detection of a lost token. `--collector.cmap` undoes it.",
+      },
+      journalPath("Where to store events and counters", "votequorum-exporter"),
+      {
+        name: "notify.url",
+        value: "URL",
+        summary: "Phone, chat or mailbox to notify; repeatable",
+        isRepeatable: true,
+        details:
+          "Takes a URL of ntfy.sh, Slack, Discord or Telegram; a URL with the prefix `ntfy+`, `gotify+`, `slack+`, `discord+` or `telegram+`; or `smtp://HOST?to=ADDRESS`. Local users can read flags, so put a secret URL into the configuration file.",
+      },
+      {
+        name: "alertmanager.url",
+        value: "URL",
+        summary: "Alertmanager to send alerts to; repeatable",
+        isRepeatable: true,
+      },
+      {
+        name: "webhook.url",
+        value: "URL",
+        summary: "Webhook to send alerts to; repeatable",
+        isRepeatable: true,
+        details: "The body is in Alertmanager's webhook format.",
+      },
+      {
+        name: "heartbeat.url",
+        value: "URL",
+        summary: "Dead man's switch to ping; repeatable",
+        isRepeatable: true,
+        details:
+          "It is requested once a minute while this node has quorum and is not blocked.",
+      },
+      {
+        name: "alertmanager.config.file",
+        value: "FILE",
+        summary: "File with receivers of any kind; repeatable",
+        isRepeatable: true,
+        details:
+          "It keeps URLs private, and also sets logins, TLS, a proxy and external labels.",
+      },
+      ...logFlags,
+      configCheck,
+    ],
+  },
+  status: {
+    flags: [
+      { name: "cluster", summary: "Query all nodes and compare their views" },
+      {
+        name: "json",
+        summary: "Print the status as JSON",
+        details: "The exit code is the same.",
+      },
+      ...clientFlags,
+    ],
+  },
+  why: {
+    words: "[NODE]",
+    flags: [
+      {
+        name: "since",
+        value: "DURATION",
+        default: "24h",
+        summary: "How far to look back, such as 90m or 7d",
+      },
+      { name: "json", summary: "Print all incidents as JSON" },
+      ...clientFlags,
+    ],
+  },
+  "ok-to-stop": {
+    words: "[NODE...]",
+    flags: [
+      {
+        name: "json",
+        summary: "Print the answer as JSON",
+        details: "The exit code is the same.",
+      },
+      ...clientFlags,
+    ],
+  },
+  doctor: { flags: clientFlags },
+  "test-alert": {
+    flags: [
+      {
+        name: "severity",
+        value: "SEVERITY",
+        default: "info",
+        summary: "One of info, warning, critical",
+        details:
+          "With `critical`, the alert takes the route of a real page, and is then resolved.",
+      },
+    ],
+  },
+  qnetd: {
+    words: "[forget CLUSTER]",
+    flags: [
+      ...webFlags(":10065"),
+      {
+        name: "qnetd.socket",
+        value: "FILE",
+        default: "/run/corosync-qnetd/corosync-qnetd.sock",
+        summary: "Control socket of corosync-qnetd",
+      },
+      journalPath(
+        "Where to store the known clusters",
+        "votequorum-exporter-qnetd",
+      ),
+      ...logFlags,
+      configCheck,
+    ],
+  },
+};

@@ -1,0 +1,193 @@
+// `--alertmanager.config.file`: Alertmanagers and external labels as in prometheus.yml, and all other receivers.
+import { isIPv4 } from "node:net";
+import {
+  type Environment,
+  type Format,
+  nearest,
+} from "../flags/command-line.ts";
+import type { EndpointConfig } from "./endpoint-config.ts";
+import {
+  defaultClient,
+  httpClientKeys,
+  readHttpClient,
+} from "../client/http-client.ts";
+import {
+  entriesOf,
+  type Item,
+  type Items,
+  keysOf,
+  listOf,
+  refusal,
+  textOf,
+  wordOf,
+} from "../files/item.ts";
+import { type NotifierConfig, readNotifier } from "./notify-config.ts";
+import {
+  readHeartbeat,
+  readWebhook,
+  type WebhookConfig,
+} from "./webhook-config.ts";
+import { readYaml } from "../files/yaml.ts";
+
+/** Whom a node notifies. */
+export interface ReceiversConfig {
+  readonly alertmanagers: readonly AlertmanagerConfig[];
+  readonly notifiers: readonly NotifierConfig[];
+  readonly webhooks: readonly WebhookConfig[];
+  readonly heartbeats: readonly EndpointConfig[];
+  /** Added to each alert, unless it has such a label. */
+  readonly externalLabels: Readonly<Record<string, string>>;
+}
+
+/** Its URL has no credentials, and is also its name: `http://10.0.0.9:9093/prefix`. */
+export type AlertmanagerConfig = EndpointConfig;
+
+/** `--alertmanager.url` */
+export const alertmanagerUrl: Format<AlertmanagerConfig> = {
+  accepted:
+    "one http://HOST:PORT or https://HOST:PORT, then a path if it has one, without user and password",
+  parse: alertmanagerFromUrl,
+};
+
+/** Returns undefined if it is invalid. */
+export function alertmanagerFromUrl(
+  text: string,
+): AlertmanagerConfig | undefined {
+  const url = normalUrl(text);
+  return url === undefined
+    ? undefined
+    : { name: url, url, client: defaultClient };
+}
+
+/** Without a slash at the end. Returns undefined if invalid. */
+export function normalUrl(text: string): string | undefined {
+  const [, typed] = /^https?:\/\/([^@?#\s,/]+)[^@?#\s,]*$/i.exec(text) ?? [];
+  if (typed === undefined || !URL.canParse(text)) return undefined;
+  const { origin, hostname, pathname } = new URL(text);
+  // 10.0.0.010 would become 10.0.0.8.
+  if (isIPv4(hostname) && !typed.startsWith(hostname)) return undefined;
+  return origin + pathname.replace(/\/+$/, "");
+}
+
+/** Sections of prometheus.yml that only Prometheus needs. */
+const ignoredKeys = [
+  "rule_files",
+  "scrape_configs",
+  "scrape_config_files",
+  "storage",
+  "remote_write",
+  "remote_read",
+  "tracing",
+  "otlp",
+  "runtime",
+] as const;
+
+/** The file can be a whole prometheus.yml. */
+export async function readAlertmanagerFile(
+  path: string,
+  env: Environment,
+): Promise<ReceiversConfig> {
+  const map = keysOf(await readYaml(path), [
+    "alertmanagers",
+    "notify",
+    "webhooks",
+    "heartbeats",
+    "external_labels",
+    "alerting",
+    "global",
+    ...ignoredKeys,
+  ]);
+  const alerting = keysOf(map.alerting, ["alertmanagers"]);
+  const items = [map.alertmanagers, alerting.alertmanagers].flatMap(listOf);
+  // Each Prometheus release adds keys here, so only a misspelt `external_labels` is refused.
+  const global = entriesOf(map.global);
+  for (const [key, value] of global) {
+    const meant = nearest(key, ["external_labels"]);
+    if (meant && meant !== key) throw refusal(value, meant, key);
+  }
+  return {
+    alertmanagers: (await Promise.all(items.map(readAlertmanager))).flat(),
+    notifiers: await Promise.all(listOf(map.notify).map(readNotifier)),
+    webhooks: await Promise.all(listOf(map.webhooks).map(readWebhook)),
+    heartbeats: await Promise.all(listOf(map.heartbeats).map(readHeartbeat)),
+    externalLabels: {
+      ...readLabels(global.get("external_labels"), env),
+      ...readLabels(map.external_labels, env),
+    },
+  };
+}
+
+/** One for each target. */
+async function readAlertmanager(
+  item: Item,
+): Promise<readonly AlertmanagerConfig[]> {
+  const map = keysOf(item, [
+    "url",
+    "static_configs",
+    "scheme",
+    "path_prefix",
+    "api_version",
+    ...httpClientKeys,
+  ]);
+  wordOf(map.api_version, { v2: true });
+  const urls = urlsOf(item, map);
+  const client = await readHttpClient(map);
+  return urls.map((url) => ({
+    name: url,
+    url,
+    client,
+    reload: async () => ({ name: url, url, client: await readHttpClient(map) }),
+  }));
+}
+
+function urlsOf(
+  item: Item,
+  map: Items<"url" | "static_configs" | "scheme" | "path_prefix">,
+): readonly string[] {
+  if (map.url !== undefined) {
+    const other = map.static_configs ?? map.scheme ?? map.path_prefix;
+    if (other !== undefined) throw refusal(other, "no url beside it");
+    const url = normalUrl(textOf(map.url));
+    if (url !== undefined) return [url];
+    throw refusal(map.url, alertmanagerUrl.accepted);
+  }
+  const scheme = wordOf(map.scheme, { http: "http", https: "https" }) ?? "http";
+  const prefix = textOf(map.path_prefix).replace(/^\/*/, "/");
+  const groups = listOf(map.static_configs);
+  if (groups.length === 0) throw refusal(item, "static_configs or url");
+  const targets = groups.flatMap((group) => {
+    // Without relabelling, labels have no effect.
+    const { targets } = keysOf(group, ["targets", "labels"]);
+    return listOf(targets);
+  });
+  return targets.map((target) => {
+    const host = textOf(target);
+    const url = normalUrl(`${scheme}://${host}${prefix}`);
+    if (url !== undefined && !host.includes("/")) return url;
+    throw refusal(target, "HOST:PORT");
+  });
+}
+
+function readLabels(
+  item: Item | undefined,
+  env: Environment,
+): Readonly<Record<string, string>> {
+  const labels = [...entriesOf(item, "a map of label names and values")];
+  return Object.fromEntries(
+    labels.map(([name, value]) => {
+      if (/^[a-zA-Z_]\w*$/.test(name))
+        return [name, expand(textOf(value), env)];
+      throw refusal(value, "a label name of letters, digits and _");
+    }),
+  );
+}
+
+/** Environment variables, as in Prometheus 3: `${SITE}` or `$SITE`, and `$$` for a dollar sign. */
+function expand(text: string, env: Environment): string {
+  const variables = /\$(?:\{([^}]*)\}|([*#$@!?\d-]|\w+)|\{)/g;
+  return text.replace(variables, (_, braced?: string, plain?: string) => {
+    const name = braced ?? plain ?? "";
+    if (name === "$") return "$";
+    return Object.hasOwn(env, name) ? (env[name] ?? "") : "";
+  });
+}

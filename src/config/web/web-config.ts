@@ -1,0 +1,103 @@
+// `--web.config.file`: TLS, users, headers and rate limit, in the format of Prometheus' exporter-toolkit.
+import {
+  durationOf,
+  entriesOf,
+  headerOf,
+  isOn,
+  type Item,
+  keysOf,
+  refusal,
+  textOf,
+  wordOf,
+} from "../files/item.ts";
+import type { TlsConfig } from "./web-tls.ts";
+import { readYaml } from "../files/yaml.ts";
+
+export interface WebConfig {
+  /** undefined for plain HTTP. */
+  readonly tls: TlsConfig | undefined;
+  /** Bcrypt hashes by user name. If empty, no login is required. */
+  readonly users: ReadonlyMap<string, string>;
+  /** Added to every response. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly rateLimit: RateLimit | undefined;
+  /** The file itself, and the certificates and keys that it names, by path. */
+  readonly files: ReadonlyMap<string, Buffer>;
+}
+
+/** A token bucket: `burst` requests at once, then one per interval. */
+export interface RateLimit {
+  readonly intervalMs: number;
+  readonly burst: number;
+}
+
+/** The default without a web config. */
+export const openToAll: WebConfig = {
+  tls: undefined,
+  users: new Map(),
+  headers: {},
+  rateLimit: undefined,
+  files: new Map(),
+};
+
+/** Rejects with a `UsageError`, also if a certificate or key cannot be used. */
+export async function readWebConfig(path: string): Promise<WebConfig> {
+  // Loaded on demand, because node:tls takes memory.
+  const { readTls } = await import("./web-tls.ts");
+  const file = await readYaml(path);
+  const map = keysOf(file, [
+    "tls_server_config",
+    "http_server_config",
+    "basic_auth_users",
+    "rate_limit",
+  ]);
+  return {
+    tls: await readTls(map.tls_server_config),
+    users: readUsers(map.basic_auth_users),
+    headers: readHeaders(map.http_server_config),
+    rateLimit: readRateLimit(map.rate_limit),
+    files: file.files,
+  };
+}
+
+const USER =
+  "USER: HASH, as `htpasswd -nBC 10 USER` prints it, but with a space after the colon, and without a dash before it";
+
+function readUsers(item: Item | undefined): ReadonlyMap<string, string> {
+  const users = [...entriesOf(item, USER)].map(([user, value]) => {
+    const hash = textOf(value);
+    const isHash =
+      /^\$2[aby]\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/.test(hash);
+    if (isHash) return [user, hash] as const;
+    throw refusal(value, USER);
+  });
+  return new Map(users);
+}
+
+function readHeaders(item: Item | undefined): Readonly<Record<string, string>> {
+  // http2 has no effect: only HTTP/1.1 is supported.
+  const map = keysOf(item, ["http2", "headers"]);
+  isOn(map.http2, true);
+  const headers = keysOf(map.headers, [
+    "Strict-Transport-Security",
+    "X-Content-Type-Options",
+    "X-Frame-Options",
+    "X-XSS-Protection",
+    "Content-Security-Policy",
+  ]);
+  wordOf(headers["X-Content-Type-Options"], { nosniff: true });
+  wordOf(headers["X-Frame-Options"], { deny: true, sameorigin: true });
+  return Object.fromEntries(
+    Object.entries(headers).map(([name, value]) => [name, headerOf(value)]),
+  );
+}
+
+function readRateLimit(item: Item | undefined): RateLimit | undefined {
+  const map = keysOf(item, ["interval", "burst"]);
+  const intervalMs = durationOf(map.interval);
+  const burst = Number(textOf(map.burst));
+  if (map.burst !== undefined && !(Number.isInteger(burst) && burst >= 0)) {
+    throw refusal(map.burst, "a whole number from 0", textOf(map.burst));
+  }
+  return intervalMs > 0 ? { intervalMs, burst } : undefined;
+}

@@ -1,0 +1,156 @@
+// `tls_server_config` of the web config, translated from the options of Go's TLS library to those of Node.js.
+import { DEFAULT_CIPHERS, type TlsOptions } from "node:tls";
+import {
+  isOn,
+  type Item,
+  keysOf,
+  listOf,
+  refusal,
+  textOf,
+  wordOf,
+} from "../files/item.ts";
+import { readAuthorities, readKeyPair, tlsVersions } from "../files/pem.ts";
+
+export interface TlsConfig {
+  /** For `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
+  readonly options: TlsOptions;
+  readonly clientAuth: ClientAuth;
+  /** The client certificate must have one of these names. If empty, any name is allowed. */
+  readonly clientAllowedSans: readonly string[];
+}
+
+/** What a `client_auth_type` means for the client's certificate. */
+export interface ClientAuth {
+  readonly isRequested: boolean;
+  readonly isRequired: boolean;
+  readonly isVerified: boolean;
+}
+
+const requested: ClientAuth = {
+  isRequested: true,
+  isRequired: false,
+  isVerified: false,
+};
+
+const clientAuthTypes = {
+  NoClientCert: { ...requested, isRequested: false },
+  RequestClientCert: requested,
+  RequireAnyClientCert: { ...requested, isRequired: true },
+  /** Deprecated alias. */
+  RequireClientCert: { ...requested, isRequired: true },
+  VerifyClientCertIfGiven: { ...requested, isVerified: true },
+  RequireAndVerifyClientCert: {
+    ...requested,
+    isRequired: true,
+    isVerified: true,
+  },
+} satisfies Record<string, ClientAuth>;
+
+const curves = {
+  CurveP256: "P-256",
+  CurveP384: "P-384",
+  CurveP521: "P-521",
+  X25519: "X25519",
+} as const;
+
+/** Always enabled, as in Go. Without them Node.js would disable TLS 1.3. */
+const TLS13_CIPHERS =
+  "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256";
+
+const ciphers = {
+  TLS_AES_128_GCM_SHA256: "",
+  TLS_AES_256_GCM_SHA384: "",
+  TLS_CHACHA20_POLY1305_SHA256: "",
+  TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA: "ECDHE-ECDSA-AES128-SHA",
+  TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA: "ECDHE-ECDSA-AES256-SHA",
+  TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA: "ECDHE-RSA-AES128-SHA",
+  TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA: "ECDHE-RSA-AES256-SHA",
+  TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256: "ECDHE-ECDSA-AES128-GCM-SHA256",
+  TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384: "ECDHE-ECDSA-AES256-GCM-SHA384",
+  TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256: "ECDHE-RSA-AES128-GCM-SHA256",
+  TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384: "ECDHE-RSA-AES256-GCM-SHA384",
+  TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256:
+    "ECDHE-ECDSA-CHACHA20-POLY1305",
+  TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256: "ECDHE-RSA-CHACHA20-POLY1305",
+} as const;
+
+/** Resolves with undefined if no option enables TLS. */
+export async function readTls(
+  item: Item | undefined,
+): Promise<TlsConfig | undefined> {
+  if (item === undefined) return undefined;
+  const map = keysOf(item, [
+    "cert",
+    "cert_file",
+    "key",
+    "key_file",
+    "client_ca",
+    "client_ca_file",
+    "client_auth_type",
+    "client_allowed_sans",
+    "min_version",
+    "max_version",
+    "cipher_suites",
+    "curve_preferences",
+    "prefer_server_cipher_suites",
+  ]);
+  const clientAuthType = wordOf(map.client_auth_type, clientAuthTypes);
+  const clientAuth = clientAuthType ?? clientAuthTypes.NoClientCert;
+  const sans = listOf(map.client_allowed_sans).map(textOf);
+  const suites = listOf(map.cipher_suites);
+  const curveNames = listOf(map.curve_preferences);
+  const minVersion = wordOf(map.min_version, tlsVersions) ?? "TLSv1.2";
+
+  const ca = await readAuthorities(
+    map.client_ca,
+    map.client_ca_file,
+    clientAuth.isRequired && clientAuth.isVerified,
+  );
+  const pair = await readKeyPair(item, map);
+  if (pair === undefined) {
+    const checksClients =
+      ca !== undefined || clientAuthType !== undefined || sans.length > 0;
+    if (checksClients) throw refusal(item, "cert or cert_file");
+    return undefined;
+  }
+  if (ca && !clientAuth.isRequested) {
+    throw refusal(item, "a client_auth_type for the client CA");
+  }
+  if (sans.length > 0 && !clientAuth.isRequired) {
+    throw refusal(
+      item,
+      "client_auth_type RequireAndVerifyClientCert for client_allowed_sans",
+    );
+  }
+  const options = {
+    ...pair,
+    // If undefined, Node.js would trust public CAs.
+    ca: ca ?? [],
+    // As in Go, an intermediate CA certificate is enough.
+    allowPartialTrustChain: true,
+    requestCert: clientAuth.isRequested,
+    rejectUnauthorized: false,
+    minVersion,
+    maxVersion: wordOf(map.max_version, tlsVersions) ?? "TLSv1.3",
+    ciphers: cipherList(
+      suites.map((suite) => wordOf(suite, ciphers) ?? ""),
+      minVersion,
+    ),
+    ecdhCurve:
+      curveNames.map((name) => wordOf(name, curves)).join(":") || "auto",
+    honorCipherOrder: isOn(map.prefer_server_cipher_suites, true),
+    ALPNProtocols: ["http/1.1"],
+    handshakeTimeout: 10_000,
+  } satisfies TlsOptions;
+  return { options, clientAuth, clientAllowedSans: sans };
+}
+
+/** @param chosen "" for those of TLS 1.3 */
+function cipherList(chosen: readonly string[], minVersion: string): string {
+  const older = chosen.filter(Boolean);
+  const list =
+    chosen.length > 0 ? [TLS13_CIPHERS, ...older] : [DEFAULT_CIPHERS];
+  // OpenSSL refuses TLS 1.0 and 1.1 at higher security levels.
+  const isOld = ["TLSv1", "TLSv1.1"].includes(minVersion);
+  return [...list, ...(isOld ? ["@SECLEVEL=0"] : [])].join(":");
+}

@@ -1,0 +1,94 @@
+// pino on standard error. A stuck journald or terminal must not block the process or fill its memory.
+import { pino } from "pino";
+import type { ServerConfig } from "../config/flags/server-flags.ts";
+import { type Change, changeLines } from "../state/quorum/change.ts";
+import { printable } from "../text.ts";
+
+/** As in pino: `log.info({ address }, "Listening")` */
+export type Log = Pick<pino.Logger, "debug" | "info" | "warn" | "error">;
+
+export interface LogOutput {
+  readonly log: Log;
+  /** Waits until all lines are written, but at most 200 ms. */
+  readonly flush: () => Promise<void>;
+}
+
+/** Buffer for a stuck standard error. Further lines are dropped and counted. */
+const MAX_WAITING_BYTES = 256 * 1024;
+const FLUSH_TIMEOUT_MS = 200;
+
+export function createLog(
+  { logLevel, logFormat }: Pick<ServerConfig, "logLevel" | "logFormat">,
+  fd = 2,
+): LogOutput {
+  const output = pino.destination({
+    fd,
+    sync: false,
+    maxLength: MAX_WAITING_BYTES,
+  });
+  let isWritten = true;
+  let dropped = 0;
+  output.on("drop", () => (dropped += 1));
+  output.on("drain", () => {
+    isWritten = true;
+    if (dropped === 0) return;
+    const lines = dropped;
+    dropped = 0;
+    log.warn({ lines }, "Log lines were dropped: standard error was stuck");
+  });
+  // For example a full disk. There is nowhere to report it.
+  output.on("error", () => undefined);
+
+  const log: Log = pino(
+    {
+      level: logLevel,
+      base: null,
+      timestamp: pino.stdTimeFunctions.isoTime,
+      formatters: { level: (label) => ({ level: label.toUpperCase() }) },
+    },
+    {
+      write(line: string) {
+        isWritten = false;
+        output.write(
+          `${printable(logFormat === "json" ? line.trimEnd() : logfmt(line))}\n`,
+        );
+      },
+    },
+  );
+  return {
+    log,
+    flush: () =>
+      new Promise<void>((resolve) => {
+        if (isWritten) resolve();
+        output.once("drain", resolve);
+        setTimeout(resolve, FLUSH_TIMEOUT_MS).unref();
+      }),
+  };
+}
+
+/** The format of Prometheus and its exporters: `time=… level=INFO msg=Listening address=:10064` */
+function logfmt(line: string): string {
+  const { time, level, msg, ...fields } = JSON.parse(line) as Record<
+    string,
+    unknown
+  >;
+  return Object.entries({ time, level, msg, ...fields })
+    .map(([key, value]) => `${key}=${logfmtValue(value)}`)
+    .join(" ");
+}
+
+function logfmtValue(value: unknown): string {
+  const isPlainList =
+    Array.isArray(value) && value.every((item) => typeof item !== "object");
+  if (isPlainList) return logfmtValue(value.join(","));
+  const text = typeof value === "string" ? value : JSON.stringify(value);
+  return /^[^\s"=\\]+$/.test(text) ? text : JSON.stringify(text);
+}
+
+/** Logs one line with the fields of the change. */
+export function logChange(log: Log, change: Change): void {
+  const { level, message } = changeLines[change.kind];
+  // Not observed directly: it happened between `since` and the time of this line.
+  const since = change.since && new Date(change.since.realtimeMs);
+  log[level]({ ...change, kind: undefined, at: undefined, since }, message);
+}

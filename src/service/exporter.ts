@@ -1,0 +1,197 @@
+// Connects the parts: corosync's events update the store; pager, journal and log subscribe to its changes.
+import type { StatusDocument } from "../api/status.ts";
+import type { Config } from "../config/config.ts";
+import { watchCorosync } from "../corosync/watch.ts";
+import { addRoutes, type RouteDeps } from "./http/routes.ts";
+import { type Server, startServer } from "./http/server.ts";
+import { addTestAlert } from "./http/test-alert.ts";
+import { statusDocument, whyUnknown } from "./status-document.ts";
+import type { Journal } from "../journal/journal.ts";
+import { parseSavedState, savedParts } from "../journal/saved-state.ts";
+import { type Log, logChange } from "../runtime/log.ts";
+import { createMetrics } from "../metrics/metrics.ts";
+import { createClient } from "../net/client.ts";
+import type { AskPeer } from "../alerting/delivery/messenger.ts";
+import { createPager } from "../alerting/delivery/pager.ts";
+import type { SavedPager } from "../alerting/delivery/saved.ts";
+import type { Instant } from "../instant.ts";
+import { current } from "../state/quorum/current.ts";
+import { summary } from "../state/health/explain.ts";
+import {
+  initialState,
+  save,
+  SAVE_INTERVAL_MS,
+  type SavedState,
+} from "../state/quorum/state.ts";
+import { createStore } from "../state/store.ts";
+
+/** State kept in the journal. */
+interface Saved {
+  readonly state: SavedState;
+  readonly alert: SavedPager;
+}
+
+/** By then an alert has been sent. */
+const LOG_DELAY_MS = 10;
+
+export interface ExporterDeps {
+  readonly build: { readonly version: string; readonly revision: string };
+  /** Folder of the native addons. */
+  readonly addonDirectory: string;
+  readonly bootId: string;
+  readonly hostname: string;
+  /** Path of a Unix socket for root and this user. */
+  readonly controlSocket: string | undefined;
+  readonly journal: Journal;
+  readonly log: Log;
+  readonly now: () => Instant;
+  /** The source of corosync's events. The demo plays a recording instead. */
+  readonly watchCorosync?: typeof watchCorosync;
+  /** Default: over the network. The peers of a recording do not exist. */
+  readonly askPeer?: AskPeer;
+}
+
+export interface RunningExporter {
+  /** One-line status. */
+  readonly summary: () => string;
+  /** Waits at most about 3 s for receivers, the disk and corosync. */
+  readonly close: () => Promise<void>;
+}
+
+/** Rejects only if it cannot listen. corosync, the disk and receivers may be unavailable. */
+export async function startExporter(
+  config: Config,
+  deps: ExporterDeps,
+): Promise<RunningExporter> {
+  const { build, journal, log, now } = deps;
+  const freshForMs = config.pollIntervalMs + config.timeoutMs;
+  // Only where it is needed, because it takes memory.
+  const peers =
+    config.notifiers.length > 0
+      ? await import("../peers/reports.ts")
+      : undefined;
+  const store = createStore(
+    initialState(now(), { freshForMs, bootId: deps.bootId }),
+  );
+  let isStopping = false;
+  /** undefined until it listens on all addresses. */
+  let server: Server | undefined = undefined;
+  const pager = createPager(config, {
+    log,
+    now,
+    createClient,
+    generatorUrl: () =>
+      config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
+    onChange: saveNow,
+    askPeer: deps.askPeer ?? peers?.peerReports({ status, log }),
+  });
+  const metrics = createMetrics({
+    ...store,
+    now,
+    journalErrors: journal.errors,
+    alertmanagers: pager.alertmanagers,
+    receivers: pager.receivers,
+    missed: pager.missed,
+    build,
+  });
+
+  store.subscribe((changes, state) => {
+    // The event stream first: an alert leaves only when all of this has run.
+    if (changes.length > 0) journal.write(changes, saved());
+    pager.update(changes, state, journal.history());
+    // Formatting the first lines takes longer than sending the alert.
+    setTimeout(() => {
+      for (const change of changes) logChange(log, change);
+    }, LOG_DELAY_MS);
+  });
+  const saveTimer = setInterval(saveNow, SAVE_INTERVAL_MS);
+  const corosync = (deps.watchCorosync ?? watchCorosync)(
+    { ...config, ...deps },
+    { apply: (events) => store.apply(events), log, now },
+  );
+  journal.restored.then(
+    (restored) => {
+      const { alert, state } = savedParts(restored);
+      const options = { isStale: journal.wasStale() };
+      pager.restore(alert, options);
+      store.restore(parseSavedState(state, options));
+    },
+    // Not a journal: main.ts exits.
+    () => undefined,
+  );
+
+  const routeDeps: RouteDeps = {
+    telemetryPath: config.telemetryPath,
+    metrics() {
+      // After a stall of this process, the scrape may be handled before queued events.
+      corosync.pump();
+      return metrics.render();
+    },
+    status,
+    reports: pager.reports,
+    isReady: () => store.state().polledAt !== undefined,
+    state: store.state,
+    history: journal.events,
+    subscribe: (listener) => journal.subscribe(listener),
+  };
+  server = await startServer(
+    { ...config, controlSocket: deps.controlSocket },
+    {
+      addRoutes(app, options) {
+        addTestAlert(app, options, pager.test);
+        addRoutes(app, options, routeDeps);
+      },
+      log,
+    },
+  );
+
+  function status(): StatusDocument {
+    return statusDocument(
+      {
+        version: build.version,
+        hostname: deps.hostname,
+        state: store.state(),
+        isRestored: store.isRestored(),
+        history: journal.history(),
+        alertmanagers: pager.alertmanagers(),
+        receivers: pager.receivers(),
+        listeners: server?.listeners() ?? [],
+        problems: [...(server?.problems() ?? []), ...journal.problems()],
+      },
+      now(),
+    );
+  }
+  function saved(): Saved {
+    return {
+      state: save(store.state(), now(), isStopping),
+      alert: pager.saved(),
+    };
+  }
+  function saveNow(): void {
+    // Do not overwrite the journal before it was read.
+    if (store.isRestored()) journal.write([], saved());
+  }
+
+  return {
+    summary(): string {
+      const state = store.state();
+      const quorum = current(state, now());
+      return quorum === undefined ? whyUnknown(state) : summary(quorum);
+    },
+    async close(): Promise<void> {
+      isStopping = true;
+      clearInterval(saveTimer);
+      await corosync.close();
+      await pager.close();
+      saveNow();
+      await Promise.all([journal.close(), server.close()]);
+    },
+  };
+}
+
+/** URL of the status page; "" if it listens on Unix sockets only. */
+function linkTo({ listen }: Config, hostname: string, isTls = false): string {
+  const address = listen.find(({ kind }) => kind === "tcp");
+  if (address?.kind !== "tcp") return "";
+  return `${isTls ? "https" : "http"}://${hostname}:${address.port}/`;
+}

@@ -1,0 +1,84 @@
+// What all HTTP services of this program have in common: headers, login, rate limit, health check and errors.
+import type { RequestListener } from "node:http";
+import express, { type Express, type Request, type Response } from "express";
+import type { WebConfig } from "../../config/web/web-config.ts";
+import { errorText } from "../../text.ts";
+import { basicAuth, rateLimit } from "./auth.ts";
+import { HttpError, type Warn } from "./http-error.ts";
+
+export interface AppOptions {
+  readonly web: () => WebConfig;
+  /** Whether only root and the service's user can connect. */
+  readonly isControl: boolean;
+}
+
+/** The health check is there already. */
+export type AddRoutes = (app: Express, options: AppOptions) => void;
+
+/** Required by Prometheus 3. */
+export const METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+/** The web config can override them. */
+const securityHeaders = {
+  "Cache-Control": "no-store",
+  "Content-Security-Policy":
+    "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+  "Cross-Origin-Resource-Policy": "same-origin",
+  "Referrer-Policy": "no-referrer",
+  "X-Content-Type-Options": "nosniff",
+};
+
+export function createApp(
+  options: AppOptions,
+  warn: Warn,
+  addRoutes: AddRoutes,
+): RequestListener {
+  const { web } = options;
+  const app = express();
+  app.disable("x-powered-by").disable("etag").enable("strict routing");
+  app.use((_request, response, next) => {
+    response.set({ ...securityHeaders, ...web().headers });
+    next();
+  });
+  // Without login, because probes have no password.
+  app.get("/-/healthy", (_request, response) => {
+    sendText(response, 200, "votequorum-exporter is healthy.");
+  });
+  app.use(rateLimit(web), basicAuth(web, warn));
+  addRoutes(app, options);
+
+  return (request, response) => {
+    // Express would parse such a URL with a function that prints a warning to standard error.
+    if (!URL.canParse(request.url ?? "", "http://localhost")) {
+      response.writeHead(400).end("Bad request\n");
+      return;
+    }
+    // Express would print errors there as well.
+    app(request as Request, response as Response, (error: unknown) => {
+      sendError(response as Response, error, warn);
+    });
+  };
+}
+
+export function sendText(
+  response: Response,
+  status: number,
+  text: string,
+): void {
+  response.status(status).type("text").send(`${text}\n`);
+}
+
+/** @param error undefined if no route matched */
+function sendError(response: Response, error: unknown, warn: Warn): void {
+  if (response.headersSent) {
+    // A truncated response must not look complete.
+    response.destroy();
+  } else if (!error) {
+    sendText(response, 404, "Not found");
+  } else if (error instanceof HttpError) {
+    sendText(response, error.status, error.message);
+  } else {
+    warn({ error: errorText(error) }, "HTTP request failed");
+    sendText(response, 500, "Internal error, see the log");
+  }
+}

@@ -1,0 +1,108 @@
+// basic_auth_users and rate_limit of the web config.
+import { createHmac, randomBytes } from "node:crypto";
+import type { RequestHandler } from "express";
+import type { WebConfig } from "../../config/web/web-config.ts";
+import { createBcrypt } from "./bcrypt.ts";
+import { HttpError, type Warn } from "./http-error.ts";
+
+interface Credentials {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** @param client its address */
+type CheckLogin = (
+  client: string,
+  credentials: Credentials,
+) => Promise<boolean>;
+
+/** More than can wait for a comparison, so that guesses do not displace logins that succeeded. */
+const MAX_LOGINS = 2_000;
+/** Takes about 0.3 s. Each step doubles the time. */
+const MAX_QUICK_COST = 12;
+/** Compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
+const NOBODY = "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
+
+export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
+  const isValid = createLogins(web);
+  return async (request, response, next) => {
+    if (web().users.size === 0) {
+      next();
+      return;
+    }
+    const client = request.socket.remoteAddress ?? "";
+    const credentials = readCredentials(request.get("Authorization"));
+    if (credentials !== undefined) {
+      if (await isValid(client, credentials)) {
+        next();
+        return;
+      }
+      warn({ client }, "Wrong user or password");
+    }
+    response.set("WWW-Authenticate", 'Basic realm="votequorum-exporter"');
+    throw new HttpError(401, "Unauthorized");
+  };
+}
+
+function readCredentials(header = ""): Credentials | undefined {
+  const [, encoded] = /^Basic +([\w+/=-]+)$/i.exec(header) ?? [];
+  if (encoded === undefined) return undefined;
+  const [user = "", ...rest] = Buffer.from(encoded, "base64")
+    .toString()
+    .split(":");
+  return { user, password: rest.join(":") };
+}
+
+function createLogins(web: () => WebConfig): CheckLogin {
+  // Remember an HMAC instead of the password.
+  const secret = randomBytes(32);
+  /** Successful and pending logins, so that each is compared only once. */
+  const logins = new Map<string, Promise<boolean>>();
+  // A hash with a high cost can block a thread for minutes. It must not delay logins of other users.
+  const quick = createBcrypt();
+  const slow = createBcrypt();
+
+  async function compare(client: string, user: string, password: string) {
+    const known = web().users.get(user);
+    const hash = known ?? NOBODY;
+    const cost = Number(hash.slice(4, 6));
+    const bcrypt = cost > MAX_QUICK_COST ? slow : quick;
+    const isMatch = await bcrypt(client, password, hash);
+    return isMatch && known !== undefined;
+  }
+
+  return async (client, { user, password }) => {
+    // Includes the hash, so that a changed password invalidates the login.
+    const login = createHmac("sha256", secret)
+      .update(JSON.stringify([user, web().users.get(user), password]))
+      .digest("base64");
+    const result = logins.get(login) ?? compare(client, user, password);
+    logins.set(login, result);
+    const [oldest = ""] = logins.keys();
+    if (logins.size > MAX_LOGINS) logins.delete(oldest);
+    const isValid = await result.catch((error: unknown) => {
+      logins.delete(login);
+      throw error;
+    });
+    if (!isValid) logins.delete(login);
+    return isValid;
+  };
+}
+
+/** A token bucket for all clients together, as in exporter-toolkit. */
+export function rateLimit(web: () => WebConfig): RequestHandler {
+  let tokens = Infinity;
+  let countedAt = performance.now();
+  return (_request, _response, next) => {
+    const limit = web().rateLimit;
+    if (limit !== undefined) {
+      const now = performance.now();
+      const added = (now - countedAt) / limit.intervalMs;
+      tokens = Math.min(limit.burst, tokens + added);
+      countedAt = now;
+      if (tokens < 1) throw new HttpError(429, "Too many requests");
+      tokens -= 1;
+    }
+    next();
+  };
+}

@@ -1,0 +1,157 @@
+// GET /api/v1/events and /api/v1/events/stream: recorded changes and new ones, which the API calls events.
+import type { Request, RequestHandler, Response } from "express";
+import { defaultKinds } from "../../api/events.ts";
+import type { WebConfig } from "../../config/web/web-config.ts";
+import {
+  changeKinds,
+  isChangeKind,
+  type RecordedEvent,
+} from "../../state/quorum/change.ts";
+import { HttpError } from "./http-error.ts";
+
+export interface ChangeSource {
+  /** The journal, oldest event first, including events of a newer version. */
+  readonly history: () => readonly RecordedEvent[];
+  /** Returns a function that unsubscribes. */
+  readonly subscribe: (
+    listener: (events: readonly RecordedEvent[]) => void,
+  ) => () => void;
+}
+
+type EventFilter = (event: RecordedEvent) => boolean;
+
+const PARAMETERS = ["since", "until", "before", "kind", "limit"];
+const DEFAULT_LIMIT = 100;
+const MAX_LIMIT = 1000;
+
+/** Newest first. */
+export function listChanges({ history }: ChangeSource): RequestHandler {
+  return (request, response) => {
+    const query = queryOf(request);
+    refuseUnknownParameters(query);
+    const hasKind = readKinds(query);
+    const limit = readLimit(query);
+    // Compared as strings, which is much faster than parsing the time of each event.
+    const since = readTime(query, "since");
+    const until = readTime(query, "until");
+    const beforeId = readEventId("before", query.get("before")) ?? Infinity;
+    const matching = history().filter(
+      (event) =>
+        hasKind(event) &&
+        event.id < beforeId &&
+        (since === undefined || event.time >= since) &&
+        (until === undefined || event.time <= until),
+    );
+    response.json({ events: matching.slice(-limit).reverse() });
+  };
+}
+
+export function queryOf(request: Request): URLSearchParams {
+  return new URL(request.url, "http://localhost").searchParams;
+}
+
+function refuseUnknownParameters(query: URLSearchParams): void {
+  const unknown = [...query.keys()].find((name) => !PARAMETERS.includes(name));
+  if (unknown === undefined) return;
+  throw new HttpError(
+    400,
+    `unknown parameter ${JSON.stringify(unknown)}, expected one of ${PARAMETERS.join(", ")}`,
+  );
+}
+
+function readKinds(query: URLSearchParams): EventFilter {
+  const named = query.getAll("kind").flatMap((text) => text.split(","));
+  const unknown = named.find((kind) => kind !== "all" && !isChangeKind(kind));
+  if (unknown !== undefined) {
+    throw refusal("kind", unknown, `${changeKinds.join(", ")} or all`);
+  }
+  const kinds = new Set<string>(named.length > 0 ? named : defaultKinds);
+  return ({ kind }) => kinds.has("all") || kinds.has(kind);
+}
+
+function readLimit(query: URLSearchParams): number {
+  const text = query.get("limit");
+  if (text === null) return DEFAULT_LIMIT;
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= MAX_LIMIT) return Number(text);
+  throw refusal("limit", text, `a number from 1 to ${MAX_LIMIT}`);
+}
+
+export function readEventId(
+  name: string,
+  text: string | null = null,
+): number | undefined {
+  if (text === null) return undefined;
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw refusal(name, text, "the id of an event");
+}
+
+/** Accepts the formats of Prometheus' API. */
+function readTime(query: URLSearchParams, name: string): string | undefined {
+  const text = query.get(name);
+  if (text === null) return undefined;
+  const isUnix = /^\d{1,12}(\.\d+)?$/.test(text);
+  const isDate = /^\d{4}-\d\d-\d\dT\d\d:\d\d.*(Z|[+-]\d\d:\d\d)$/.test(text);
+  const time = isUnix ? Number(text) * 1000 : Date.parse(text);
+  if ((isUnix || isDate) && !Number.isNaN(time)) {
+    return new Date(time).toISOString();
+  }
+  throw refusal(name, text, "2026-01-31T12:00:00Z, or Unix time in seconds");
+}
+
+function refusal(name: string, value: string, expected: string): HttpError {
+  const shown = JSON.stringify(value.slice(0, 100));
+  return new HttpError(
+    400,
+    `${name}: ${shown} is not accepted, expected ${expected}`,
+  );
+}
+
+/** Shorter than the server's timeout for idle connections. */
+const HEARTBEAT_MS = 5_000;
+const MAX_MISSED = 1000;
+const MAX_UNSENT_BYTES = 256 * 1024;
+
+/** Server-sent events. A client that reconnects with `Last-Event-ID` receives the events that it missed. */
+export function streamChanges(
+  source: ChangeSource,
+  web: () => WebConfig,
+): RequestHandler {
+  return (request, response) => {
+    const config = web();
+    const lastId = readEventId("Last-Event-ID", request.get("Last-Event-ID"));
+    const hasKind = readKinds(queryOf(request));
+    response.type("text/event-stream").flushHeaders();
+    if (request.method === "HEAD") {
+      response.end();
+      return;
+    }
+    if (lastId !== undefined) {
+      const missed = source.history().filter(({ id }) => id > lastId);
+      send(response, missed.filter(hasKind).slice(-MAX_MISSED));
+    }
+    const stop = source.subscribe((changes) =>
+      send(response, changes.filter(hasKind)),
+    );
+    const heartbeat = setInterval(() => {
+      response.write(":\n\n");
+      // After a change of the web config the client has to log in again.
+      if (web() !== config) response.end();
+    }, HEARTBEAT_MS);
+    response.once("close", () => {
+      clearInterval(heartbeat);
+      stop();
+    });
+  };
+}
+
+function send(response: Response, changes: readonly RecordedEvent[]): void {
+  const events = changes.map(
+    (change) =>
+      `id: ${change.id}\nevent: ${change.kind}\ndata: ${JSON.stringify(change)}\n\n`,
+  );
+  response.write(events.join(""));
+  // Node.js would send it after the alert has been written.
+  response.socket?.uncork();
+  // The client reads too slowly. It can reconnect and receive the rest.
+  if (response.writableLength > MAX_UNSENT_BYTES) response.destroy();
+}

@@ -1,0 +1,64 @@
+// exporter-toolkit's client_auth_type and client_allowed_sans.
+import type { X509Certificate } from "node:crypto";
+import type { Server } from "node:http";
+import { isIP } from "node:net";
+import type { TLSSocket } from "node:tls";
+import type { TlsConfig } from "../../config/web/web-tls.ts";
+import type { Warn } from "./http-error.ts";
+
+/** Closes connections of clients that are not allowed, and logs address and reason. */
+export function refuseClients(
+  server: Server,
+  tls: TlsConfig,
+  warn: Warn,
+): void {
+  function refuse(client: TLSSocket, reason: string): void {
+    warn({ client: client.remoteAddress ?? "", reason }, "TLS client refused");
+    client.destroy();
+  }
+  // Runs before the server reads a request.
+  server.prependListener("secureConnection", (client: TLSSocket) => {
+    const reason = refusalOf(tls, client);
+    if (reason !== undefined) refuse(client, reason);
+  });
+  server.on("tlsClientError", (error: Error, client: TLSSocket) => {
+    const code = "code" in error ? String(error.code) : error.message;
+    // The client closed the connection.
+    if (code !== "ECONNRESET") refuse(client, code);
+  });
+}
+
+/** Returns undefined if the client is allowed. */
+function refusalOf(
+  { clientAuth, clientAllowedSans }: TlsConfig,
+  client: TLSSocket,
+): string | undefined {
+  const certificate = client.getPeerX509Certificate();
+  if (certificate === undefined) {
+    return clientAuth.isRequired ? "no client certificate" : undefined;
+  }
+  if (clientAuth.isVerified && !client.authorized) {
+    return `client certificate: ${String(client.authorizationError)}`;
+  }
+  const isAllowed =
+    clientAllowedSans.length === 0 ||
+    clientAllowedSans.some((san) => hasSan(certificate, san));
+  return isAllowed
+    ? undefined
+    : "no name of the client certificate is in client_allowed_sans";
+}
+
+/** Exact match only: no wildcards, no common name. */
+function hasSan(certificate: X509Certificate, san: string): boolean {
+  if (isIP(san) !== 0) return certificate.checkIP(san) !== undefined;
+  if (san.includes("://")) {
+    return (certificate.subjectAltName ?? "")
+      .split(", ")
+      .includes(`URI:${san}`);
+  }
+  const options = { subject: "never", wildcards: false } as const;
+  const match = san.includes("@")
+    ? certificate.checkEmail(san, options)
+    : certificate.checkHost(san, options);
+  return match !== undefined;
+}

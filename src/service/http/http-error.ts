@@ -1,0 +1,30 @@
+import type { Log } from "../../runtime/log.ts";
+
+/** Answered with this status and the message. */
+export class HttpError extends Error {
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+export type Warn = (
+  fields: Readonly<Record<string, string>>,
+  message: string,
+) => void;
+
+const MAX_LINES_PER_MINUTE = 50;
+
+/** For warnings that clients can cause. Logs the same line once a minute, so that clients cannot flood the log. */
+export function limitWarnings(log: Log): Warn {
+  const logged = new Set<string>();
+  return (fields, message) => {
+    const line = JSON.stringify([fields, message]);
+    if (logged.has(line) || logged.size >= MAX_LINES_PER_MINUTE) return;
+    if (logged.size === 0) setTimeout(() => logged.clear(), 60_000).unref();
+    logged.add(line);
+    log.warn(fields, message);
+  };
+}

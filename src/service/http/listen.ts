@@ -1,0 +1,123 @@
+// Binds one address.
+import dns from "node:dns/promises";
+import { once } from "node:events";
+import { chmodSync, lstatSync, unlinkSync } from "node:fs";
+import { connect, createServer, type Server } from "node:net";
+import { networkInterfaces } from "node:os";
+import {
+  formatListenAddress,
+  type ListenAddress,
+} from "../../config/flags/listen-address.ts";
+import { codeOf, errorText } from "../../text.ts";
+import { keepNewest } from "./connection-limit.ts";
+import type { Warn } from "./http-error.ts";
+
+export interface Binding {
+  /** With the port that the system chose, if 0 was requested. */
+  readonly address: ListenAddress;
+  readonly close: () => Promise<void>;
+}
+
+/** Not a `UsageError`, because the address may be available a moment later. */
+export class ListenError extends Error {}
+
+/** Each takes about 60 KB with TLS. */
+const MAX_CONNECTIONS = 256;
+
+const reasons: Readonly<Record<string, string>> = {
+  EADDRINUSE: "another process uses this address",
+  EACCES: "permission denied",
+  EADDRNOTAVAIL: "no network interface has this address",
+  ENOTFOUND: "there is no such host name",
+  ENOENT: "its directory does not exist",
+  EINVAL: "not a listening stream socket",
+};
+
+/** All addresses of a host name: `localhost` is 127.0.0.1 and ::1. */
+export async function resolveAddress(
+  address: ListenAddress,
+): Promise<readonly ListenAddress[]> {
+  if (address.kind !== "tcp" || address.host === "") return [address];
+  try {
+    const found = await dns.lookup(address.host, { all: true });
+    // /etc/hosts names ::1 also where IPv6 is disabled.
+    const own = Object.values(networkInterfaces()).flat();
+    const hasIpv6 = own.some((each) => each?.family === "IPv6");
+    const usable = found.filter(({ family }) => family === 4 || hasIpv6);
+    const hosts = new Set(
+      (usable.length > 0 ? usable : found).map((each) => each.address),
+    );
+    return [...hosts].map((host) => ({ ...address, host }));
+  } catch (error) {
+    throw failed(address, error);
+  }
+}
+
+/**
+ * Passes each connection to the current `server()`, which can be replaced while the address stays bound.
+ * @param mode of a Unix socket
+ */
+export async function listen(
+  address: ListenAddress,
+  mode: number,
+  server: () => Server,
+  warn: Warn,
+): Promise<Binding> {
+  const connections = keepNewest(MAX_CONNECTIONS);
+  // As Node's HTTP server does: a client may close its side after the request.
+  const options = { allowHalfOpen: true, noDelay: true };
+  const listener = createServer(options, (socket) => {
+    connections.add(socket);
+    socket.on("error", () => undefined);
+    server().emit("connection", socket);
+  });
+  try {
+    if (address.kind === "unix") await removeStale(address.path);
+    // Without a host, Node.js binds "::", or "0.0.0.0" if there is no IPv6.
+    listener.listen(address);
+    await once(listener, "listening");
+    // Until then only this user can connect.
+    if (address.kind === "unix") chmodSync(address.path, mode);
+  } catch (error) {
+    throw failed(address, error);
+  }
+  listener.on("error", (error) => {
+    warn({ error: errorText(error) }, "Cannot accept a connection");
+  });
+  const info = listener.address();
+  return {
+    address:
+      typeof info === "object" && info !== null
+        ? { kind: "tcp", host: info.address, port: info.port }
+        : address,
+    async close() {
+      const closed = once(listener, "close");
+      listener.close();
+      connections.destroyAll();
+      await closed;
+    },
+  };
+}
+
+function failed(address: ListenAddress, error: unknown): ListenError {
+  const reason = reasons[codeOf(error)] ?? errorText(error);
+  return new ListenError(
+    `Cannot listen on ${formatListenAddress(address)}: ${reason}`,
+  );
+}
+
+/** Removes the socket that a crashed process left behind. */
+async function removeStale(path: string): Promise<void> {
+  const file = lstatSync(path, { throwIfNoEntry: false });
+  if (file === undefined) return;
+  if (!file.isSocket()) throw new Error("the file exists and is not a socket");
+  try {
+    const socket = connect(path);
+    await once(socket, "connect");
+    // Listening fails then.
+    socket.destroy();
+  } catch (error) {
+    if (codeOf(error) !== "ECONNREFUSED") throw error;
+    unlinkSync(path);
+  }
+}

@@ -1,0 +1,117 @@
+// GET / and /events: the pages for people. They are rendered one at a time and in short steps, so that an alert or a
+// scrape never waits for a whole page, however many tabs are open.
+import type { Express, Request, RequestHandler } from "express";
+import type { StatusDocument } from "../../api/status.ts";
+import { isKnownChange } from "../../state/quorum/change.ts";
+import type { State } from "../../state/quorum/state.ts";
+import { renderEventsPage } from "../pages/events.ts";
+import type { Html } from "../pages/html.ts";
+import { shownNodes } from "../pages/nodes.ts";
+import { renderStatusPage } from "../pages/status-page.ts";
+import { giveWay } from "../pages/steps.ts";
+import { type Range, ranges, renderTimeline } from "../pages/timeline.ts";
+import { ownIncidents } from "../../why/alone.ts";
+import type { ExplainedIncident } from "../../why/text/text.ts";
+import { type ChangeSource, queryOf, readEventId } from "./changes.ts";
+import { HttpError } from "./http-error.ts";
+
+export interface PageDeps extends ChangeSource {
+  /** `--web.telemetry-path` */
+  readonly telemetryPath: string;
+  readonly status: () => StatusDocument;
+  readonly state: () => State;
+}
+
+type Render = (request: Request) => string | Promise<string>;
+
+/** The expensive parts of the status page, which all tabs share until something happens. */
+interface Shared {
+  readonly key: string;
+  readonly incidents: readonly ExplainedIncident[];
+  readonly timelines: Map<Range | undefined, Html>;
+}
+
+const MAX_WAITING_PAGES = 32;
+/** The timeline has to move on even if nothing happens. */
+const SHARED_FOR_MS = 10_000;
+
+export function addPages(app: Express, deps: PageDeps): void {
+  const inTurn = createQueue();
+  app.get("/", inTurn(createStatusPage(deps)));
+  app.get(
+    "/events",
+    inTurn((request) => eventsPage(request, deps)),
+  );
+}
+
+function createStatusPage(deps: PageDeps): Render {
+  let shared: Shared | undefined;
+  return async (request) => {
+    // Read together, so that all parts of the page show the same moment.
+    const status = deps.status();
+    const state = deps.state();
+    const events = [...deps.history()];
+    const nodes = shownNodes(status, hostOf(request));
+    const rangeName = queryOf(request).get("range");
+    const range = ranges.find(({ name }) => name === rangeName);
+
+    const interval = Math.floor(Date.parse(status.time) / SHARED_FOR_MS);
+    const key = [events.at(-1)?.id, status.summary, interval].join();
+    if (shared?.key !== key) {
+      const changes = events.filter(isKnownChange);
+      await giveWay();
+      shared = {
+        key,
+        incidents: ownIncidents(state, changes),
+        timelines: new Map(),
+      };
+    }
+    const { incidents, timelines } = shared;
+    const timeline =
+      timelines.get(range) ??
+      (await renderTimeline(status, nodes, events, range));
+    timelines.set(range, timeline);
+    const { telemetryPath } = deps;
+    return renderStatusPage({
+      status,
+      nodes,
+      events,
+      incidents,
+      timeline,
+      telemetryPath,
+    });
+  };
+}
+
+function eventsPage(request: Request, { status, history }: PageDeps): string {
+  const beforeId =
+    readEventId("before", queryOf(request).get("before")) ?? Infinity;
+  return renderEventsPage(
+    history().filter(({ id }) => id < beforeId),
+    shownNodes(status(), hostOf(request)),
+  );
+}
+
+/** Without the port, and without the brackets of an IPv6 address. */
+function hostOf(request: Request): string {
+  return (request.get("Host") ?? "").replace(/:\d+$|[[\]]/g, "").toLowerCase();
+}
+
+function createQueue(): (render: Render) => RequestHandler {
+  let previous = Promise.resolve();
+  let waiting = 0;
+  return (render) => (request, response, next) => {
+    if (waiting >= MAX_WAITING_PAGES) {
+      throw new HttpError(503, "Too many pages are waiting, try again");
+    }
+    waiting += 1;
+    previous = previous
+      .then(async () => {
+        await giveWay();
+        // The browser may have given up in the meantime.
+        if (request.socket.writable) response.send(await render(request));
+      })
+      .catch(next)
+      .finally(() => (waiting -= 1));
+  };
+}

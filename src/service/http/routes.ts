@@ -1,0 +1,39 @@
+// The routes of the exporter.
+import type { Express } from "express";
+import type { Report } from "../../api/messages.ts";
+import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
+import { listChanges, streamChanges } from "./changes.ts";
+import { addPages, type PageDeps } from "./pages.ts";
+import { addRunbooks } from "./runbooks.ts";
+
+export interface RouteDeps extends PageDeps {
+  /** In Prometheus' text format. */
+  readonly metrics: () => Promise<string>;
+  readonly isReady: () => boolean;
+  /** Part of the status, from which a peer also learns that it has reached the right node. */
+  readonly reports?: () => readonly Report[];
+}
+
+export function addRoutes(
+  app: Express,
+  { web }: AppOptions,
+  deps: RouteDeps,
+): void {
+  const { telemetryPath } = deps;
+  app.get("/-/ready", (_request, response) => {
+    if (deps.isReady())
+      sendText(response, 200, "votequorum-exporter is ready.");
+    else sendText(response, 503, "corosync has not answered yet.");
+  });
+  app.get(telemetryPath, async (_request, response) => {
+    const metrics = await deps.metrics();
+    response.set("Content-Type", METRICS_TYPE).end(metrics);
+  });
+  app.get("/api/v1/status", (_request, response) => {
+    response.json({ ...deps.status(), messages: deps.reports?.() });
+  });
+  app.get("/api/v1/events", listChanges(deps));
+  app.get("/api/v1/events/stream", streamChanges(deps, web));
+  addPages(app, deps);
+  addRunbooks(app);
+}

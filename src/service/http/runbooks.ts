@@ -1,0 +1,41 @@
+// GET /runbooks/NAME and /docs/NAME: the manual, for hosts without the internet. scripts/docs.ts renders it. Also styles
+// and script of all pages.
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import type { Express } from "express";
+
+/** Made by the build; src/ and dist/ have the same depth. */
+const PAGES = "../../../dist/docs.json";
+/** Keeps one copy for all servers of this process. */
+const load = createRequire(import.meta.url);
+
+export function addRunbooks(app: Express): void {
+  // In memory, because a request must not wait for a stuck disk.
+  for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
+    const text = readFileSync(
+      new URL(`../pages/${name}`, import.meta.url),
+      "utf8",
+    );
+    app.get(`/${name}`, (_request, response) => {
+      response.type(name).send(text);
+    });
+  }
+  const pages = load(PAGES) as Readonly<Record<string, string>>;
+  // Without the slash, the relative links of the page would lead elsewhere.
+  app.get(["/docs", "/runbooks"], (request, response) => {
+    response.redirect(`${request.path.slice(1)}/`);
+  });
+  // The paths in the repository, so that `runbook_url` only needs another host.
+  app.get(/^\/docs\/(runbooks\/)?([\w-]+)\.md$/, (request, response) => {
+    const { 0: folder, 1: name = "" } = request.params;
+    const page = name === "README" ? "" : name;
+    response.redirect(
+      folder === undefined ? `./${page}` : `../../${folder}${page}`,
+    );
+  });
+  for (const [path, page] of Object.entries(pages)) {
+    app.get(path, (_request, response) => {
+      response.send(page);
+    });
+  }
+}

@@ -1,0 +1,148 @@
+// Serves HTTP, or HTTPS if the web config has a certificate, on all listen addresses.
+import {
+  createServer,
+  type RequestListener,
+  type Server as HttpServer,
+} from "node:http";
+import type { StatusListener } from "../../api/status.ts";
+import {
+  formatListenAddress,
+  type ListenAddress,
+} from "../../config/flags/listen-address.ts";
+import { openToAll } from "../../config/web/web-config.ts";
+import type { TlsConfig } from "../../config/web/web-tls.ts";
+import type { Log } from "../../runtime/log.ts";
+import { errorText } from "../../text.ts";
+import { type AddRoutes, createApp } from "./app.ts";
+import { refuseClients } from "./client-auth.ts";
+import { SingleRequest } from "./connection-limit.ts";
+import { limitWarnings, type Warn } from "./http-error.ts";
+import { type Binding, listen, resolveAddress } from "./listen.ts";
+import { watchWebConfig } from "./web-config-watch.ts";
+
+export interface ServerOptions {
+  readonly listen: readonly ListenAddress[];
+  readonly webConfigFile?: string | undefined;
+  /** Path of a Unix socket for root and this user, without login and with POST /-/test-alert. */
+  readonly controlSocket?: string | undefined;
+  /** For tests. */
+  readonly webConfigIntervalMs?: number;
+}
+
+export interface Server {
+  /** For example `10.0.0.5:10064`. */
+  readonly addresses: readonly string[];
+  /** The bound TCP addresses. */
+  readonly listeners: () => readonly StatusListener[];
+  /** Whether it serves HTTPS. May change with the web config. */
+  readonly isTls: () => boolean;
+  /** Messages for operators, for example about an invalid web config. */
+  readonly problems: () => readonly string[];
+  readonly close: () => Promise<void>;
+}
+
+/** For clients that send nothing or do not read the response. */
+const SILENCE_MS = 10_000;
+/** Longer than a scrape interval, so that Prometheus reuses its connection. */
+const KEEP_ALIVE_MS = 75_000;
+const WILDCARD_HOSTS = ["::", "0.0.0.0"];
+
+/** Rejects with a `UsageError` if the web config is invalid, or with a `ListenError`. */
+export async function startServer(
+  options: ServerOptions,
+  { addRoutes, log }: { readonly addRoutes: AddRoutes; readonly log: Log },
+): Promise<Server> {
+  const warn = limitWarnings(log);
+  const { webConfigFile, webConfigIntervalMs = 3_000 } = options;
+  const web = await watchWebConfig(
+    webConfigFile,
+    webConfigIntervalMs,
+    log,
+    async () => {
+      const next = await createHttpServer(app, web.current().tls, warn);
+      // New connections use the new settings. Existing ones are closed after their next response.
+      server.keepAliveTimeout = 1;
+      server = next;
+    },
+  );
+  const app = createApp(
+    { web: web.current, isControl: false },
+    warn,
+    addRoutes,
+  );
+  let server = await createHttpServer(app, web.current().tls, warn);
+
+  const problems: string[] = [];
+  const bound: Binding[] = [];
+  async function close(): Promise<void> {
+    web.close();
+    await Promise.all(bound.map((each) => each.close()));
+  }
+  try {
+    for (const each of options.listen) {
+      for (const address of await resolveAddress(each)) {
+        // The group may connect to a Unix socket, so that a reverse proxy can.
+        bound.push(await listen(address, 0o660, () => server, warn));
+      }
+    }
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  const addresses = bound.map(({ address }) => formatListenAddress(address));
+  const isTls = () => web.current().tls !== undefined;
+  log.info({ addresses, tls: isTls() }, "Listening");
+
+  if (options.controlSocket !== undefined) {
+    const controlApp = createApp(
+      { web: () => openToAll, isControl: true },
+      warn,
+      addRoutes,
+    );
+    const control = await createHttpServer(controlApp, undefined, warn);
+    const address = { kind: "unix", path: options.controlSocket } as const;
+    try {
+      bound.push(await listen(address, 0o600, () => control, warn));
+    } catch (error) {
+      // Not fatal: only the commands need it.
+      problems.push(`Commands cannot connect: ${errorText(error)}`);
+      log.warn({ error: errorText(error) }, "Commands cannot connect");
+    }
+  }
+  return {
+    addresses,
+    listeners: () =>
+      bound
+        .map(({ address }) => address)
+        .filter((address) => address.kind === "tcp")
+        .map(({ host, port }) => ({
+          scheme: isTls() ? "https" : "http",
+          host: WILDCARD_HOSTS.includes(host) ? null : host,
+          port,
+        })),
+    isTls,
+    problems: () => [...web.problems(), ...problems],
+    close,
+  };
+}
+
+/** Does not listen itself. */
+async function createHttpServer(
+  app: RequestListener,
+  tls: TlsConfig | undefined,
+  warn: Warn,
+): Promise<HttpServer> {
+  const options = {
+    IncomingMessage: SingleRequest,
+    keepAliveTimeout: KEEP_ALIVE_MS,
+  };
+  // Only for TLS, because it takes memory.
+  const https = tls && (await import("node:https"));
+  const server: HttpServer =
+    https?.createServer({ ...options, ...tls?.options }, app) ??
+    createServer(options, app);
+  server.timeout = SILENCE_MS;
+  server.on("upgrade", (_request, socket) => socket.destroy());
+  if (tls !== undefined) refuseClients(server, tls, warn);
+  return server;
+}

@@ -1,0 +1,23 @@
+// POST /-/test-alert?severity=critical. It can page somebody, so it belongs on the control socket only.
+import type { Express } from "express";
+import type { Pager } from "../../alerting/delivery/pager.ts";
+import { severities } from "../../state/health/finding.ts";
+import type { AppOptions } from "./app.ts";
+import { HttpError } from "./http-error.ts";
+
+export function addTestAlert(
+  app: Express,
+  { isControl }: Pick<AppOptions, "isControl">,
+  test: Pager["test"],
+): void {
+  if (!isControl) return;
+  app.post("/-/test-alert", async (request, response) => {
+    const { searchParams } = new URL(request.url, "http://localhost");
+    const wanted = searchParams.get("severity") ?? "info";
+    const severity = severities.find((each) => each === wanted);
+    if (severity === undefined) {
+      throw new HttpError(400, `severity: expected ${severities.join(", ")}`);
+    }
+    response.json(await test(severity));
+  });
+}

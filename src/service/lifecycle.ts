@@ -1,0 +1,69 @@
+// Runs a service until SIGTERM or SIGINT: its log, its exit code, and what systemd is told.
+import { once } from "node:events";
+import type { Environment } from "../config/flags/command-line.ts";
+import type { ServerConfig } from "../config/flags/server-flags.ts";
+import { UsageError } from "../config/usage-error.ts";
+import type { ProcessAddon } from "../corosync/addon.ts";
+import { ListenError } from "./http/listen.ts";
+import { createLog, type Log } from "../runtime/log.ts";
+import { notifySystemd } from "./systemd.ts";
+
+export interface Service {
+  /** One-line status. */
+  readonly summary: () => string;
+  /** A rejection ends the service. */
+  readonly ready: Promise<unknown>;
+  readonly close: () => Promise<void>;
+}
+
+export interface ServiceDeps {
+  readonly env: Environment;
+  readonly addon: ProcessAddon;
+  readonly build: { readonly version: string; readonly revision: string };
+}
+
+/** Returns the exit code: 2 for a wrong flag or file, 1 if an address is in use. */
+export async function runService(
+  config: ServerConfig,
+  deps: ServiceDeps,
+  start: (log: Log) => Promise<Service>,
+): Promise<number> {
+  const { log, flush } = createLog(config);
+  for (const warning of config.warnings) log.warn(warning);
+  try {
+    await serve(log, deps, start);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof ListenError)) {
+      throw error;
+    }
+    log.error(error.message);
+    return error instanceof UsageError ? 2 : 1;
+  } finally {
+    await flush();
+  }
+}
+
+async function serve(
+  log: Log,
+  { env, addon, build }: ServiceDeps,
+  start: (log: Log) => Promise<Service>,
+): Promise<void> {
+  const signal: Promise<unknown[]> = Promise.race(
+    ["SIGTERM", "SIGINT"].map((name) => once(process, name)),
+  );
+  process.on("SIGHUP", () => {
+    log.info("Ignoring SIGHUP: changed files are reloaded automatically");
+  });
+  log.info({ ...build, node: process.version }, "Starting votequorum-exporter");
+  if (process.geteuid?.() === 0) {
+    log.warn("Running as root, which is not necessary: see docs/install.md");
+  }
+  const service = await start(log);
+  const stopping = notifySystemd(env, addon.notify, service.summary, log);
+  const failure = service.ready.then(() => signal);
+  const [name] = await Promise.race([signal, failure]);
+  log.info({ signal: name }, "Stopping");
+  stopping();
+  await service.close();
+}

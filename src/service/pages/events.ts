@@ -1,0 +1,155 @@
+// The journal as a table: its newest events on the status page, and older ones on pages of their own.
+import {
+  changeLines,
+  type DegradedLink,
+  isKnownChange,
+  type RecordedChange,
+  type RecordedEvent,
+} from "../../state/quorum/change.ts";
+import { type Html, html } from "./html.ts";
+import { renderLayout } from "./layout.ts";
+import type { ShownNode } from "./nodes.ts";
+import { clockText, dayText, renderTime, timeText } from "./time.ts";
+import { marked } from "./tone.ts";
+
+type Nodes = readonly ShownNode[];
+
+const RECENT_EVENTS = 12;
+const EVENTS_PER_PAGE = 100;
+/** An event of a newer version can have any size. */
+const MAX_GENERIC_LENGTH = 200;
+const COMMON_FIELDS = ["id", "time", "kind"];
+
+export function renderRecentEvents(
+  events: readonly RecordedEvent[],
+  nodes: Nodes,
+): Html {
+  return html`<h2>Events</h2>
+    ${renderNewest(RECENT_EVENTS, events, nodes)}`;
+}
+
+/** @param events those before the ones that the reader has seen */
+export function renderEventsPage(
+  events: readonly RecordedEvent[],
+  nodes: Nodes,
+): string {
+  const title = `Events on ${nodes.find(({ isOwn }) => isOwn)?.name ?? "this node"}`;
+  return renderLayout({
+    title,
+    root: "./",
+    head: html`<script type="module" src="zone.js"></script>`,
+    main: html`<section id="events">
+      <h1>${title}</h1>
+      ${renderNewest(EVENTS_PER_PAGE, events, nodes)}
+    </section>`,
+  });
+}
+
+function renderNewest(
+  count: number,
+  events: readonly RecordedEvent[],
+  nodes: Nodes,
+): Html {
+  const shown = events.slice(-count).reverse();
+  const oldest = shown.at(-1);
+  if (oldest === undefined) return html`<p class="quiet">None recorded.</p>`;
+  const days = shown.map(({ time }) => dayText(Date.parse(time)));
+  const rows = shown.map((event, index) => {
+    const ms = Date.parse(event.time);
+    // Every event has a heading, because days begin elsewhere in the browser's time zone.
+    return html`<tr class="day" ${days[index] === days[index - 1] && "hidden"}>
+        <th colspan="2">${days[index]}, UTC</th>
+      </tr>
+      <tr>
+        <td>${renderTime(ms, clockText(ms))}</td>
+        <td>${renderEvent(event, nodes)}</td>
+      </tr>`;
+  });
+  return html`<table>
+      <tbody>
+        ${rows}
+      </tbody>
+    </table>
+    ${events.length > count && html`<p class="more"><a href="events?before=${oldest.id}">Older events</a></p>`}`;
+}
+
+/** In the words of the log. */
+function renderEvent(event: RecordedEvent, nodes: Nodes): Html {
+  if (!isKnownChange(event)) return html`${genericText(event)}`;
+  const { level, message } = changeLines[event.kind];
+  const details = detailsOf(event, nodes);
+  const text = details === "" ? message : `${message}: ${details}`;
+  if (level === "error") return marked("bad", text);
+  return level === "warn" ? marked("warning", text) : html`${text}`;
+}
+
+function genericText(event: RecordedEvent): string {
+  const fields = Object.entries(event)
+    .filter(([name]) => !COMMON_FIELDS.includes(name))
+    .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+  const text = [event.kind, ...fields].join(" ");
+  return text.length > MAX_GENERIC_LENGTH
+    ? `${text.slice(0, MAX_GENERIC_LENGTH)}…`
+    : text;
+}
+
+function detailsOf(change: RecordedChange, nodes: Nodes): string {
+  const since = change.since && timeText(Date.parse(change.since));
+  switch (change.kind) {
+    case "quorum-lost":
+    case "quorum-gained":
+    case "qdevice-vote-gained":
+    case "qdevice-vote-lost":
+      return since ? `some time after ${since}` : "";
+    case "expected-votes-changed":
+    case "total-votes-changed":
+      return `from ${change.from} to ${change.to}`;
+    case "node-joined":
+    case "node-left":
+      return (
+        peerName(change, nodes) + (since ? `, some time after ${since}` : "")
+      );
+    case "link-up":
+    case "link-down":
+      return `${peerName(change, nodes)}, link ${change.link}`;
+    case "corosync-lost":
+      return `${change.call}, ${change.code}`;
+    case "ring-renewed":
+      return change.ringId;
+    case "corosync-exited":
+      if (change.hasCrashed === undefined) return "stopped or crashed";
+      return change.hasCrashed ? "crashed or killed" : "stopped cleanly";
+    case "corosync-paused":
+      return `${change.seconds.toFixed(1)} s`;
+    case "host-booted":
+      return change.wasStopped ? "" : "no clean shutdown";
+    case "observation-started":
+      return change.quorate ? "quorate" : "no quorum";
+    case "totem-configured":
+      return `${change.transport}, token ${change.tokenTimeoutSeconds} s, consensus ${change.consensusTimeoutSeconds} s`;
+    case "token-late":
+      return `${change.count}×, at worst ${change.gapSeconds.toFixed(1)} of ${change.tokenTimeoutSeconds.toFixed(1)} s`;
+    case "token-back":
+      return `after ${change.gapSeconds.toFixed(1)} s`;
+    case "ring-degraded":
+      return [
+        ...change.signs,
+        ...change.links.map(
+          (each) => `link ${each.link} to ${peerName(each, nodes)}`,
+        ),
+      ].join(", ");
+    case "token-lost":
+    case "corosync-back":
+    case "exporter-started":
+      return "";
+  }
+}
+
+/** The name at the time. A node without one was recorded by its ID. */
+function peerName(
+  { nodeId, nodeName }: Pick<DegradedLink, "nodeId" | "nodeName">,
+  nodes: Nodes,
+): string {
+  if (nodeName !== String(nodeId)) return nodeName;
+  return nodes.find((node) => node.nodeId === nodeId)?.name ?? nodeName;
+}

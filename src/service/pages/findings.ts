@@ -1,0 +1,44 @@
+// What this node has noticed, worst first, each with its runbook.
+import type { StatusDocument } from "../../api/status.ts";
+import { meaningOf } from "../../state/health/table.ts";
+import type { Finding, Severity } from "../../state/health/finding.ts";
+import { type Html, html } from "./html.ts";
+import { marked } from "./tone.ts";
+
+const labels: Readonly<Record<Severity, Html>> = {
+  critical: marked("bad", "Critical"),
+  warning: marked("warning", "Warning"),
+  info: html`<span class="quiet">Note</span>`,
+};
+
+export function renderFindings({ findings, problems }: StatusDocument): Html {
+  const items = [
+    ...findings.map(renderFinding),
+    ...problems.map(renderProblem),
+  ];
+  if (items.length === 0) return html``;
+  return html`<h2>Findings</h2>
+    <ul class="rows">
+      ${items}
+    </ul>`;
+}
+
+function renderFinding(finding: Finding): Html {
+  const { severity, message, nextSteps } = finding;
+  const { runbook } = meaningOf(finding);
+  return html`<li>
+    ${labels[severity]}
+    <p>
+      ${message}
+      <span class="quiet">${nextSteps.join(" ")}</span>
+      ${runbook && html`<a href="runbooks/${runbook}">Runbook</a>`}
+    </p>
+  </li>`;
+}
+
+function renderProblem(problem: string): Html {
+  return html`<li>
+    ${marked("warning", "Exporter")}
+    <p>${problem} <a href="docs/troubleshooting">Troubleshooting</a></p>
+  </li>`;
+}

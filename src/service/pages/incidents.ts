@@ -1,0 +1,74 @@
+// This node's incidents, as `why` would explain them if no other node answered.
+import type { StatusDocument } from "../../api/status.ts";
+import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
+import { type Html, html } from "./html.ts";
+import { clockText, renderPastTime, renderTime } from "./time.ts";
+
+const MAX_INCIDENTS = 8;
+/** A flapping network makes one incident of hundreds of faults. */
+const MAX_FAULTS = 6;
+const MAX_SUMMARIES = 2;
+
+/** @param incidents oldest first */
+export function renderIncidents(
+  incidents: readonly ExplainedIncident[],
+  { time, counters }: StatusDocument,
+): Html {
+  const nowMs = Date.parse(time);
+  // A night of near misses must not push out the last quorum loss.
+  const lossMs = Date.parse(counters?.lastQuorumLoss ?? "");
+  const lastLoss = incidents.findLast(({ startMs }) => startMs <= lossMs);
+  const firstShown = incidents.length - MAX_INCIDENTS;
+  const items = incidents
+    .filter((incident, index) => index >= firstShown || incident === lastLoss)
+    .reverse()
+    .map((incident, index) => renderIncident(incident, nowMs, index === 0));
+  return html`<h2>Incidents</h2>
+    <div class="rows">${items}</div>
+    <p class="more quiet">
+      ${items.length === 0 ? "None in this node's recent events." : "From this node's recent events only."}
+      <a href="docs/why"><code>votequorum-exporter why</code></a> asks all nodes
+      and looks further back.
+    </p>`;
+}
+
+function renderIncident(
+  { startMs, headline, affectsQuorum, faults }: ExplainedIncident,
+  nowMs: number,
+  isNewest: boolean,
+): Html {
+  const shown = faults.slice(0, MAX_FAULTS);
+  const omitted = faults.length - shown.length;
+  const steps = [...new Set(shown.flatMap(({ nextSteps }) => nextSteps))];
+  const happened = [...new Set(shown.map(({ summary }) => summary))]
+    .slice(0, MAX_SUMMARIES)
+    .join(". ");
+  // For a node that kept quorum, every failure has much the same impact.
+  const [title, subtitle] = affectsQuorum
+    ? [headline, happened]
+    : [happened, headline];
+  return html`<details id="incident-${startMs}" ${isNewest && "open"}>
+    <summary>
+      <b>${title}</b> <span class="cause">${subtitle}</span>
+      <span class="quiet">${renderPastTime(startMs, nowMs)}</span>
+    </summary>
+    <dl>
+      ${shown.map(renderFault)}
+      ${
+        omitted > 0 &&
+        html`<dt>Later</dt>
+          <dd>${omitted} more</dd>`
+      }
+      ${steps.map(
+        (step) =>
+          html`<dt>Check</dt>
+            <dd>${step}</dd>`,
+      )}
+    </dl>
+  </details>`;
+}
+
+function renderFault({ startMs, message }: ExplainedFault): Html {
+  return html`<dt>${renderTime(startMs, clockText(startMs))}</dt>
+    <dd>${message}</dd>`;
+}

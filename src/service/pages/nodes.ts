@@ -1,0 +1,169 @@
+// The table of nodes and links, and the cluster's details below it.
+import { namedNodes, ownNodeId } from "../../api/node-names.ts";
+import type {
+  StatusDocument,
+  StatusLink,
+  StatusNode,
+} from "../../api/status.ts";
+import { type Html, html } from "./html.ts";
+import { peerLink } from "./peer-link.ts";
+import { inSteps } from "./steps.ts";
+import { renderPastTime } from "./time.ts";
+import { marked } from "./tone.ts";
+
+export interface ShownNode {
+  readonly nodeId: number;
+  readonly name: string;
+  readonly isOwn: boolean;
+  /** Of its status page. */
+  readonly url: string | undefined;
+  /** undefined while corosync does not answer. */
+  readonly seen: StatusNode | undefined;
+  readonly links: readonly StatusLink[];
+}
+
+const NODES_PER_STEP = 16;
+
+/** Without corosync, the last known nodes are listed: that is when the links to their pages matter most. */
+export function shownNodes(
+  status: StatusDocument,
+  host: string,
+): readonly ShownNode[] {
+  const named = new Map(namedNodes(status).map((node) => [node.nodeId, node]));
+  const seen = new Map(status.quorum?.nodes.map((node) => [node.nodeId, node]));
+  const ownId = ownNodeId(status);
+  const own = {
+    node: ownId === undefined ? undefined : named.get(ownId),
+    listeners: status.listeners ?? [],
+    host,
+  };
+  return (status.quorum?.nodes ?? [...named.values()]).map(
+    ({ nodeId, name }) => {
+      const node = named.get(nodeId);
+      const isOwn = nodeId === ownId;
+      return {
+        nodeId,
+        name: node?.name ?? name,
+        isOwn,
+        url: isOwn || node === undefined ? undefined : peerLink(own, node),
+        seen: seen.get(nodeId),
+        links: status.links.filter((link) => link.nodeId === nodeId),
+      };
+    },
+  );
+}
+
+export function isMissing({ seen }: ShownNode): boolean {
+  return seen !== undefined && seen.state !== "member";
+}
+
+export function renderNodeName({ name, url }: ShownNode): Html {
+  return url === undefined ? html`${name}` : html`<a href="${url}">${name}</a>`;
+}
+
+export async function renderNodes(
+  status: StatusDocument,
+  nodes: readonly ShownNode[],
+): Promise<Html> {
+  if (nodes.length === 0) return html``;
+  const linkNumbers = [...new Set(status.links.map(({ link }) => link))].sort();
+  const missingFirst = [
+    ...nodes.filter(isMissing),
+    ...nodes.filter((node) => !isMissing(node)),
+  ];
+  const rows: Html[] = [];
+  for await (const batch of inSteps(missingFirst, NODES_PER_STEP)) {
+    rows.push(...batch.map((node) => renderNode(node, linkNumbers)));
+  }
+  return html`<h2>Nodes</h2>
+    <div class="scrolls">
+      <table>
+        <thead>
+          <tr>
+            <th>Node</th>
+            <th>State</th>
+            <th>Votes</th>
+            ${linkNumbers.map((number) => html`<th>Link ${number}</th>`)}
+          </tr>
+        </thead>
+        <tbody>
+          ${rows}
+        </tbody>
+      </table>
+    </div>
+    ${renderDetails(status)}`;
+}
+
+function renderNode(node: ShownNode, linkNumbers: readonly number[]): Html {
+  const links = linkNumbers.map((number) =>
+    node.links.find(({ link }) => link === number),
+  );
+  return html`<tr>
+    <th scope="row">${renderNodeName(node)}</th>
+    <td>${renderState(node)}</td>
+    <td>${node.seen?.votes}</td>
+    ${links.map((link) => html`<td>${link && renderLink(link)}</td>`)}
+  </tr>`;
+}
+
+function renderState({ seen, isOwn }: ShownNode): Html {
+  switch (seen?.state) {
+    case undefined:
+      return marked("unknown", "unknown");
+    case "member":
+      return marked("good", isOwn ? "this node" : "member");
+    case "leaving":
+      return marked("bad", "leaving");
+    case "dead":
+    case "unknown":
+      return marked("bad", "missing");
+  }
+}
+
+function renderLink({
+  connected,
+  recentLatencySeconds,
+  lossRatio,
+}: StatusLink): Html {
+  if (!connected) return marked("bad", "down");
+  // Not knet's long-term average, which hides a link that has become slow.
+  const latency =
+    typeof recentLatencySeconds === "number"
+      ? `${(recentLatencySeconds * 1000).toFixed(1)} ms`
+      : "up";
+  const lossPercent = Math.round((lossRatio ?? 0) * 100);
+  return html`${latency}${lossPercent > 0 && html`<br /><b class="marked warning">${lossPercent}% loss</b>`}`;
+}
+
+function renderDetails({
+  quorum,
+  counters,
+  config,
+  time,
+}: StatusDocument): Html {
+  const qdevice = quorum?.qdevice;
+  const totem = config?.totem;
+  const lastLoss = counters?.lastQuorumLoss;
+  const values = {
+    "Quorum device":
+      qdevice &&
+      (qdevice.voting
+        ? marked("good", `voting (${qdevice.votes})`)
+        : marked("bad", "not voting")),
+    "Partition led by": quorum?.ringRepresentative,
+    Timeouts:
+      totem &&
+      `token ${totem.tokenTimeoutSeconds} s, consensus ${totem.consensusTimeoutSeconds} s`,
+    "Quorum losses": counters && String(counters.quorumLost),
+    "Last loss":
+      lastLoss && renderPastTime(Date.parse(lastLoss), Date.parse(time)),
+  };
+  const items = Object.entries(values)
+    .filter(([, value]) => value)
+    .map(
+      ([name, value]) =>
+        html`<dt>${name}</dt>
+          <dd>${value}</dd>`,
+    );
+  return html`<dl>${items}</dl>`;
+}

@@ -1,0 +1,50 @@
+// Whether this node can notify anybody.
+import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
+import { type Html, html } from "./html.ts";
+import { marked } from "./tone.ts";
+
+export function renderReceivers({
+  receivers,
+  alertmanagers,
+}: StatusDocument): Html {
+  if (receivers.length === 0) {
+    return html`<h2>Notifications</h2>
+      <p>
+        This node notifies nobody by itself. Set up
+        <a href="docs/notifications">notifications</a>, a
+        <a href="docs/webhooks">webhook</a> or an
+        <a href="docs/alertmanager">Alertmanager</a>.
+      </p>`;
+  }
+  const items = receivers.map((receiver) => {
+    const alertmanager = alertmanagers.find(({ url }) => url === receiver.name);
+    const skew = alertmanager?.clockSkewSeconds ?? null;
+    return html`<li>
+      <p><span class="kind">${receiver.kind}</span> ${receiver.name}</p>
+      <p>${renderHealth(receiver)}</p>
+      ${skew !== null && marked("warning", `Its clock differs by ${Math.round(skew)} s`)}
+    </li>`;
+  });
+  return html`<h2>Notifications</h2>
+    <ul class="rows">
+      ${items}
+    </ul>`;
+}
+
+function renderHealth({ kind, error, pending, sent }: ReceiverStatus): Html {
+  if (error !== null) {
+    const runbook =
+      kind === "alertmanager"
+        ? "VotequorumAlertsNotDelivered"
+        : "VotequorumWebhookFailing";
+    return html`${marked("bad", error)} ${pending > 0 && `(${pending} waiting)`}
+      <a href="runbooks/${runbook}">Runbook</a>`;
+  }
+  if (pending > 0) return marked("warning", `${pending} waiting`);
+  // Without a delivery there is no proof that it works.
+  if (sent === 0)
+    return html`<span class="quiet"
+      >Nothing sent yet. Check it with <code>test-alert</code>.</span
+    >`;
+  return marked("good", `${sent} sent`);
+}

@@ -1,0 +1,294 @@
+// Replays the journal into periods: when quorum, the token, each node and each link were up or down. Nothing is assumed
+// about the time in which corosync was not observed.
+import type { StatusDocument } from "../../api/status.ts";
+import { journalUpgrade } from "../../api/upgrade-journal.ts";
+import {
+  isKnownChange,
+  type RecordedChange,
+  type RecordedEvent,
+} from "../../state/quorum/change.ts";
+import { inSteps } from "./steps.ts";
+
+export type Subject =
+  | "quorum"
+  | "token"
+  | "qdevice"
+  | `node ${number}`
+  | `link ${number} to ${number}`;
+
+export interface Period {
+  readonly startMs: number;
+  readonly endMs: number;
+}
+
+export interface Periods {
+  readonly up: readonly Period[];
+  readonly down: readonly Period[];
+}
+
+export interface NearMiss extends Period {
+  readonly count: number;
+}
+
+export interface Past {
+  readonly periodsOf: (subject: Subject) => Periods;
+  readonly nearMisses: readonly NearMiss[];
+  readonly unobserved: readonly Period[];
+}
+
+interface Replay {
+  /** Only what falls into it is kept. */
+  readonly window: Period;
+  readonly nodeIds: readonly number[];
+  /** The subjects whose state is known in this stretch of observation. */
+  readonly states: Map<
+    Subject,
+    { readonly isUp: boolean; readonly sinceMs: number }
+  >;
+  readonly periods: Map<
+    Subject,
+    { readonly up: Period[]; readonly down: Period[] }
+  >;
+  /** Also before the window. */
+  readonly wereUp: Set<Subject>;
+  readonly nearMisses: NearMiss[];
+  readonly unobserved: Period[];
+  /** The latest loss of the token, once it has ended. It is a near miss unless a node leaves with it. */
+  lastStall?: NearMiss;
+  isObserving: boolean;
+  /** When `isObserving` last changed. */
+  sinceMs: number;
+}
+
+const EVENTS_PER_STEP = 500;
+
+/** @param window ends at the time of `status` */
+export async function replayJournal(
+  events: readonly RecordedEvent[],
+  status: StatusDocument,
+  window: Period,
+): Promise<Past> {
+  const nodes = status.quorum?.nodes ?? status.config?.nodes ?? [];
+  const replay: Replay = {
+    window,
+    nodeIds: nodes.map(({ nodeId }) => nodeId),
+    states: new Map(),
+    periods: new Map(),
+    wereUp: new Set(),
+    nearMisses: [],
+    unobserved: [],
+    isObserving: true,
+    sinceMs: Date.parse(events[0]?.time ?? status.time),
+  };
+  const upgrade = journalUpgrade();
+  for await (const batch of inSteps(events, EVENTS_PER_STEP)) {
+    for (const change of batch.filter(isKnownChange))
+      apply(replay, upgrade(change));
+  }
+  if (status.quorum === null) {
+    skip(replay, Date.parse(events.at(-1)?.time ?? status.time), window.endMs);
+  } else {
+    inferFromStatus(replay, status);
+    stopObserving(replay, window.endMs);
+  }
+  return {
+    periodsOf: (subject) => replay.periods.get(subject) ?? { up: [], down: [] },
+    nearMisses: replay.nearMisses,
+    unobserved: replay.unobserved,
+  };
+}
+
+function apply(replay: Replay, change: RecordedChange): void {
+  const atMs = Date.parse(change.time);
+  const sinceMs = change.since === undefined ? atMs : Date.parse(change.since);
+  const when = { startMs: sinceMs, endMs: atMs };
+  switch (change.kind) {
+    case "quorum-lost":
+    case "quorum-gained":
+      flip(replay, "quorum", change.kind === "quorum-gained", when);
+      break;
+    case "node-left":
+      flip(replay, `node ${change.nodeId}`, false, when);
+      if (change.isTokenLost === true) blameDeparture(replay, atMs);
+      break;
+    case "node-joined":
+      flip(replay, `node ${change.nodeId}`, true, when);
+      break;
+    case "qdevice-vote-lost":
+    case "qdevice-vote-gained":
+      flip(replay, "qdevice", change.kind === "qdevice-vote-gained", when);
+      break;
+    case "link-down":
+    case "link-up":
+      set(
+        replay,
+        `link ${change.link} to ${change.nodeId}`,
+        change.kind === "link-up",
+        atMs,
+      );
+      break;
+    case "token-lost":
+      set(replay, "token", false, sinceMs);
+      delete replay.lastStall;
+      break;
+    case "token-back":
+      endStall(replay, atMs);
+      break;
+    case "token-late": {
+      // The report can come up to an hour later. Of several, only the start of the first is known.
+      const { count, gapSeconds } = change;
+      const endMs =
+        count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
+      keep(replay, replay.nearMisses, { ...when, endMs, count });
+      break;
+    }
+    case "corosync-lost":
+      stopObserving(replay, atMs);
+      break;
+    case "corosync-back":
+    case "host-booted":
+    case "exporter-started":
+      skip(replay, sinceMs, atMs);
+      break;
+    case "observation-started":
+      skip(replay, sinceMs, atMs);
+      set(replay, "quorum", change.quorate, atMs);
+      for (const nodeId of replay.nodeIds) {
+        set(replay, `node ${nodeId}`, change.members.includes(nodeId), atMs);
+      }
+      break;
+    case "expected-votes-changed":
+      if (change.to > change.from) forgetAbsenceOfNewNodes(replay, atMs);
+      break;
+    case "corosync-exited":
+    case "corosync-paused":
+    case "ring-renewed":
+    case "total-votes-changed":
+    case "totem-configured":
+    case "ring-degraded":
+      break;
+  }
+}
+
+/** The journal has no node list. A node that was never a member may have been added just now, and was not missing. */
+function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
+  for (const nodeId of replay.nodeIds) {
+    const subject: Subject = `node ${nodeId}`;
+    if (replay.wereUp.has(subject) || !replay.states.has(subject)) continue;
+    replay.periods.delete(subject);
+    replay.states.set(subject, { isUp: false, sinceMs: atMs });
+  }
+}
+
+function endStall(replay: Replay, endMs: number): void {
+  const token = replay.states.get("token");
+  if (token?.isUp === false) {
+    replay.lastStall = { startMs: token.sinceMs, endMs, count: 1 };
+    keep(replay, replay.nearMisses, replay.lastStall);
+  }
+  set(replay, "token", true, endMs);
+}
+
+/** The stall before it was no near miss. */
+function blameDeparture(replay: Replay, atMs: number): void {
+  set(replay, "token", true, atMs);
+  if (replay.nearMisses.at(-1) === replay.lastStall) replay.nearMisses.pop();
+}
+
+/** A change also reveals the state before it. `when` has a length if the change was not observed directly. */
+function flip(
+  replay: Replay,
+  subject: Subject,
+  isUp: boolean,
+  when: Period,
+): void {
+  if (when.startMs > replay.sinceMs) infer(replay, subject, !isUp);
+  // The other changes that were found after the same gap keep their new state.
+  if (when.startMs < when.endMs && when.endMs !== replay.sinceMs)
+    skip(replay, when.startMs, when.endMs);
+  set(replay, subject, isUp, when.endMs);
+}
+
+function inferFromStatus(
+  replay: Replay,
+  { quorum, links }: StatusDocument,
+): void {
+  if (quorum === null) return;
+  infer(replay, "quorum", quorum.quorate);
+  if (quorum.qdevice) infer(replay, "qdevice", quorum.qdevice.voting);
+  for (const { nodeId, state } of quorum.nodes)
+    infer(replay, `node ${nodeId}`, state === "member");
+  for (const { nodeId, link, connected } of links)
+    infer(replay, `link ${link} to ${nodeId}`, connected);
+}
+
+/** Without a recorded change, a subject has had its state since the observation began. */
+function infer(
+  { states, isObserving, sinceMs }: Replay,
+  subject: Subject,
+  isUp: boolean,
+): void {
+  if (isObserving && !states.has(subject))
+    states.set(subject, { isUp, sinceMs });
+}
+
+function set(
+  replay: Replay,
+  subject: Subject,
+  isUp: boolean,
+  atMs: number,
+): void {
+  const state = replay.states.get(subject);
+  if (isUp || state?.isUp) replay.wereUp.add(subject);
+  if (state?.isUp === isUp) return;
+  // After the clock was set back, the length of the period is lost, but not the period.
+  if (state !== undefined && state.sinceMs > atMs) {
+    replay.states.set(subject, { ...state, sinceMs: atMs });
+  }
+  close(replay, subject, atMs);
+  if (replay.isObserving) replay.states.set(subject, { isUp, sinceMs: atMs });
+}
+
+function close(replay: Replay, subject: Subject, endMs: number): void {
+  const state = replay.states.get(subject);
+  if (state === undefined) return;
+  const periods = replay.periods.get(subject) ?? { up: [], down: [] };
+  replay.periods.set(subject, periods);
+  keep(replay, state.isUp ? periods.up : periods.down, {
+    startMs: state.sinceMs,
+    endMs,
+  });
+}
+
+function stopObserving(replay: Replay, atMs: number): void {
+  if (!replay.isObserving) return;
+  for (const subject of replay.states.keys()) close(replay, subject, atMs);
+  replay.states.clear();
+  replay.isObserving = false;
+  replay.sinceMs = atMs;
+}
+
+/** Nothing was observed in between. */
+function skip(replay: Replay, startMs: number, endMs: number): void {
+  stopObserving(replay, startMs);
+  const { unobserved, sinceMs } = replay;
+  // Several events can report the same gap, or parts of it.
+  const last = unobserved.at(-1);
+  if (last !== undefined && sinceMs <= last.endMs && last.endMs <= endMs) {
+    unobserved[unobserved.length - 1] = { startMs: last.startMs, endMs };
+  } else if (sinceMs < endMs) {
+    keep(replay, unobserved, { startMs: sinceMs, endMs });
+  }
+  replay.isObserving = true;
+  replay.sinceMs = endMs;
+}
+
+function keep<Kept extends Period>(
+  { window }: Replay,
+  list: Kept[],
+  period: Kept,
+): void {
+  const startMs = Math.max(period.startMs, window.startMs);
+  const endMs = Math.min(period.endMs, window.endMs);
+  if (startMs <= endMs) list.push(period);
+}

@@ -1,0 +1,35 @@
+// The exporter writes times in UTC. zone.js converts them to the browser's time zone.
+import { dateText, durationText } from "../../text.ts";
+import { type Html, html } from "./html.ts";
+
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
+
+/** "2026-01-31" */
+export function dayText(ms: number): string {
+  return dateText(ms).slice(0, 10);
+}
+
+/** "12:00:05" */
+export function clockText(ms: number): string {
+  return dateText(ms).slice(11);
+}
+
+/** "2026-01-31 12:00:05 UTC", which zone.js recognizes in any text. */
+export function timeText(ms: number): string {
+  return `${dateText(ms)} UTC`;
+}
+
+export function renderTime(ms: number, text = timeText(ms)): Html {
+  return html`<time
+    datetime="${new Date(ms).toISOString()}"
+    title="${timeText(ms)}"
+    >${text}</time
+  >`;
+}
+
+/** With its age, unless the clock has been set back since. */
+export function renderPastTime(ms: number, nowMs: number): Html {
+  return html`${ms <= nowMs && `${durationText(nowMs - ms)} ago, `}${renderTime(ms)}`;
+}

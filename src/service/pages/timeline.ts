@@ -1,0 +1,207 @@
+// The timeline picture: one bar each for quorum, near misses, the quorum device and the nodes.
+import type { StatusDocument } from "../../api/status.ts";
+import type { RecordedEvent } from "../../state/quorum/change.ts";
+import { type Layer, renderBar } from "./bar.ts";
+import { type Html, html } from "./html.ts";
+import type { ShownNode } from "./nodes.ts";
+import { type Past, type Period, replayJournal } from "./replay.ts";
+import { inSteps } from "./steps.ts";
+import { durationText } from "../../text.ts";
+import { clockText, DAY_MS, HOUR_MS, MINUTE_MS } from "./time.ts";
+
+export interface Range {
+  /** The value of the parameter `range`. */
+  readonly name: string;
+  readonly label: string;
+  readonly lengthMs: number;
+  readonly tickMs: number;
+}
+
+interface Row {
+  readonly label: string;
+  readonly layers: readonly Layer[];
+  /** The time without quorum or membership, or a count. Empty if there is none. */
+  readonly total: string;
+}
+
+const MINUTES: Range = {
+  name: "10m",
+  label: "10 min",
+  lengthMs: 10 * MINUTE_MS,
+  tickMs: 2 * MINUTE_MS,
+};
+const HOUR: Range = {
+  name: "1h",
+  label: "Hour",
+  lengthMs: HOUR_MS,
+  tickMs: 15 * MINUTE_MS,
+};
+export const ranges: readonly Range[] = [
+  MINUTES,
+  HOUR,
+  { name: "1d", label: "Day", lengthMs: DAY_MS, tickMs: 6 * HOUR_MS },
+  { name: "1w", label: "Week", lengthMs: 7 * DAY_MS, tickMs: DAY_MS },
+];
+
+const ROWS_PER_STEP = 2;
+
+export async function renderTimeline(
+  status: StatusDocument,
+  nodes: readonly ShownNode[],
+  events: readonly RecordedEvent[],
+  chosen: Range | undefined,
+): Promise<Html> {
+  const nowMs = Date.parse(status.time);
+  const journalMs = nowMs - Date.parse(events[0]?.time ?? status.time);
+  const range = chosen ?? (journalMs < MINUTES.lengthMs ? MINUTES : HOUR);
+  const window = { startMs: nowMs - range.lengthMs, endMs: nowMs };
+  const past = await replayJournal(events, status, window);
+  const rows = [
+    quorumRow(past, window, status),
+    nearMissRow(past, status),
+    ...(status.quorum?.qdevice ? [qdeviceRow(past, window)] : []),
+    ...nodes.map((node) => nodeRow(past, window, node)),
+  ];
+  const rendered: Html[] = [];
+  for await (const batch of inSteps(rows, ROWS_PER_STEP)) {
+    rendered.push(...batch.map((row) => renderRow(row, window)));
+  }
+  return html`<div class="heading">
+      <h2>Timeline</h2>
+      <nav aria-label="Time range">
+        ${ranges.map((each) => html`<a href="?range=${each.name}#timeline" aria-current="${String(each === range)}">${each.label}</a>`)}
+      </nav>
+    </div>
+    <div class="bars">
+      ${rendered}
+      <span class="quiet">UTC</span>${renderAxis(range, window)}
+    </div>
+    <ul class="legend">
+      <li class="good">Quorate, member</li>
+      <li class="bad">No quorum, missing</li>
+      <li class="warning">Blocked, token late, link down</li>
+      <li class="unknown">Not observed</li>
+    </ul>`;
+}
+
+function quorumRow(
+  past: Past,
+  window: Period,
+  { quorum }: StatusDocument,
+): Row {
+  const { up, down } = past.periodsOf("quorum");
+  const stuck = quorum?.blockedSince
+    ? [{ ...window, startMs: Date.parse(quorum.blockedSince) }]
+    : [];
+  return {
+    label: "Quorum",
+    layers: [
+      { fill: "good", periods: up },
+      { fill: "unknown", periods: past.unobserved, title: "Not observed" },
+      {
+        fill: "warning",
+        periods: [...past.periodsOf("token").down, ...stuck],
+        title: "Blocked",
+      },
+      { fill: "bad", periods: down, title: "No quorum" },
+    ],
+    total: totalTime(down, window),
+  };
+}
+
+function nearMissRow(
+  { periodsOf, nearMisses, unobserved }: Past,
+  { quorum }: StatusDocument,
+): Row {
+  // An empty bar would claim that the token was never late.
+  const isMeasured = quorum?.token !== null;
+  const { up, down } = periodsOf("quorum");
+  const count = nearMisses.reduce((sum, each) => sum + each.count, 0);
+  return {
+    label: "Near misses",
+    layers: [
+      { fill: "plain", periods: isMeasured ? [...up, ...down] : [] },
+      { fill: "unknown", periods: unobserved },
+      { fill: "warning", periods: nearMisses, title: "Token late" },
+    ],
+    total: count > 0 ? `${count}×` : "",
+  };
+}
+
+function qdeviceRow(past: Past, window: Period): Row {
+  const { up, down } = past.periodsOf("qdevice");
+  return {
+    label: "QDevice",
+    layers: [
+      { fill: "good", periods: up },
+      { fill: "unknown", periods: past.unobserved },
+      { fill: "bad", periods: down, title: "Not voting" },
+    ],
+    total: totalTime(down, window),
+  };
+}
+
+function nodeRow(
+  past: Past,
+  window: Period,
+  { nodeId, name, links }: ShownNode,
+): Row {
+  const { up, down } = past.periodsOf(`node ${nodeId}`);
+  return {
+    label: name,
+    layers: [
+      { fill: "good", periods: up },
+      { fill: "unknown", periods: past.unobserved },
+      ...links.map(({ link }): Layer => ({
+        fill: "warning",
+        periods: past.periodsOf(`link ${link} to ${nodeId}`).down,
+        title: `Link ${link} down`,
+      })),
+      { fill: "bad", periods: down, title: "Missing" },
+    ],
+    total: totalTime(down, window),
+  };
+}
+
+function totalTime(periods: readonly Period[], window: Period): string {
+  if (periods.length === 0) return "";
+  const lengthOf = ({ startMs, endMs }: Period) =>
+    Math.min(endMs, window.endMs) - Math.max(startMs, window.startMs);
+  return durationText(periods.reduce((sum, each) => sum + lengthOf(each), 0));
+}
+
+function renderRow({ label, layers, total }: Row, window: Period): Html {
+  return html`<span class="label" title="${label}">${label}</span>
+    ${renderBar(label, layers, window)}
+    <span class="total">${total}</span>`;
+}
+
+function renderAxis(
+  { lengthMs, tickMs }: Range,
+  { startMs, endMs }: Period,
+): Html {
+  const ticks: Html[] = [];
+  for (
+    let ms = (Math.floor(startMs / tickMs) + 1) * tickMs;
+    ms <= endMs;
+    ms += tickMs
+  ) {
+    const x = `${((100 * (ms - startMs)) / lengthMs).toFixed(1)}%`;
+    const weekday = new Date(ms).toUTCString().slice(0, 3);
+    const text = tickMs < DAY_MS ? clockText(ms).slice(0, 5) : weekday;
+    ticks.push(
+      html`<line x1="${x}" x2="${x}" y2="4" /><text x="${x}" y="16"
+          >${text}</text
+        >`,
+    );
+  }
+  return html`<svg
+    class="axis"
+    aria-hidden="true"
+    data-end-ms="${endMs}"
+    data-length-ms="${lengthMs}"
+    data-tick-ms="${tickMs}"
+  >
+    ${ticks}
+  </svg>`;
+}

@@ -1,0 +1,96 @@
+// The headline of the status page: the worst thing that is true now, and where to read on.
+import { worstFinding } from "../../api/health.ts";
+import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
+import { type Effect, meaningOf } from "../../state/health/table.ts";
+import { capitalized } from "../../state/health/finding.ts";
+import type { Tone } from "./tone.ts";
+
+export interface Verdict {
+  readonly tone: Tone;
+  readonly headline: string;
+  readonly detail: string;
+  /** Path of a runbook or a page of the manual. */
+  readonly help?: string;
+}
+
+const tones: Readonly<Record<Effect, Tone>> = {
+  outage: "bad",
+  fault: "warning",
+  risk: "warning",
+  degraded: "warning",
+  none: "good",
+};
+
+export function verdictOf(status: StatusDocument): Verdict {
+  const { quorum, summary } = status;
+  if (quorum === null) {
+    return {
+      tone: "unknown",
+      headline: "Quorum unknown",
+      detail: `${summary}.`,
+      help: "docs/troubleshooting",
+    };
+  }
+  const worst = worstFinding(status);
+  if (worst === undefined)
+    return { ...judgeExporter(status), detail: marginText(quorum) };
+  const { effect, headline, runbook, isInSummary } = meaningOf(worst);
+  // The summary leaves out the margin while a member may be failing.
+  const state = isInSummary ? `${capitalized(summary)}.` : marginText(quorum);
+  return {
+    tone: tones[effect],
+    headline: capitalized(headline),
+    detail: effect === "outage" ? outageText(quorum) : state,
+    help:
+      runbook === null ? "docs/status-page#headlines" : `runbooks/${runbook}`,
+  };
+}
+
+/** With a healthy cluster, what is left to go wrong is its monitoring. */
+function judgeExporter({
+  receivers,
+  problems,
+}: StatusDocument): Omit<Verdict, "detail"> {
+  if (receivers.some(({ error }) => error !== null))
+    return {
+      tone: "warning",
+      headline: "Notifications are failing",
+      help: "#receivers",
+    };
+  if (problems.length > 0)
+    return {
+      tone: "warning",
+      headline: "The exporter has a problem",
+      help: "#findings",
+    };
+  return { tone: "good", headline: "Quorate and healthy" };
+}
+
+function outageText(quorum: StatusQuorum): string {
+  if (quorum.quorate)
+    return "corosync still reports quorum, but delivers no messages, so cluster services hang.";
+  const others =
+    quorum.missing.length > 0
+      ? " Check whether the missing nodes have quorum."
+      : "";
+  return `This node sees ${votesText(quorum)}.${others}`;
+}
+
+function marginText(quorum: StatusQuorum): string {
+  const { nodeFailuresTolerated: failures } = quorum;
+  const margin =
+    failures === 0 ? "no node failure" : counted(failures, "node failure");
+  return `The cluster has ${votesText(quorum)}. It tolerates ${margin}.`;
+}
+
+function votesText({
+  totalVotes,
+  expectedVotes,
+  quorumVotes,
+}: StatusQuorum): string {
+  return `${totalVotes} of ${counted(expectedVotes, "vote")} and needs ${quorumVotes}`;
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}

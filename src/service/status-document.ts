@@ -1,0 +1,209 @@
+// The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
+// UTC.
+import { explainFailure } from "../corosync/errors.ts";
+import { changeKinds, type RecordedChange } from "../state/quorum/change.ts";
+import {
+  type Current,
+  current,
+  currentStats,
+  isMember,
+  type SeenNode,
+} from "../state/quorum/current.ts";
+import {
+  type ClusterConfig,
+  totemSettings,
+} from "../state/cmap/cluster-config.ts";
+import type { Instant } from "../instant.ts";
+import { DEAD, LEAVING } from "../state/quorum/corosync-event.ts";
+import {
+  findings,
+  missing,
+  missingIds,
+  summary,
+} from "../state/health/explain.ts";
+import { judgeLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
+import { type Finding, findingText } from "../state/health/finding.ts";
+import { lossRatio } from "../state/ring/link-quality.ts";
+import { type Flag, flagBits, hasFlag } from "../state/quorum/flags.ts";
+import { identity, nodeName } from "../state/quorum/names.ts";
+import type { State } from "../state/quorum/state.ts";
+import { explainMissing } from "../why/alone.ts";
+import type {
+  AlertmanagerStatus,
+  ReceiverStatus,
+  StatusConfig,
+  StatusDocument,
+  StatusLink,
+  StatusListener,
+  StatusNode,
+  StatusQuorum,
+} from "../api/status.ts";
+
+export interface StatusSources {
+  readonly version: string;
+  readonly state: State;
+  readonly isRestored: boolean;
+  /** The changes in the journal, oldest first. */
+  readonly history: readonly RecordedChange[];
+  readonly alertmanagers: readonly AlertmanagerStatus[];
+  readonly problems: readonly string[];
+  readonly hostname: string;
+  readonly listeners: readonly StatusListener[];
+  readonly receivers: readonly ReceiverStatus[];
+}
+
+export function statusDocument(
+  sources: StatusSources,
+  now: Instant,
+): StatusDocument {
+  const { version, state, isRestored, alertmanagers, problems } = sources;
+  const quorum = current(state, now);
+  const { clusterName, nodeName: ownName } = identity(state);
+  const found = quorum === undefined ? [] : allFindings(sources, quorum, now);
+  return {
+    version,
+    time: new Date(now.realtimeMs).toISOString(),
+    monotonicSeconds: Math.round(now.monotonicMs) / 1e3,
+    clusterName: clusterName || null,
+    nodeName: ownName || null,
+    up: quorum !== undefined,
+    summary: quorum === undefined ? whyUnknown(state) : summary(quorum),
+    quorum: quorum === undefined ? null : statusQuorum(state, quorum, found),
+    config: state.config === undefined ? null : statusConfig(state.config),
+    links: statusLinks(state, now),
+    counters: isRestored
+      ? {
+          quorumLost: state.counters.quorumLost,
+          lastQuorumLoss: moment(state.counters.lastQuorumLossMs),
+        }
+      : null,
+    alertmanagers,
+    problems,
+    nodeId: state.infos[0]?.nodeId ?? state.config?.ownNodeId ?? null,
+    hostname: sources.hostname,
+    listeners: sources.listeners,
+    eventKinds: changeKinds,
+    findings: found,
+    receivers: sources.receivers,
+  };
+}
+
+/** Why there is no current state. */
+export function whyUnknown({ connection, isUndeclared }: State): string {
+  if (connection.kind === "answering" && isUndeclared) {
+    return "corosync is forming a new membership";
+  }
+  switch (connection.kind) {
+    case "connecting":
+    case "connected":
+      return "corosync has not answered yet";
+    case "answering":
+    case "timeout":
+      return explainFailure({ call: "votequorum_getinfo", code: "TIMEOUT" });
+    case "disconnected":
+      return explainFailure(connection);
+  }
+}
+
+function allFindings(
+  { state, history }: StatusSources,
+  quorum: Current,
+  now: Instant,
+): readonly Finding[] {
+  const whyMissing = explainMissing(missingIds(quorum), state, history);
+  return findings(state, quorum, now, whyMissing);
+}
+
+function statusLinks(state: State, now: Instant): readonly StatusLink[] {
+  if (currentStats(state, now) === undefined) return [];
+  return judgeLinks(state, LOSS_WINDOW_MS, now).map(
+    ({ link, loss, recentLatencySeconds = null }) => ({
+      nodeId: link.nodeId,
+      nodeName: nodeName(state.config, link.nodeId),
+      link: link.link,
+      connected: link.connected,
+      latencySeconds: link.latencySeconds ?? null,
+      lossRatio: lossRatio(loss) ?? null,
+      recentLatencySeconds: link.connected ? recentLatencySeconds : null,
+      mtuBytes: link.mtuBytes ?? null,
+    }),
+  );
+}
+
+function statusQuorum(
+  state: State,
+  quorum: Current,
+  found: readonly Finding[],
+): StatusQuorum {
+  const { qdevice, ringNodeId, flags } = quorum;
+  return {
+    quorate: quorum.quorate,
+    expectedVotes: quorum.expectedVotes,
+    totalVotes: quorum.totalVotes,
+    quorumVotes: quorum.neededVotes,
+    nodeFailuresTolerated: quorum.nodeFailuresTolerated,
+    missing: missing(quorum),
+    causes: found.map(findingText),
+    flags: (Object.keys(flagBits) as Flag[]).filter((flag) =>
+      hasFlag(flags, flag),
+    ),
+    qdevice:
+      qdevice.isRegistered || state.config?.hasQdevice === true
+        ? { votes: qdevice.votes, voting: qdevice.castsVote }
+        : null,
+    ringRepresentative:
+      ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
+    syncInProgress: quorum.isSyncing,
+    blockedSince: moment(quorum.blockedSince?.realtimeMs ?? 0),
+    observedSeconds: Math.floor(quorum.observedSeconds),
+    token: quorum.token ?? null,
+    nodes: quorum.nodes.map((node) => ({
+      nodeId: node.nodeId,
+      name: node.name,
+      state: nodeState(node),
+      votes: node.votes ?? null,
+      expectedVotes: node.expectedVotes ?? null,
+    })),
+  };
+}
+
+function nodeState(node: SeenNode): StatusNode["state"] {
+  if (isMember(node)) return "member";
+  if (node.state === DEAD) return "dead";
+  return node.state === LEAVING ? "leaving" : "unknown";
+}
+
+function statusConfig(config: ClusterConfig): StatusConfig {
+  const {
+    isAuthenticated = false,
+    isReloaded,
+    boundAddresses,
+    knetPingTimeoutSeconds,
+  } = config;
+  const totem = totemSettings(config);
+  return {
+    version: config.configVersion ?? null,
+    nodes: config.nodes.map(({ nodeId, name, addresses }) => ({
+      nodeId,
+      name,
+      addresses,
+    })),
+    quorum: config.quorum,
+    totem:
+      totem === undefined
+        ? null
+        : {
+            ...totem,
+            authenticated: isAuthenticated,
+            ...(knetPingTimeoutSeconds !== undefined && {
+              knetPingTimeoutSeconds,
+            }),
+          },
+    ...(boundAddresses !== undefined && { boundAddresses }),
+    ...(isReloaded !== undefined && { reloaded: isReloaded }),
+  };
+}
+
+function moment(realtimeMs: number): string | null {
+  return realtimeMs === 0 ? null : new Date(realtimeMs).toISOString();
+}

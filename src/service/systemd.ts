@@ -1,0 +1,47 @@
+// Tells systemd that the service runs (sd_notify(3)).
+import type { Environment } from "../config/flags/command-line.ts";
+import type { ProcessAddon } from "../corosync/addon.ts";
+import type { Log } from "../runtime/log.ts";
+
+const INTERVAL_MS = 3_000;
+
+/**
+ * Reports that the service is ready, and from then on that it is alive, with its status. A stuck event loop stops the
+ * timer, so `WatchdogSec=` restarts the service. Returns a function that reports that it stops.
+ * @param summary shown by `systemctl status`
+ */
+export function notifySystemd(
+  env: Environment,
+  notify: ProcessAddon["notify"],
+  summary: () => string,
+  log: Log,
+): () => void {
+  const address = env["NOTIFY_SOCKET"];
+  if (!address) return () => undefined;
+
+  let lastError: string | undefined;
+  function send(text: string): void {
+    const error = notify(address ?? "", text);
+    if (error !== undefined && error !== lastError) {
+      log.warn({ address, error }, "Cannot notify systemd, trying again");
+    }
+    lastError = error;
+  }
+  // READY=1 every time, because a busy systemd may drop a datagram.
+  const sayAlive = () => {
+    const status = summary().replace(/\s+/g, " ");
+    send(`READY=1\nWATCHDOG=1\nSTATUS=${status}`);
+  };
+  sayAlive();
+  const timer = setInterval(sayAlive, intervalMs(env));
+  return () => {
+    clearInterval(timer);
+    send("STOPPING=1");
+  };
+}
+
+/** At least three times per WatchdogSec=, so that one may be late. */
+function intervalMs({ WATCHDOG_USEC }: Environment): number {
+  const watchdogMs = Number(WATCHDOG_USEC ?? 0) / 1_000;
+  return watchdogMs > 0 ? Math.min(INTERVAL_MS, watchdogMs / 3) : INTERVAL_MS;
+}

@@ -1,0 +1,110 @@
+// Describes the state to people: a summary, who is missing, and what this node's own facts show. Used by alerts, the
+// status page and commands.
+import type { Instant } from "../../instant.ts";
+import {
+  type Current,
+  currentConfig,
+  currentStats,
+  isMember,
+} from "../quorum/current.ts";
+import { type Finding, findingText } from "./finding.ts";
+import { displayName, distinctName } from "../quorum/names.ts";
+import { quorumFindings } from "./quorum-findings.ts";
+import { ringFindings } from "./ring-findings.ts";
+import { outages } from "./outages.ts";
+import { type Redundancy, redundancyFindings } from "./redundancy-findings.ts";
+import { type FindingCode, worstFirst } from "./table.ts";
+import type { State } from "../quorum/state.ts";
+
+/** "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed" */
+export function summary(quorum: Current): string {
+  const { quorate, totalVotes, expectedVotes, neededVotes } = quorum;
+  const votes = `${totalVotes} of ${expectedVotes} votes`;
+  if (!quorate) return `no quorum, ${votes}, ${neededVotes} needed`;
+  if (quorum.blockedSince !== undefined) {
+    return "quorate, but services are blocked: cluster membership is stuck";
+  }
+  if (quorum.token?.state === "lost")
+    return "quorate, but services are blocked: the token is lost";
+  if (quorum.isQuorumPending)
+    return `quorum is undecided and services are blocked, ${votes} so far, ${neededVotes} needed`;
+  if (quorum.unreachable.length > 0)
+    return `quorate, but all links to ${quorum.unreachable.join(", ")} are down`;
+  if (quorum.token?.state === "overdue")
+    return "quorate, but the token is overdue";
+  const failures = quorum.nodeFailuresTolerated;
+  const margin = `${failures || "no"} ${failures > 1 ? "failures" : "failure"}`;
+  return `quorate, ${votes}, tolerates ${margin}`;
+}
+
+/** Names of the nodes that are not members of this partition. */
+export function missing({ nodes }: Current): readonly string[] {
+  return nodes
+    .filter((node) => !isMember(node))
+    .map((node) => distinctName(node, nodes));
+}
+
+export function missingIds({ nodes }: Current): readonly number[] {
+  return nodes.filter((node) => !isMember(node)).map(({ nodeId }) => nodeId);
+}
+
+/**
+ * Everything that this node has noticed, the worst first.
+ * @param whyMissing what the journal says about the missing nodes
+ */
+export function findings(
+  state: State,
+  quorum: Current,
+  now: Instant,
+  whyMissing: readonly string[] = [],
+): readonly Finding<FindingCode>[] {
+  return worstFirst([
+    ...outages(quorum),
+    ...redundancyFindings({ ...redundancyOf(state, quorum, now), whyMissing }),
+    ...findingsAboutQuorum(state, quorum, now),
+    ...ringFindings(state, quorum, now),
+  ]);
+}
+
+/** The findings about quorum as text. Without those about the ring, whose figures would change an alert every second. */
+export function causes(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): readonly string[] {
+  return findingsAboutQuorum(state, quorum, now).map(findingText);
+}
+
+function findingsAboutQuorum(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): readonly Finding<FindingCode>[] {
+  const config = currentConfig(state, now);
+  const stats = currentStats(state, now);
+  return quorumFindings({ state, quorum, config, stats });
+}
+
+function redundancyOf(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): Omit<Redundancy, "whyMissing"> {
+  const { config } = state;
+  // corosync does not know the votes of a node that never joined.
+  const configuredVotes = new Map(
+    config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]),
+  );
+  return {
+    quorate: quorum.quorate,
+    nodeFailuresTolerated: quorum.nodeFailuresTolerated,
+    isQdeviceMissing: config?.hasQdevice === true && !quorum.qdevice.castsVote,
+    nodes: quorum.nodes.map((node) => ({
+      nodeId: node.nodeId,
+      name: displayName(config, node.nodeId),
+      isMember: isMember(node),
+      isVoter: (node.votes ?? configuredVotes.get(node.nodeId)) !== 0,
+    })),
+    links: currentStats(state, now)?.links ?? [],
+  };
+}

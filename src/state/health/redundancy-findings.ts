@@ -1,0 +1,91 @@
+// Which nodes and links are missing, and what that leaves in reserve.
+import { groupBy } from "../../groups.ts";
+import { listText } from "../../text.ts";
+import type { Finding } from "./finding.ts";
+import { type Detected, type FindingCode, toFindings } from "./table.ts";
+
+/** Facts that the status of every version has. */
+export interface Redundancy {
+  readonly quorate: boolean;
+  readonly nodeFailuresTolerated: number;
+  readonly isQdeviceMissing: boolean;
+  readonly nodes: readonly {
+    readonly nodeId: number;
+    readonly name: string;
+    readonly isMember: boolean;
+    readonly isVoter: boolean;
+  }[];
+  readonly links: readonly {
+    readonly nodeId: number;
+    readonly link: number;
+    readonly connected: boolean;
+  }[];
+  /** What the journal says about the missing nodes, if anything. */
+  readonly whyMissing: readonly string[];
+}
+
+/** As in the alert CorosyncQuorumAtRisk. One missing voter is ordinary maintenance. */
+const MISSING_VOTERS_AT_RISK = 2;
+
+export function redundancyFindings(
+  facts: Redundancy,
+): readonly Finding<FindingCode>[] {
+  return toFindings([
+    ...nodesMissing(facts),
+    noMargin(facts),
+    ...linksDown(facts),
+  ]);
+}
+
+function nodesMissing({ nodes, whyMissing }: Redundancy): readonly Detected[] {
+  const names = nodes
+    .filter(({ isMember }) => !isMember)
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  const fact = `${listText(names)} ${names.length === 1 ? "is" : "are"} missing.`;
+  return (whyMissing.length > 0 ? whyMissing : [fact]).map((message) => ({
+    code: "node-missing",
+    message,
+    nextSteps: [],
+  }));
+}
+
+function noMargin(facts: Redundancy): Detected | undefined {
+  const { quorate, nodeFailuresTolerated, nodes, isQdeviceMissing } = facts;
+  if (!quorate || nodeFailuresTolerated > 0) return undefined;
+  const missingVoters =
+    nodes.filter(({ isMember, isVoter }) => isVoter && !isMember).length +
+    Number(isQdeviceMissing);
+  if (missingVoters >= MISSING_VOTERS_AT_RISK) {
+    return {
+      code: "quorum-at-risk",
+      message: `${missingVoters} voters are missing, and the next node failure can stop the cluster.`,
+      nextSteps: [],
+    };
+  }
+  return {
+    code: "no-margin",
+    message:
+      missingVoters === 0
+        ? "Nothing has failed, but the votes are such that one node failure can stop the cluster."
+        : "The next node failure can stop the cluster.",
+    nextSteps: [],
+  };
+}
+
+/** A member that has lost all its links is unreachable, which is another finding. */
+function linksDown({ nodes, links }: Redundancy): readonly Detected[] {
+  const linksTo = groupBy(links, ({ nodeId }) => nodeId);
+  const down = nodes.flatMap(({ nodeId, name, isMember }) => {
+    const toNode = linksTo.get(nodeId) ?? [];
+    if (!isMember || !toNode.some(({ connected }) => connected)) return [];
+    return toNode
+      .filter(({ connected }) => !connected)
+      .map(({ link }) => ({ link, name }));
+  });
+  return [...groupBy(down, ({ link }) => link)].map(([link, peers]) => ({
+    code: "link-down",
+    message: `Link ${link} to ${listText(peers.map(({ name }) => name))} is down, while another link still works.`,
+    nextSteps: ["Check its cables, switch ports and firewall."],
+  }));
+}

@@ -1,0 +1,181 @@
+// What this node can tell about the token and the network: failures that votequorum has not noticed yet, and early signs.
+import {
+  constantRetransmits,
+  type DegradationSign,
+  isRetransmitStorm,
+  type JudgedLink,
+  judgeLinks,
+  LOSS_WINDOW_MS,
+} from "../ring/degradation.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../../instant.ts";
+import { type Current, currentStats } from "../quorum/current.ts";
+import type { Finding } from "./finding.ts";
+import { transportSteps } from "./transport.ts";
+import { type Detected, type FindingCode, toFindings } from "./table.ts";
+import { lossRatio } from "../ring/link-quality.ts";
+import { displayName } from "../quorum/names.ts";
+import type { State } from "../quorum/state.ts";
+import { lateInLastHour } from "../ring/token-gaps.ts";
+
+type Found = Detected | undefined;
+
+/** As in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
+const LATE_TOKENS_TO_WARN = 3;
+/** A fault on this node affects all its links. */
+const MAX_NAMED_LINKS = 3;
+
+export function ringFindings(
+  state: State,
+  quorum: Current,
+  now: Instant,
+): readonly Finding<FindingCode>[] {
+  const stats = currentStats(state, now);
+  const links =
+    stats === undefined ? [] : judgeLinks(state, LOSS_WINDOW_MS, now);
+  const showing = (sign: DegradationSign) =>
+    links.filter(({ signs }) => signs.includes(sign));
+  return toFindings([
+    tokenOverdue(quorum),
+    memberUnreachable(quorum.unreachable),
+    ringFaulty(stats),
+    tokenLate(state, now),
+    linkLoss(state, showing("loss")),
+    linkSlow(state, showing("latency")),
+    retransmits(state, now),
+    retransmitStorm(state, now),
+    mtuDiffers(state, showing("mtu")),
+  ]);
+}
+
+function tokenOverdue({ token }: Current): Found {
+  if (token?.state !== "overdue") return undefined;
+  return {
+    code: "token-overdue",
+    message: `The token has not arrived for ${token.ageSeconds.toFixed(1)} s; its timeout is ${token.timeoutSeconds.toFixed(1)} s. A node or the network may just have failed.`,
+    nextSteps: [],
+  };
+}
+
+export function memberUnreachable(unreachable: readonly string[]): Found {
+  if (unreachable.length === 0) return undefined;
+  return {
+    code: "member-unreachable",
+    message: `All links to ${unreachable.join(", ")} are down. corosync still counts the votes of an unreachable member until the token and consensus timeouts have passed.`,
+    nextSteps: [],
+  };
+}
+
+function ringFaulty(stats: CmapStats | undefined): Found {
+  const faulty = stats?.rings.filter(({ isFaulty }) => isFaulty) ?? [];
+  if (faulty.length === 0) return undefined;
+  return {
+    code: "ring-faulty",
+    message: faulty.map(({ ring }) => `Ring ${ring} is faulty.`).join(" "),
+    nextSteps: ["Check its network on all nodes."],
+  };
+}
+
+function tokenLate({ tokenGaps }: State, now: Instant): Found {
+  const late = lateInLastHour(tokenGaps, now);
+  if (late === undefined) return undefined;
+  const { gapMs, timeoutMs } = late.longest;
+  const timeout = `${(timeoutMs / 1e3).toFixed(1)} s`;
+  const hasTimedOut = gapMs >= timeoutMs;
+  const howOften =
+    late.count === 1
+      ? "once in the last hour:"
+      : `${late.count} times in the last hour, at worst`;
+  const howLate = hasTimedOut
+    ? `beyond its timeout of ${timeout}, but the cluster recovered`
+    : `${(gapMs / 1e3).toFixed(1)} of ${timeout}`;
+  return {
+    code: "token-late",
+    isHarmless: !hasTimedOut && late.count < LATE_TOKENS_TO_WARN,
+    message: `The token was late ${howOften} ${howLate}.`,
+    nextSteps: [
+      "Look for backups or migrations on the cluster network, and for overloaded or paused nodes.",
+    ],
+  };
+}
+
+function linkLoss(state: State, links: readonly JudgedLink[]): Found {
+  if (links.length === 0) return undefined;
+  const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
+  return {
+    code: "link-loss",
+    message: describeLinks(
+      state,
+      worstFirst,
+      ({ loss }) =>
+        `lost ${Math.round(100 * (lossRatio(loss) ?? 0))}% of its recent pings`,
+    ),
+    nextSteps: ["Check cables, switch ports and the load on that network."],
+  };
+}
+
+function linkSlow(state: State, links: readonly JudgedLink[]): Found {
+  if (links.length === 0) return undefined;
+  return {
+    code: "link-slow",
+    message: describeLinks(
+      state,
+      links,
+      ({ recentLatencySeconds = 0 }) =>
+        `has slowed to a round trip of ${Math.round(recentLatencySeconds * 1e3)} ms`,
+    ),
+    nextSteps: ["Look for other traffic on that network."],
+  };
+}
+
+function retransmits(state: State, now: Instant): Found {
+  const count = constantRetransmits(state, now);
+  if (count === 0) return undefined;
+  return {
+    code: "retransmits",
+    message: `This node retransmitted ${count} messages in the last minute, because another node did not receive them.`,
+    nextSteps: [
+      ...transportSteps(state.config?.transport),
+      "Check the cluster network for packet loss, and that all nodes and switches use the same MTU.",
+    ],
+  };
+}
+
+function retransmitStorm(state: State, now: Instant): Found {
+  if (!isRetransmitStorm(state, now)) return undefined;
+  return {
+    code: "retransmit-storm",
+    message:
+      "The same messages are resent again and again. Until they arrive, services hang, and a membership change can split the cluster.",
+    nextSteps: [],
+  };
+}
+
+function mtuDiffers(state: State, links: readonly JudgedLink[]): Found {
+  if (links.length === 0) return undefined;
+  return {
+    code: "mtu-differs",
+    message: describeLinks(
+      state,
+      links,
+      ({ link, usualMtuBytes }) =>
+        `has an MTU of ${link.mtuBytes} instead of ${usualMtuBytes} bytes`,
+    ),
+    nextSteps: ["Compare the MTU of the interfaces and switch ports."],
+  };
+}
+
+/** One sentence for each of the first links. */
+function describeLinks(
+  { config }: State,
+  links: readonly JudgedLink[],
+  predicate: (link: JudgedLink) => string,
+): string {
+  const sentences = links.slice(0, MAX_NAMED_LINKS).map((each) => {
+    const { link, nodeId } = each.link;
+    return `Link ${link} to ${displayName(config, nodeId)} ${predicate(each)}.`;
+  });
+  if (links.length > MAX_NAMED_LINKS)
+    sentences.push(`In all, ${links.length} links are affected.`);
+  return sentences.join(" ");
+}

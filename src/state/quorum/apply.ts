@@ -1,0 +1,356 @@
+// Applies an event to the state and returns the new state and what changed. Any event can occur in any state. Changes
+// are found by comparing states, because corosync repeats callbacks and does not send one for every change.
+import { type Change, RING_AGREEMENT_MS } from "./change.ts";
+import { count } from "./counters.ts";
+import { isAnswering } from "./current.ts";
+import { type ClusterConfig, totemSettings } from "../cmap/cluster-config.ts";
+import type { Instant } from "../../instant.ts";
+import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
+import type { CorosyncEvent } from "./corosync-event.ts";
+import { followExit } from "./exit.ts";
+import { applyStats, statsChanges } from "./links.ts";
+import { followChange } from "./member-change.ts";
+import { nodeName } from "./names.ts";
+import { applyPoll } from "./poll.ts";
+import { followRing } from "./ring.ts";
+import { nothingKnown, type State, type Transition } from "./state.ts";
+import { type Token, unseenToken } from "../ring/token.ts";
+
+export function apply(before: State, event: CorosyncEvent): Transition {
+  const ring = followRing(before, applyEvent(before, event), event);
+  const after = ring.state;
+  const changes = [
+    ...settingsChanges(before, after, event.at),
+    ...ring.changes,
+    ...findChanges(before, after, event),
+    ...observationChanges(before, after, event),
+  ];
+  const counters = changes.reduce(count, after.counters);
+  return { state: countTime(before, event, { ...after, counters }), changes };
+}
+
+function applyEvent(state: State, event: CorosyncEvent): State {
+  const { at } = event;
+  const isLost = state.isLost || state.life !== undefined;
+  switch (event.kind) {
+    case "connected":
+      return {
+        ...state,
+        // After a restart of corosync everything starts anew: a node that boots has not lost quorum.
+        ...(event.life !== state.life && {
+          ...nothingKnown,
+          // But a loss lasts until quorum is back.
+          known: state.known.quorate === false ? { quorate: false } : {},
+          startedAfter: state.absentAt,
+        }),
+        life: event.life,
+        connectedAt: at,
+        hadPidFile: event.hasPidFile === true,
+        connection: { kind: "connected" },
+        sync: "none",
+      };
+    case "quorum":
+      if (event.isProvisional === true) return { ...state, isUndeclared: true };
+      return {
+        ...state,
+        isUndeclared: false,
+        known: { ...state.known, quorate: event.quorate },
+        sync: "ended",
+        calledBackAt: at,
+        isGathering: false,
+      };
+    case "nodelist":
+      return {
+        ...state,
+        known: { ...state.known, members: event.members },
+        ringNodeId: event.ringNodeId,
+        ringId: ringOf(event)?.ringId,
+        // The first callback after connecting reports the current members, not the start of a sync.
+        sync: state.connection.kind === "connected" ? "none" : "running",
+        calledBackAt: at,
+        isGathering: false,
+      };
+    case "poll":
+      return { ...applyPoll(state, event.nodes, at), exit: undefined };
+    case "timeout":
+      return { ...state, isLost, connection: { kind: "timeout" } };
+    case "disconnected": {
+      const { call, code } = event;
+      const errors = state.connectionErrors;
+      const isUnprovided =
+        code === "CS_ERR_LIBRARY" && hasNoProvider(state, at);
+      const reason = isUnprovided ? "NO_PROVIDER" : code;
+      return {
+        ...state,
+        isLost,
+        exit: followExit(state.exit, event, {
+          wasConnected: ["answering", "timeout"].includes(
+            state.connection.kind,
+          ),
+          hadPidFile: state.hadPidFile === true,
+        }),
+        hadPidFile: false,
+        absentAt: code === "CS_ERR_LIBRARY" ? at : state.absentAt,
+        // All links are down when corosync starts, which is not a failure.
+        stats: undefined,
+        token: unseenToken,
+        connection: {
+          kind: "disconnected",
+          call,
+          code: reason,
+          ...(event.hasCrashed === true &&
+            reason === code && { hasCrashed: true }),
+        },
+        connectionErrors: { ...errors, [code]: (errors[code] ?? 0) + 1 },
+      };
+    }
+    case "cmap-timeout":
+      return { ...state, isCmapSilent: true };
+    case "cmap":
+      return applyCmap(state, event);
+    case "token":
+      return state;
+  }
+}
+
+function applyCmap(
+  state: State,
+  { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>,
+): State {
+  // The node was removed from its cluster while running. Keep the last known names.
+  const isUnlisted =
+    isListed(state.config) &&
+    config.ownNodeId !== undefined &&
+    !isListed(config);
+  const names: Record<number, string> = { ...state.names };
+  for (const { nodeId, name } of config.nodes) names[nodeId] = name;
+  return {
+    ...(stats === undefined ? state : applyStats(state, stats, at)),
+    ...(!isUnlisted && { config, configAt: at }),
+    names,
+    isUnlisted,
+    isCmapSilent: false,
+  };
+}
+
+/** Whether the node list contains this node. */
+function isListed(config: ClusterConfig | undefined): boolean {
+  return (
+    config?.nodes.some(({ nodeId }) => nodeId === config.ownNodeId) === true
+  );
+}
+
+/** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */
+function hasNoProvider({ config, configAt }: State, at: Instant): boolean {
+  return (
+    configAt !== undefined &&
+    at.monotonicMs - configAt.monotonicMs < 2 * CMAP_INTERVAL_MS &&
+    config?.quorum["quorum.provider"] !== "corosync_votequorum"
+  );
+}
+
+/** Compares the last known values. The first one is not a change. */
+function findChanges(
+  before: State,
+  after: State,
+  event: CorosyncEvent,
+): readonly Change[] {
+  const { at } = event;
+  const { known: from } = before;
+  const { known: to } = after;
+  // `since` is set if corosync was not answering before.
+  const seen = isAnswering(before, at)
+    ? { at }
+    : { at, since: before.countedUntil };
+  return [
+    ...connectionChanges(before, after, at),
+    ...exitChanges(before, after, event),
+    ...changed(from.quorate, to.quorate, (_, isQuorate) => {
+      return { kind: isQuorate ? "quorum-gained" : "quorum-lost", ...seen };
+    }),
+    ...changed(from.expectedVotes, to.expectedVotes, (from, to) => {
+      return { kind: "expected-votes-changed", from, to, ...seen };
+    }),
+    ...changed(from.totalVotes, to.totalVotes, (from, to) => {
+      return { kind: "total-votes-changed", from, to, ...seen };
+    }),
+    ...changed(from.isQdeviceVoting, to.isQdeviceVoting, (_, isVoting) => {
+      const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
+      return { kind, ...seen };
+    }),
+    ...memberChanges(before, after, event),
+    ...statsChanges(before, after, at),
+  ];
+}
+
+function connectionChanges(
+  before: State,
+  { isLost, connection }: State,
+  at: Instant,
+): readonly Change[] {
+  if (!isLost) return before.isLost ? [{ kind: "corosync-back", at }] : [];
+  const hasHangEnded =
+    before.connection.kind === "timeout" && connection.kind === "disconnected";
+  if (before.isLost && !hasHangEnded) return [];
+  const timeout = { call: "votequorum_getinfo", code: "TIMEOUT" };
+  const { call, code } =
+    connection.kind === "disconnected" ? connection : timeout;
+  return [{ kind: "corosync-lost", at, call, code }];
+}
+
+/** Recorded as soon as it is known, because corosync may never be back in this boot. */
+function exitChanges(
+  before: State,
+  { exit }: State,
+  { kind, at }: CorosyncEvent,
+): readonly Change[] {
+  const hasCrashed = exit?.hasCrashed;
+  if (kind !== "disconnected" || hasCrashed === before.exit?.hasCrashed)
+    return [];
+  return [
+    {
+      kind: "corosync-exited",
+      at,
+      ...(hasCrashed !== undefined && { hasCrashed }),
+    },
+  ];
+}
+
+function memberChanges(
+  before: State,
+  after: State,
+  event: CorosyncEvent,
+): readonly Change[] {
+  const { members: from } = before.known;
+  const { members: to } = after.known;
+  if (from === undefined || to === undefined || from === to) return [];
+  const { at } = event;
+  const isWatched = isAnswering(before, at);
+  const ring = isWatched ? ringOf(event) : undefined;
+  const member = (nodeId: number) => ({
+    nodeId,
+    nodeName: before.names[nodeId] ?? nodeName(before.config, nodeId),
+    at,
+    ...(isWatched ? ring : { since: before.countedUntil }),
+  });
+  const token = tokenAtDeparture(before.token, after.token, isWatched);
+  const changes = [
+    ...from
+      .filter((nodeId) => !to.includes(nodeId))
+      .map((nodeId): Change => ({
+        kind: "node-left",
+        ...member(nodeId),
+        ...token,
+      })),
+    ...to
+      .filter((nodeId) => !from.includes(nodeId))
+      .map((nodeId): Change => ({ kind: "node-joined", ...member(nodeId) })),
+  ];
+  return changes.length === 0 && ring
+    ? [{ kind: "ring-renewed", at, ...ring }]
+    : changes;
+}
+
+function ringOf(event: CorosyncEvent): { readonly ringId: string } | undefined {
+  if (event.kind !== "nodelist" || event.ringSequence === undefined)
+    return undefined;
+  return {
+    ringId: `${event.ringNodeId.toString(16)}.${event.ringSequence.toString(16)}`,
+  };
+}
+
+/** The one place that decides whether nodes left with the token lost. */
+function tokenAtDeparture(
+  before: Token,
+  after: Token,
+  isWatched: boolean,
+): { readonly isTokenLost?: boolean } {
+  if (after.endedLoss !== undefined) return { isTokenLost: true };
+  const wasCirculating =
+    isWatched && before.sample !== undefined && before.awayMs === 0;
+  return wasCirculating ? { isTokenLost: false } : {};
+}
+
+/** Reported at the first read too, so that the journal has the settings for each of its incidents. */
+function settingsChanges(
+  before: State,
+  after: State,
+  at: Instant,
+): readonly Change[] {
+  if (after.configAt === before.configAt) return [];
+  const settings = totemSettings(after.config);
+  const reported = before.configAt && totemSettings(before.config);
+  const isReported = JSON.stringify(settings) === JSON.stringify(reported);
+  if (settings === undefined || isReported) return [];
+  return [{ kind: "totem-configured", at, ...settings }];
+}
+
+function observationChanges(
+  before: State,
+  after: State,
+  { kind, at }: CorosyncEvent,
+): readonly Change[] {
+  const { known, isUndeclared } = after;
+  const wasUnknown = isAnswering(before, at)
+    ? before.isUndeclared
+    : kind === "poll";
+  if (!wasUnknown || isUndeclared) return [];
+  const { quorate = false, members = [] } = known;
+  return [
+    {
+      kind: "observation-started",
+      at,
+      since: before.countedUntil,
+      quorate,
+      members,
+      ...(members.length > 1 && ringOfStart(after, at)),
+    },
+  ];
+}
+
+/** Without knet, a corosync that starts can join before the exporter connects. Its ring is no older than the process. */
+function ringOfStart(
+  { ringId, startedAfter }: State,
+  at: Instant,
+): { readonly ringId: string } | undefined {
+  if (ringId === undefined || startedAfter === undefined) return undefined;
+  const maxAgeMs = at.monotonicMs - startedAfter.monotonicMs;
+  return maxAgeMs <= RING_AGREEMENT_MS ? { ringId } : undefined;
+}
+
+function changed<Value>(
+  from: Value | undefined,
+  to: Value | undefined,
+  change: (from: Value, to: Value) => Change,
+): readonly Change[] {
+  const isChanged = from !== undefined && to !== undefined && from !== to;
+  return isChanged ? [change(from, to)] : [];
+}
+
+/** Counts the time since the last event. An event proves that the state before it lasted until then. */
+function countTime(
+  before: State,
+  { at, kind }: CorosyncEvent,
+  next: State,
+): State {
+  const isWatched = isAnswering(before, at);
+  const isProof =
+    kind === "poll" ||
+    (isWatched && (kind === "quorum" || kind === "nodelist"));
+  if (!isProof) return next;
+  const sinceMs = at.monotonicMs - before.countedUntil.monotonicMs;
+  const passedMs = Math.max(0, sinceMs);
+  const watchedMs = isWatched ? passedMs : 0;
+  const { inquorateMs, unobservedMs } = next.counters;
+  return {
+    ...next,
+    memberChange: followChange(before, watchedMs, next, at),
+    countedUntil: at,
+    counters: {
+      ...next.counters,
+      inquorateMs:
+        inquorateMs + (before.known.quorate === false ? watchedMs : 0),
+      unobservedMs: unobservedMs + passedMs - watchedMs,
+    },
+  };
+}

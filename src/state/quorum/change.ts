@@ -1,0 +1,182 @@
+// Changes, which the journal, the log and the API report. The API calls them events.
+import type { TotemSettings } from "../cmap/cluster-config.ts";
+import type { Instant, Observed } from "../../instant.ts";
+import type { DegradationSign } from "../ring/degradation.ts";
+import type { TokenFacts } from "../ring/token-change.ts";
+import type { Failure } from "./corosync-event.ts";
+
+/** A value that changed. The first known value is not a change. */
+export type Change = ChangeFacts & Observed;
+
+export type ChangeKind = ChangeFacts["kind"];
+
+export type ChangeFacts =
+  | { readonly kind: "quorum-lost" | "quorum-gained" }
+  | {
+      readonly kind: "expected-votes-changed" | "total-votes-changed";
+      readonly from: number;
+      readonly to: number;
+    }
+  | ({ readonly kind: "node-joined" } & Member)
+  | ({
+      readonly kind: "node-left";
+      /** A stopping corosync announces that it leaves. A node that fails takes the token with it. Missing if not known. */
+      readonly isTokenLost?: boolean;
+    } & Member)
+  /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
+  | { readonly kind: "ring-renewed"; readonly ringId: string }
+  | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
+  /** A knet link to another node. */
+  | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
+  /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
+  | ({ readonly kind: "corosync-lost" } & Failure)
+  /** What the PID file shows about the exit that `corosync-lost` reported. A later one replaces it. */
+  | {
+      readonly kind: "corosync-exited";
+      /** Missing if that has become doubtful. */
+      readonly hasCrashed?: boolean;
+    }
+  | { readonly kind: "corosync-back" }
+  /** corosync got no CPU time for this long, until `at`. */
+  | { readonly kind: "corosync-paused"; readonly seconds: number }
+  /** The first start of the exporter in this boot. `since` is the last sign of life in the previous boot. */
+  | {
+      readonly kind: "host-booted";
+      /** Whether the exporter was told to stop in the previous boot, as in a clean shutdown. */
+      readonly wasStopped: boolean;
+      /** CLOCK_MONOTONIC of the previous boot at `since`. */
+      readonly sinceMonotonicSeconds?: number;
+    }
+  /** Nothing was observed between `since`, the last sign of life of the previous exporter, and `at`. */
+  | { readonly kind: "exporter-started" }
+  /** corosync answers, after nothing was known since `since`. Carries the first values, which are no changes. */
+  | {
+      readonly kind: "observation-started";
+      readonly quorate: boolean;
+      readonly members: readonly number[];
+      /** Only if corosync has just started, and has joined others already. */
+      readonly ringId?: string;
+    }
+  /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
+  | ({ readonly kind: "totem-configured" } & TotemSettings)
+  | TokenFacts
+  /** Signs of a bad network in the minute before an incident, which began at `since`. */
+  | {
+      readonly kind: "ring-degraded";
+      readonly signs: readonly DegradationSign[];
+      readonly retransmits: number;
+      /** Only the worst ones. */
+      readonly links: readonly DegradedLink[];
+    };
+
+interface Peer {
+  readonly nodeId: number;
+  readonly nodeName: string;
+}
+
+/** A value is null if it was not measured. */
+export interface DegradedLink extends Peer {
+  readonly link: number;
+  /** The share of pings without an answer, from 0 to 1. */
+  readonly lossRatio: number | null;
+  readonly recentLatencySeconds: number | null;
+  readonly mtuBytes: number | null;
+}
+
+interface Member extends Peer {
+  /** Of the new membership, if its forming was observed. All its members record it at the same moment. */
+  readonly ringId?: string;
+}
+
+/** The members of a ring record it at most so far apart, even on a busy host. */
+export const RING_AGREEMENT_MS = 2_000;
+
+/** How the log and the status page show a change. */
+export interface ChangeLine {
+  readonly level: "debug" | "info" | "warn" | "error";
+  readonly message: string;
+}
+
+export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
+  "quorum-lost": { level: "error", message: "Quorum lost" },
+  "quorum-gained": { level: "info", message: "Quorum gained" },
+  "expected-votes-changed": {
+    level: "warn",
+    message: "Expected votes changed",
+  },
+  "total-votes-changed": { level: "info", message: "Total votes changed" },
+  "node-joined": { level: "info", message: "Node joined" },
+  "node-left": { level: "warn", message: "Node left" },
+  "ring-renewed": { level: "debug", message: "New ring, same members" },
+  "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
+  "qdevice-vote-lost": {
+    level: "warn",
+    message: "The quorum device does not vote",
+  },
+  "link-up": { level: "info", message: "Link up" },
+  "link-down": { level: "warn", message: "Link down" },
+  // The warning with the reason comes from corosync/.
+  "corosync-lost": { level: "info", message: "corosync stopped answering" },
+  "corosync-exited": { level: "info", message: "corosync has exited" },
+  "corosync-back": { level: "info", message: "corosync answers again" },
+  "corosync-paused": { level: "warn", message: "corosync got no CPU time" },
+  "host-booted": { level: "info", message: "The host has booted" },
+  "exporter-started": { level: "debug", message: "Exporter started" },
+  "observation-started": { level: "debug", message: "Observing corosync" },
+  "totem-configured": { level: "debug", message: "Totem settings" },
+  "token-late": { level: "warn", message: "Token late" },
+  "token-lost": { level: "warn", message: "Token lost" },
+  "token-back": { level: "info", message: "Token back" },
+  "ring-degraded": { level: "warn", message: "Network degraded" },
+};
+
+export const changeKinds: readonly ChangeKind[] =
+  Object.keys(changeLines).filter(isChangeKind);
+
+export function isChangeKind(kind: string): kind is ChangeKind {
+  return Object.hasOwn(changeLines, kind);
+}
+
+/** What all recorded changes have, including those of a newer version. */
+export interface RecordedEvent {
+  /** Increases, also across restarts. */
+  readonly id: number;
+  /** RFC 3339 in UTC. */
+  readonly time: string;
+  /** Only if it was not observed directly: it happened between `since` and `time`. */
+  readonly since?: string;
+  /** CLOCK_MONOTONIC at `time`. Nobody can set it, and it starts anew with each boot. */
+  readonly monotonicSeconds?: number;
+  readonly kind: string;
+}
+
+/** A change with an ID and readable times. */
+export type RecordedChange = RecordedEvent & ChangeFacts;
+
+/** False for an event of a newer version. The fields were checked where the event was read. */
+export function isKnownChange(event: RecordedEvent): event is RecordedChange {
+  return isChangeKind(event.kind);
+}
+
+export function record(
+  { at, since, ...facts }: Change,
+  id: number,
+): RecordedChange {
+  return {
+    id,
+    time: new Date(at.realtimeMs).toISOString(),
+    ...(since && { since: new Date(onClockOf(at, since)).toISOString() }),
+    monotonicSeconds: Math.max(0, Math.round(at.monotonicMs)) / 1e3,
+    ...facts,
+  };
+}
+
+/** If the two clocks drift apart by more than this, CLOCK_REALTIME was set. */
+export const CLOCK_STEP_MS = 250;
+
+/** CLOCK_REALTIME of `since`, as if any step until `at` had come before it. */
+function onClockOf(at: Instant, since: Instant): number {
+  const countedMs = at.realtimeMs - (at.monotonicMs - since.monotonicMs);
+  const isStepped = Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_MS;
+  return isStepped ? countedMs : since.realtimeMs;
+}

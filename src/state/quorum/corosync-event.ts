@@ -1,0 +1,83 @@
+// Events of corosync: callbacks, answers to polls, and data from cmap.
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../../instant.ts";
+import type { TokenSample } from "../cmap/token-sample.ts";
+
+/** `VOTEQUORUM_NODESTATE_*`. Unknown numbers are kept. */
+export const MEMBER = 1;
+export const DEAD = 2;
+export const LEAVING = 3;
+
+/** The answer of `votequorum_getinfo` for one node (`struct votequorum_info`). */
+export interface NodeInfo {
+  readonly nodeId: number;
+  readonly state: number;
+  readonly votes: number;
+  readonly expectedVotes: number;
+  /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
+  readonly flags: number;
+  readonly qdeviceVotes: number;
+  /** These three describe the whole partition. Only those of the local node are used. */
+  readonly highestExpected: number;
+  readonly totalVotes: number;
+  /** Votes needed for quorum. */
+  readonly quorum: number;
+}
+
+export type CorosyncEvent = { readonly at: Instant } &
+  /** Tracking has started. `life` identifies the corosync process: it changes when corosync or the host restarts. */
+  (
+    | {
+        readonly kind: "connected";
+        readonly life: string;
+        /** If not, the exporter cannot see corosync's PID file, as in a container. */
+        readonly hasPidFile?: boolean;
+      }
+    /** Quorum callback: a sync has ended, or the quorum state changed. */
+    | {
+        readonly kind: "quorum";
+        readonly quorate: boolean;
+        /** Tracking has started during a sync, so corosync has not declared this state. */
+        readonly isProvisional?: boolean;
+      }
+    /** Node list callback: a sync has begun, with these members. */
+    | {
+        readonly kind: "nodelist";
+        /** The representative of the ring. Partitions have different ones. */
+        readonly ringNodeId: number;
+        /** With `ringNodeId` it is the ring ID, which is the same on all members. */
+        readonly ringSequence?: number;
+        readonly members: readonly number[];
+      }
+    /** `votequorum_getinfo` of all known nodes, starting with the local node. */
+    | {
+        readonly kind: "poll";
+        readonly nodes: readonly [NodeInfo, ...NodeInfo[]];
+      }
+    /** corosync runs but did not answer in time. Repeated while that lasts. */
+    | { readonly kind: "timeout" }
+    /** Connecting failed, or the connection has ended. */
+    | ({
+        readonly kind: "disconnected";
+        /** corosync is unreachable and has left its PID file behind. Also true for a moment while it starts or stops. */
+        readonly hasCrashed?: boolean;
+      } & Failure)
+    /** The token is late or has just come back, or totem's state has changed. */
+    | { readonly kind: "token"; readonly sample: TokenSample }
+    /** A read of cmap has not ended in time. It waits for the end of a sync. */
+    | { readonly kind: "cmap-timeout" }
+    | {
+        readonly kind: "cmap";
+        readonly config: ClusterConfig;
+        /** undefined with `--no-collector.cmap`, or if reading them failed. */
+        readonly stats: CmapStats | undefined;
+      }
+  );
+
+export interface Failure {
+  /** The C function that failed. */
+  readonly call: string;
+  /** The name of a `cs_error_t`, LIBRARY_MISSING, ADDON_MISSING, NO_PROVIDER or TIMEOUT. */
+  readonly code: string;
+}

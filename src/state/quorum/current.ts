@@ -1,0 +1,196 @@
+// The current state. Metrics, status page and API all read it here, so they agree.
+import { type ClusterConfig, totemTimers } from "../cmap/cluster-config.ts";
+import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../../instant.ts";
+import { DEAD, MEMBER } from "./corosync-event.ts";
+import { hasFlag } from "./flags.ts";
+import { nodeFailuresTolerated } from "./margin.ts";
+import { blockedSince, isChanging } from "./member-change.ts";
+import { displayName, nodeName } from "./names.ts";
+import type { State } from "./state.ts";
+import { type CurrentToken, describeToken } from "../ring/token.ts";
+
+export interface Current {
+  readonly quorate: boolean;
+  /** Too few votes so far in a sync. corosync declares the result at its end, which a quorum device can delay. */
+  readonly isQuorumPending: boolean;
+  readonly expectedVotes: number;
+  readonly highestExpectedVotes: number;
+  readonly totalVotes: number;
+  /** Votes needed for quorum, as corosync reports them. */
+  readonly quorumVotes: number;
+  /** With wait_for_all, a node without quorum needs all votes. Each loss of quorum arms it again. */
+  readonly neededVotes: number;
+  readonly nodeFailuresTolerated: number;
+  /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
+  readonly flags: number;
+  readonly qdevice: {
+    readonly isRegistered: boolean;
+    readonly isAlive: boolean;
+    readonly castsVote: boolean;
+    readonly votes: number;
+  };
+  readonly ringNodeId: number | undefined;
+  /** Whether membership is changing, so that members and votes are provisional. */
+  readonly isSyncing: boolean;
+  /** Since when membership has been stuck. undefined while a membership change takes no longer than normal. */
+  readonly blockedSince: Instant | undefined;
+  /** How long the exporter has been connected to this corosync process. */
+  readonly observedSeconds: number;
+  /** undefined while it cannot be observed. */
+  readonly token: CurrentToken | undefined;
+  /** Names of the members to which all links are down. */
+  readonly unreachable: readonly string[];
+  /** Configured nodes and other members, including this node; sorted by node ID. */
+  readonly nodes: readonly SeenNode[];
+}
+
+/** A node as this node sees it. */
+export interface SeenNode {
+  readonly nodeId: number;
+  readonly name: string;
+  /** MEMBER, DEAD, LEAVING or an unknown number. */
+  readonly state: number;
+  /** undefined if corosync has not seen the node since its start. */
+  readonly votes: number | undefined;
+  readonly expectedVotes: number | undefined;
+}
+
+/** Returns undefined unless corosync answered a poll within `freshForMs`. */
+export function current(state: State, now: Instant): Current | undefined {
+  const { known, infos } = state;
+  const [own, ...others] = infos;
+  const quorate = state.isUndeclared ? undefined : known.quorate;
+  if (!isAnswering(state, now) || own === undefined || quorate === undefined) {
+    return undefined;
+  }
+  return {
+    quorate,
+    isQuorumPending:
+      quorate && isChanging(state) && !hasFlag(own.flags, "quorate"),
+    expectedVotes: own.expectedVotes,
+    highestExpectedVotes: own.highestExpected,
+    totalVotes: own.totalVotes,
+    quorumVotes: own.quorum,
+    neededVotes:
+      !quorate && hasFlag(own.flags, "wait_for_all")
+        ? own.expectedVotes
+        : own.quorum,
+    nodeFailuresTolerated: nodeFailuresTolerated([own, ...others], quorate),
+    flags: own.flags,
+    qdevice: {
+      isRegistered: hasFlag(own.flags, "qdevice_registered"),
+      isAlive: hasFlag(own.flags, "qdevice_alive"),
+      castsVote: hasFlag(own.flags, "qdevice_cast_vote"),
+      votes: own.qdeviceVotes,
+    },
+    ringNodeId: state.ringNodeId,
+    isSyncing:
+      isChanging(state) ||
+      state.areInfosProvisional ||
+      state.token.loss !== undefined,
+    blockedSince: blockedSince(state),
+    observedSeconds:
+      Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
+    token: currentToken(state, now),
+    unreachable: unreachableMembers(state, now),
+    nodes: nodes(state),
+  };
+}
+
+export function isAnswering(state: State, now: Instant): boolean {
+  return (
+    state.connection.kind === "answering" &&
+    isWithin(state.polledAt, state.freshForMs, now)
+  );
+}
+
+export function currentConfig(
+  state: State,
+  now: Instant,
+): ClusterConfig | undefined {
+  return isCmapCurrent(state, state.configAt, now) ? state.config : undefined;
+}
+
+export function currentStats(
+  state: State,
+  now: Instant,
+): CmapStats | undefined {
+  return isCmapCurrent(state, state.statsAt, now) ? state.stats : undefined;
+}
+
+/** Includes the time since the last answer if corosync does not answer now. */
+export function unobservedMs(state: State, now: Instant): number {
+  const gapMs = now.monotonicMs - state.countedUntil.monotonicMs;
+  const { unobservedMs } = state.counters;
+  return isAnswering(state, now) ? unobservedMs : unobservedMs + gapMs;
+}
+
+function currentToken(state: State, now: Instant): CurrentToken | undefined {
+  const { token, config, isCmapSilent } = state;
+  const timers = totemTimers(config);
+  const isSampled =
+    token.sample !== undefined &&
+    !isCmapSilent &&
+    currentStats(state, now) !== undefined;
+  // A loss lasts until a sample or a new membership shows the token.
+  const isKnown = isSampled || token.loss !== undefined;
+  return isKnown && timers !== undefined
+    ? describeToken(token, timers, now)
+    : undefined;
+}
+
+function unreachableMembers(state: State, now: Instant): readonly string[] {
+  const { known, config, statsAt, calledBackAt } = state;
+  // The links to a node that has just joined were down at the read before.
+  if ((statsAt?.monotonicMs ?? 0) < calledBackAt.monotonicMs) return [];
+  const links = currentStats(state, now)?.links ?? [];
+  const unreachable = new Set(links.map(({ nodeId }) => nodeId));
+  for (const { nodeId, connected } of links)
+    if (connected) unreachable.delete(nodeId);
+  return (known.members ?? [])
+    .filter((nodeId) => unreachable.has(nodeId))
+    .map((nodeId) => displayName(config, nodeId));
+}
+
+function nodes(state: State): readonly SeenNode[] {
+  const { infos, config, configAt, isUnlisted } = state;
+  // The others do not miss a node that was removed, and it does not miss them.
+  const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
+  const configured = listed.map((node) => node.nodeId);
+  // After a node was removed from the configuration, corosync lists it as dead until its own restart.
+  const isListed = configured.length > 0 && configAt !== undefined;
+  const seen = infos
+    .filter((info) => info.state !== DEAD || !isListed)
+    .map((info) => info.nodeId);
+  const nodeIds = [...new Set([...configured, ...seen])];
+  return nodeIds
+    .sort((a, b) => a - b)
+    .map((nodeId) => {
+      const info = infos.find((each) => each.nodeId === nodeId);
+      return {
+        nodeId,
+        name: nodeName(config, nodeId),
+        state: info?.state ?? DEAD,
+        votes: info?.votes,
+        expectedVotes: info?.expectedVotes,
+      };
+    });
+}
+
+export function isMember({ state }: SeenNode): boolean {
+  return state === MEMBER;
+}
+
+function isCmapCurrent(
+  state: State,
+  readAt: Instant | undefined,
+  now: Instant,
+): boolean {
+  const freshForMs = CMAP_INTERVAL_MS + state.freshForMs;
+  return isAnswering(state, now) && isWithin(readAt, freshForMs, now);
+}
+
+function isWithin(at: Instant | undefined, ms: number, now: Instant): boolean {
+  return at !== undefined && now.monotonicMs - at.monotonicMs <= ms;
+}

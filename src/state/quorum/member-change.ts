@@ -1,0 +1,76 @@
+// How long a membership change has been running. It begins when totem gathers members, and ends with the quorum
+// callback. Until then corosync delivers no messages, so that services hang, although it reports the old quorum state.
+// votequorum calls back late or not at all. So it also counts that totem gathers members again and again, and that cmap
+// is silent: it is not read during a sync.
+import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../../instant.ts";
+import type { MemberChange, State } from "./state.ts";
+
+/** A sync takes milliseconds. */
+const LONGEST_SYNC_MS = 10_000;
+/** For several failures in a row, in addition to the consensus timeout. */
+const LONGEST_GATHERING_MS = 20_000;
+/** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
+const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
+
+/** Whether totem has gathered members again, and votequorum has not called back since. Only a callback ends that. */
+export function isGathering(
+  { isGathering, stats, statsAt, calledBackAt }: State,
+  next: CmapStats,
+): boolean {
+  const before = stats?.totem.gathers;
+  // The counter falls when the statistics are cleared.
+  const hasGathered =
+    before !== undefined && (next.totem.gathers ?? 0) > before;
+  const isUnannounced =
+    calledBackAt.monotonicMs < (statsAt?.monotonicMs ?? 0) - next.lagMs;
+  return isGathering || (hasGathered && isUnannounced);
+}
+
+/** Adds the time until `at`, for which `before` was the state. */
+export function followChange(
+  before: State,
+  passedMs: number,
+  next: State,
+  at: Instant,
+): MemberChange | undefined {
+  const change = before.memberChange;
+  const begun = isChanging(next)
+    ? { since: at, blockedMs: 0, settledMs: 0 }
+    : undefined;
+  if (change === undefined) return begun;
+  if (isChanging(before)) {
+    const blockedMs = change.blockedMs + passedMs;
+    return { ...change, blockedMs, settledMs: 0 };
+  }
+  const settledMs = change.settledMs + passedMs;
+  // Members that cannot all reach each other stay together for up to a consensus timeout and a second. If only cmap shows
+  // that the next change has begun, this is known after its interval and timeout.
+  const longestMs = consensusMs(before) + 2000 + CMAP_INTERVAL_MS + 2000;
+  const isOver = settledMs >= Math.min(change.blockedMs, longestMs);
+  return isOver ? begun : { ...change, settledMs };
+}
+
+/** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */
+export function blockedSince(state: State): Instant | undefined {
+  const { memberChange, sync, calledBackAt, countedUntil, config } = state;
+  const { "quorum.device.sync_timeout": timeoutMs = QDEVICE_SYNC_TIMEOUT_MS } =
+    config?.quorum ?? {};
+  const heldMs = config?.hasQdevice === true ? Number(timeoutMs) + 5000 : 0;
+  const syncMs = countedUntil.monotonicMs - calledBackAt.monotonicMs;
+  const isBlocked =
+    (sync === "running" && syncMs > Math.max(LONGEST_SYNC_MS, heldMs)) ||
+    (memberChange?.blockedMs ?? 0) >
+      Math.max(LONGEST_GATHERING_MS, heldMs) + consensusMs(state);
+  return isBlocked ? memberChange?.since : undefined;
+}
+
+/** Whether the members are changing now. */
+export function isChanging(state: State): boolean {
+  const { sync, isGathering, isCmapSilent, isUndeclared } = state;
+  return sync === "running" || isGathering || isCmapSilent || isUndeclared;
+}
+
+function consensusMs({ config }: State): number {
+  return (config?.consensusTimeoutSeconds ?? 3.6) * 1000;
+}

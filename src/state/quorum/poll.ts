@@ -1,0 +1,91 @@
+// Applies the answer to a poll. During a sync it is provisional: votequorum recalculates as the nodes report in, and the
+// quorate flag can drop and return without corosync ever declaring it. So the quorum callback decides, unless membership
+// is stuck and the callback may never come.
+import type { Instant } from "../../instant.ts";
+import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
+import { hasFlag, isQdeviceVoting } from "./flags.ts";
+import { blockedSince, isChanging } from "./member-change.ts";
+import type { State } from "./state.ts";
+
+export function applyPoll(
+  state: State,
+  infos: readonly [NodeInfo, ...NodeInfo[]],
+  at: Instant,
+): State {
+  const [own] = infos;
+  const isStuck = blockedSince(state) !== undefined;
+  const isUndeclared =
+    state.isUndeclared && !isStuck && !hasCmapAnswered(state);
+  const dropped = droppedMembers(state, infos);
+  const isProvisional =
+    isChanging({ ...state, isUndeclared }) ||
+    dropped.length > 0 ||
+    hasUnannouncedMember(state, infos);
+  const members = remainingMembers(state, dropped);
+  return {
+    ...state,
+    known: {
+      ...state.known,
+      ...(members && { members }),
+      ...((!isProvisional || isStuck) && {
+        quorate: hasFlag(own.flags, "quorate"),
+      }),
+      expectedVotes: own.expectedVotes,
+      totalVotes: own.totalVotes,
+      isQdeviceVoting: isQdeviceVoting(own.flags),
+    },
+    connection: { kind: "answering" },
+    isLost: false,
+    polledAt: at,
+    infos,
+    areInfosProvisional: isProvisional,
+    isUndeclared,
+    isGathering: state.isGathering || dropped.length > 0,
+    sync: state.sync === "running" ? "running" : "none",
+  };
+}
+
+/** cmap does not answer during a sync. */
+function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
+  return (
+    configAt !== undefined && configAt.monotonicMs > connectedAt.monotonicMs
+  );
+}
+
+/** A sync marks the nodes that left as dead before its first callback. A node that joins is dead too, but was so before. */
+function droppedMembers(
+  { known, infos: before }: State,
+  infos: readonly NodeInfo[],
+): readonly number[] {
+  return infos
+    .filter(
+      ({ state, nodeId }) => state === DEAD && known.members?.includes(nodeId),
+    )
+    .map(({ nodeId }) => nodeId)
+    .filter((nodeId) =>
+      before.some((info) => info.nodeId === nodeId && info.state === MEMBER),
+    );
+}
+
+/** The votes of a node that joins can arrive before the first callback of the sync. */
+function hasUnannouncedMember(
+  { known: { members } }: State,
+  infos: readonly NodeInfo[],
+): boolean {
+  return (
+    members !== undefined &&
+    infos.some(
+      ({ state, nodeId }) => state === MEMBER && !members.includes(nodeId),
+    )
+  );
+}
+
+/** Nodes also leave without a callback: there is none while totem forms one membership after the other. */
+function remainingMembers(
+  { known, calledBackAt, polledAt }: State,
+  dropped: readonly number[],
+): readonly number[] | undefined {
+  const isSilent = calledBackAt.monotonicMs < (polledAt?.monotonicMs ?? 0);
+  if (!isSilent || dropped.length === 0) return known.members;
+  return known.members?.filter((nodeId) => !dropped.includes(nodeId));
+}

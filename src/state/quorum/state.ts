@@ -1,0 +1,248 @@
+// The state of corosync, and the part of it that survives a restart of the exporter.
+import type { Change } from "./change.ts";
+import type { Exit } from "./exit.ts";
+import { count, type Counters, noCounts } from "./counters.ts";
+import type { ClusterConfig } from "../cmap/cluster-config.ts";
+import type { CmapStats } from "../cmap/cmap-stats.ts";
+import { type Instant, instantAt } from "../../instant.ts";
+import type { Failure, NodeInfo } from "./corosync-event.ts";
+import type { Traffic } from "../ring/degradation.ts";
+import type { LinkQuality } from "../ring/link-quality.ts";
+import { noTokenGaps, type TokenGaps } from "../ring/token-gaps.ts";
+import { type Token, unseenToken } from "../ring/token.ts";
+
+/** The state is current only while `answering`. */
+export type Connection =
+  | { readonly kind: "connecting" | "connected" | "answering" | "timeout" }
+  | ({
+      readonly kind: "disconnected";
+      readonly hasCrashed?: boolean;
+    } & Failure);
+
+/** Values whose changes are reported. Missing until known since the start of corosync. */
+export interface LastKnown {
+  readonly quorate?: boolean;
+  readonly expectedVotes?: number;
+  readonly totalVotes?: number;
+  readonly isQdeviceVoting?: boolean;
+  readonly members?: readonly number[];
+}
+
+export interface MemberChange {
+  readonly since: Instant;
+  /** Time in which corosync delivered no messages. */
+  readonly blockedMs: number;
+  /** Time since the last quorum callback, if the members have stayed together since. */
+  readonly settledMs: number;
+}
+
+/** What is known about one corosync process. It is forgotten when corosync restarts. */
+interface LifeState {
+  readonly known: LastKnown;
+  /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the local node. */
+  readonly infos: readonly NodeInfo[];
+  /** Whether that answer was given during a membership change. */
+  readonly areInfosProvisional: boolean;
+  /** Whether the exporter has connected during a sync, and does not know yet what corosync declares. */
+  readonly isUndeclared: boolean;
+  readonly ringNodeId: number | undefined;
+  readonly ringId: string | undefined;
+  /** corosync has started after this time. undefined if it was running when the exporter started. */
+  readonly startedAfter: Instant | undefined;
+  /** Whether cmap has not answered the latest read in time. */
+  readonly isCmapSilent: boolean;
+  /** Whether totem has gathered members again and votequorum has not called back since. */
+  readonly isGathering: boolean;
+  /** The membership change that is running or has just ended. */
+  readonly memberChange: MemberChange | undefined;
+  readonly stats: CmapStats | undefined;
+  readonly statsAt: Instant | undefined;
+  /** Whether `corosync-cmapctl -C` has cleared the link counters, including the initial "down". */
+  readonly areLinksCleared: boolean;
+  /** The last five minutes, oldest first. */
+  readonly traffic: readonly Traffic[];
+}
+
+export interface StateOptions {
+  /** Changes when the host boots. */
+  readonly bootId: string;
+  /** How long the answer to a poll is current: poll interval plus timeout. */
+  readonly freshForMs: number;
+}
+
+export interface State extends LifeState, StateOptions {
+  readonly connection: Connection;
+  /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
+  readonly isLost: boolean;
+  readonly exit?: Exit | undefined;
+  /** Whether corosync's PID file was there when the current connection was made. */
+  readonly hadPidFile?: boolean;
+  /** Identifies the corosync process. */
+  readonly life: string | undefined;
+  /** When no corosync was last found listening. */
+  readonly absentAt: Instant | undefined;
+  /** When the last connection to corosync was made. */
+  readonly connectedAt: Instant;
+  /** Time of the last answer to a poll. */
+  readonly polledAt: Instant | undefined;
+  /** A sync runs from the node list callback to the quorum callback. The next poll has the new votes. */
+  readonly sync: "none" | "running" | "ended";
+  /** Time of the last node list or quorum callback. */
+  readonly calledBackAt: Instant;
+
+  /** The last known configuration. */
+  readonly config: ClusterConfig | undefined;
+  /** undefined if `config` was restored from the journal. */
+  readonly configAt: Instant | undefined;
+  /** By node ID. Kept, because a node leaves only after it was removed from corosync.conf. */
+  readonly names: Readonly<Record<number, string>>;
+  /** Whether corosync.conf no longer lists this node. Then `config` is the last one that did. */
+  readonly isUnlisted: boolean;
+  /** Scheduling pauses of corosync since this process started. */
+  readonly pauseCount: number;
+  /** CLOCK_REALTIME of the newest pause that is counted. */
+  readonly newestPauseMs: number;
+  readonly token: Token;
+  readonly tokenGaps: TokenGaps;
+  readonly linkQualities: readonly LinkQuality[];
+
+  readonly counters: Counters;
+  /** Up to when `inquorateMs` and `unobservedMs` are added up. */
+  readonly countedUntil: Instant;
+  /** By name of a `cs_error_t`, since this process started. */
+  readonly connectionErrors: Readonly<Record<string, number>>;
+}
+
+/** A new state, and the changes that led to it. */
+export interface Transition {
+  readonly state: State;
+  readonly changes: readonly Change[];
+}
+
+/** What is known when corosync has just started. */
+export const nothingKnown: LifeState = {
+  known: {},
+  infos: [],
+  isUndeclared: false,
+  areInfosProvisional: false,
+  ringNodeId: undefined,
+  ringId: undefined,
+  startedAfter: undefined,
+  isCmapSilent: false,
+  isGathering: false,
+  memberChange: undefined,
+  stats: undefined,
+  statsAt: undefined,
+  areLinksCleared: false,
+  traffic: [],
+};
+
+export function initialState(now: Instant, options: StateOptions): State {
+  return {
+    ...options,
+    ...nothingKnown,
+    connection: { kind: "connecting" },
+    isLost: false,
+    life: undefined,
+    absentAt: undefined,
+    connectedAt: now,
+    polledAt: undefined,
+    sync: "none",
+    calledBackAt: now,
+    config: undefined,
+    configAt: undefined,
+    names: {},
+    isUnlisted: false,
+    pauseCount: 0,
+    newestPauseMs: now.realtimeMs,
+    token: unseenToken,
+    tokenGaps: noTokenGaps,
+    linkQualities: [],
+    counters: noCounts,
+    countedUntil: now,
+    connectionErrors: {},
+  };
+}
+
+/** The part of the state in the journal, as plain JSON. Another version may have saved less. */
+export interface SavedState {
+  readonly life?: string | undefined;
+  readonly known?: LastKnown;
+  readonly isLost?: boolean;
+  readonly config?: ClusterConfig | undefined;
+  readonly counters?: Counters;
+  readonly bootId?: string;
+  /** CLOCK_REALTIME of `State.countedUntil`. */
+  readonly countedUntilMs?: number;
+  readonly savedAtMs?: number;
+  readonly savedAtMonotonicMs?: number;
+  /** Whether the exporter was told to stop. */
+  readonly isStopping?: boolean;
+}
+
+export function save(
+  state: State,
+  now: Instant,
+  isStopping = false,
+): Required<SavedState> {
+  return {
+    life: state.life,
+    known: state.known,
+    isLost: state.isLost,
+    config: state.config,
+    counters: state.counters,
+    bootId: state.bootId,
+    countedUntilMs: state.countedUntil.realtimeMs,
+    savedAtMs: now.realtimeMs,
+    savedAtMonotonicMs: Math.round(now.monotonicMs),
+    isStopping,
+  };
+}
+
+/** Early journals lack the quorum options. */
+const withoutOptions = { quorum: {} };
+
+/** How often to save the state while nothing changes. */
+export const SAVE_INTERVAL_MS = 10_000;
+
+/** Continues from what an earlier process saved, if any. */
+export function resume(initial: State, saved: SavedState = {}): Transition {
+  const at = initial.countedUntil;
+  const { known = {}, isLost = false, config, isStopping = false } = saved;
+  const { countedUntilMs = at.realtimeMs, savedAtMs = at.realtimeMs } = saved;
+  const { bootId = initial.bootId, savedAtMonotonicMs } = saved;
+  const counters = { ...initial.counters, ...saved.counters };
+  const gapMs = Math.max(0, at.realtimeMs - countedUntilMs);
+  if (known.quorate === false) {
+    // The counter must not be lower than in the last scrape, which may be newer than the last save: Prometheus would
+    // treat that as a reset. So these seconds can be counted twice, here and as unobserved time.
+    counters.inquorateMs += Math.min(gapMs, SAVE_INTERVAL_MS);
+  }
+  const hasBooted = bootId !== initial.bootId;
+  const since = instantAt(savedAtMs, at);
+  const booted: Change = {
+    kind: "host-booted",
+    at,
+    since,
+    wasStopped: isStopping,
+    ...(savedAtMonotonicMs !== undefined && {
+      sinceMonotonicSeconds: savedAtMonotonicMs / 1e3,
+    }),
+  };
+  const changes: readonly Change[] = [
+    ...(hasBooted ? [booted] : []),
+    { kind: "exporter-started", at, ...(saved.savedAtMs && { since }) },
+  ];
+  const state: State = {
+    ...initial,
+    // The exporter starts before corosync, which is not a loss of corosync.
+    life: hasBooted ? undefined : saved.life,
+    known,
+    isLost,
+    config: config && { ...withoutOptions, ...config },
+    counters: changes.reduce(count, counters),
+    // The next poll adds the gap to the unobserved time.
+    countedUntil: instantAt(at.realtimeMs - gapMs, at),
+  };
+  return { state, changes };
+}

@@ -1,0 +1,202 @@
+// Judges the network: which links lose pings, are slow or have a small MTU, and whether messages must be resent.
+import { type CmapStats, findLink, type KnetLink } from "../cmap/cmap-stats.ts";
+import type { Instant } from "../../instant.ts";
+import {
+  highestMtuBytes,
+  type LinkQuality,
+  type Loss,
+  lossRatio,
+  lossWithin,
+  RECENT_MS,
+  recentLatencySeconds,
+  sustainedLatencySeconds,
+} from "./link-quality.ts";
+
+/** A cable that is simply cut shows none of them. */
+export const degradationSigns = [
+  "loss",
+  "latency",
+  "retransmits",
+  "mtu",
+] as const;
+export type DegradationSign = (typeof degradationSigns)[number];
+
+/** The latest statistics, and what was kept of earlier ones. */
+export interface Measurements {
+  readonly stats: CmapStats | undefined;
+  readonly statsAt: Instant | undefined;
+  readonly linkQualities: readonly LinkQuality[];
+  readonly traffic: readonly Traffic[];
+}
+
+/** Messages between two reads of the statistics. */
+export interface Traffic {
+  readonly at: Instant;
+  readonly received: number;
+  readonly retransmits: number;
+}
+
+export interface JudgedLink {
+  readonly link: KnetLink;
+  readonly loss: Loss;
+  readonly recentLatencySeconds: number | undefined;
+  /** The MTU that links with this number have, or recently had. */
+  readonly usualMtuBytes: number;
+  readonly signs: readonly DegradationSign[];
+}
+
+// alerts/votequorum.rules.yml has the same thresholds. test/alerts/thresholds.slow.test.ts compares them.
+
+export const LOSS_WINDOW_MS = 300_000;
+/** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
+const LOSS_RATIO = 0.01;
+/** With a long token timeout, a single ping is more than that. */
+const FEW_PINGS = 3;
+/** One short outage shows in up to two reads. */
+const SEPARATE_READS = 3;
+/** Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster is not slow. */
+const SLOW_SECONDS = 0.005;
+/** A busy ring resends a message now and then. */
+const FEW_RETRANSMITS = 10;
+/** A message that never gets through is resent with every token. */
+const MANY_RETRANSMITS = 100;
+/** Of the messages that a node receives, which include those that it has resent. Random loss stays far below. */
+const STORM_RATIO = 0.5;
+/** Two reads. */
+const STORM_WINDOW_MS = 10_000;
+/** Besides the regular reads, there is one for each membership change. */
+const MAX_TRAFFIC_READS = 150;
+
+/** Keeps the last five minutes. */
+export function followTraffic(
+  { traffic, stats: previous, statsAt }: Measurements,
+  { totem }: CmapStats,
+  at: Instant,
+): readonly Traffic[] {
+  const kept = trafficWithin(traffic, LOSS_WINDOW_MS, at);
+  // Resending is a normal part of a membership change.
+  if (previous?.totem.gathers !== totem.gathers) return kept;
+  const received = increase(
+    previous?.totem.messagesReceived,
+    totem.messagesReceived,
+  );
+  const retransmits = increase(previous?.totem.retransmits, totem.retransmits);
+  const isRecent =
+    statsAt !== undefined && at.monotonicMs - statsAt.monotonicMs <= RECENT_MS;
+  if (!isRecent || received === undefined || retransmits === undefined)
+    return kept;
+  return [...kept, { at, received, retransmits }].slice(-MAX_TRAFFIC_READS);
+}
+
+/** The retransmits of the last minute, or 0 if they are normal. */
+export function constantRetransmits(
+  { traffic }: Measurements,
+  now: Instant,
+): number {
+  const { retransmits, received } = sumTraffic(
+    trafficWithin(traffic, RECENT_MS, now),
+  );
+  const affectedReads = trafficWithin(traffic, LOSS_WINDOW_MS, now).filter(
+    (read) => read.retransmits > 0,
+  ).length;
+  const limit =
+    affectedReads >= SEPARATE_READS ? FEW_RETRANSMITS : MANY_RETRANSMITS;
+  return retransmits >= Math.max(limit, LOSS_RATIO * received)
+    ? retransmits
+    : 0;
+}
+
+/** Whether most of the latest traffic was retransmits. */
+export function isRetransmitStorm(
+  measurements: Measurements,
+  now: Instant,
+): boolean {
+  const { retransmits, received } = sumTraffic(
+    trafficWithin(measurements.traffic, STORM_WINDOW_MS, now),
+  );
+  return (
+    constantRetransmits(measurements, now) > 0 &&
+    retransmits >= Math.max(FEW_RETRANSMITS, STORM_RATIO * received)
+  );
+}
+
+/** @param lossWindowMs how far back lost pings count */
+export function judgeLinks(
+  { stats, linkQualities }: Measurements,
+  lossWindowMs: number,
+  now: Instant,
+): readonly JudgedLink[] {
+  const usualMtus = highestMtus(linkQualities);
+  return (stats?.links ?? []).flatMap((link) => {
+    const quality = findLink(linkQualities, link);
+    if (quality === undefined) return [];
+    const loss = lossWithin(quality, lossWindowMs, now);
+    const usualMtuBytes = usualMtus.get(link.link) ?? 0;
+    const signs: DegradationSign[] = [];
+    if (isLossy(loss)) signs.push("loss");
+    if (isSlow(quality)) signs.push("latency");
+    if ((link.mtuBytes ?? Infinity) < usualMtuBytes) signs.push("mtu");
+    return [
+      {
+        link,
+        loss,
+        recentLatencySeconds: recentLatencySeconds(quality, link, now),
+        usualMtuBytes,
+        signs,
+      },
+    ];
+  });
+}
+
+function isLossy(loss: Loss): boolean {
+  return (
+    loss.lost >= FEW_PINGS &&
+    loss.lossyReads >= SEPARATE_READS &&
+    (lossRatio(loss) ?? 0) >= LOSS_RATIO
+  );
+}
+
+function isSlow(quality: LinkQuality): boolean {
+  const limitSeconds =
+    2 * (quality.usualLatency?.seconds ?? Infinity) + SLOW_SECONDS;
+  return (sustainedLatencySeconds(quality) ?? 0) > limitSeconds;
+}
+
+/** By link number. Links with other numbers are other networks, which may have other MTUs on purpose. */
+function highestMtus(
+  qualities: readonly LinkQuality[],
+): ReadonlyMap<number, number> {
+  const highest = new Map<number, number>();
+  for (const quality of qualities) {
+    const known = highest.get(quality.link) ?? 0;
+    highest.set(quality.link, Math.max(known, highestMtuBytes(quality)));
+  }
+  return highest;
+}
+
+function trafficWithin(
+  traffic: readonly Traffic[],
+  windowMs: number,
+  now: Instant,
+): readonly Traffic[] {
+  return traffic.filter(
+    ({ at }) => now.monotonicMs - at.monotonicMs < windowMs,
+  );
+}
+
+function sumTraffic(reads: readonly Traffic[]): Omit<Traffic, "at"> {
+  return {
+    received: reads.reduce((sum, read) => sum + read.received, 0),
+    retransmits: reads.reduce((sum, read) => sum + read.retransmits, 0),
+  };
+}
+
+/** undefined if the counter is unknown or was cleared. */
+function increase(
+  from: number | undefined,
+  to: number | undefined,
+): number | undefined {
+  return from === undefined || to === undefined || to < from
+    ? undefined
+    : to - from;
+}

@@ -1,0 +1,268 @@
+// Recent loss and latency of a knet link, from the differences between reads of its statistics.
+import {
+  CMAP_INTERVAL_MS,
+  type KnetLink,
+  type LinkId,
+  type Pings,
+} from "../cmap/cmap-stats.ts";
+import type { Instant } from "../../instant.ts";
+
+export interface LinkQuality extends LinkId {
+  /** Since the exporter started. */
+  readonly pings: Pings;
+  /** The last ten minutes, oldest first. */
+  readonly periods: readonly Period[];
+  /** knet's counters at the last read that showed a new answer. undefined during an outage. */
+  readonly answeredUntil: Pings | undefined;
+  /** The pings up to that read. They count after the next answer, because their last ones may begin an outage. */
+  readonly unconfirmed: Pings;
+  readonly usualLatency: UsualLatency | undefined;
+}
+
+/** The lowest that knet's average has been. */
+interface UsualLatency {
+  readonly seconds: number;
+  /** CLOCK_MONOTONIC at which the average was last near it. */
+  readonly seenMs: number;
+}
+
+interface Period extends Loss, Latency {
+  /** CLOCK_MONOTONIC */
+  readonly startMs: number;
+  /** 0 if unknown. */
+  readonly highestMtuBytes: number;
+}
+
+export interface Loss {
+  readonly sent: number;
+  readonly lost: number;
+  /** In how many reads pings were lost. A ping that was only under way is taken back by the next read. */
+  readonly lossyReads: number;
+}
+
+interface Latency {
+  readonly roundTrips: number;
+  /** Their sum, at least. */
+  readonly roundTripSeconds: number;
+}
+
+/** Two reads of a link in a row. `previous` is undefined if the counters have started anew in between. */
+export interface LinkReads {
+  readonly previous: KnetLink | undefined;
+  readonly link: KnetLink;
+  readonly isMember: boolean;
+  readonly at: Instant;
+}
+
+const PERIOD_MS = 30_000;
+export const RECENT_MS = 60_000;
+const HISTORY_MS = 600_000;
+/** A latency that outlasts any backup is the new normal. */
+const USUAL_AFTER_MS = 6 * 3_600_000;
+/** More unanswered pings in a row are an outage, not loss. */
+const OUTAGE_PINGS = 10;
+/** knet rounds its average down to whole microseconds with each answer. */
+const ROUNDING_SECONDS = 1e-6;
+/** The default of `knet_ping_precision`. With more samples, rounding hides more than 2 ms. */
+const MAX_LATENCY_SAMPLES = 2048;
+
+const noPings: Pings = { sent: 0, answered: 0 };
+const noLatency: Latency = { roundTrips: 0, roundTripSeconds: 0 };
+
+export function followLink(
+  before: LinkQuality | undefined,
+  reads: LinkReads,
+): LinkQuality {
+  const { link, at } = reads;
+  const { confirmed, answeredUntil, unconfirmed } = followPings(before, reads);
+  const lost = confirmed.sent - confirmed.answered;
+  const { roundTrips, roundTripSeconds } = latencyBetween(reads);
+  const total = before?.pings ?? noPings;
+  return {
+    nodeId: link.nodeId,
+    link: link.link,
+    pings: {
+      sent: total.sent + confirmed.sent,
+      answered: total.answered + confirmed.answered,
+    },
+    periods: addToPeriods(before?.periods ?? [], {
+      startMs: at.monotonicMs,
+      highestMtuBytes: link.mtuBytes ?? 0,
+      sent: confirmed.sent,
+      lost,
+      lossyReads: Math.sign(lost),
+      roundTrips,
+      roundTripSeconds,
+    }),
+    answeredUntil,
+    unconfirmed,
+    usualLatency: followUsualLatency(before?.usualLatency, reads),
+  };
+}
+
+/** A single missing answer may still be under way, and counts as no loss. `lossyReads` covers all ten minutes. */
+export function lossWithin(
+  quality: LinkQuality,
+  windowMs: number,
+  now: Instant,
+): Loss {
+  const { sent, lost } = sum(periodsWithin(quality, windowMs, now));
+  const { lossyReads } = sum(quality.periods);
+  return { sent, lost: lost > 1 ? lost : 0, lossyReads };
+}
+
+export function lossRatio({ sent, lost }: Loss): number | undefined {
+  return sent > 0 ? lost / sent : undefined;
+}
+
+/** The mean round trip of the last minute. Where rounding leaves a range, the value nearest to knet's average. */
+export function recentLatencySeconds(
+  quality: LinkQuality,
+  link: KnetLink,
+  now: Instant,
+): number | undefined {
+  const least = meanSeconds(sum(periodsWithin(quality, RECENT_MS, now)));
+  if (least === undefined) return undefined;
+  const most = least + (link.latencySamples ?? 0) * ROUNDING_SECONDS;
+  const seconds = Math.max(0, least, Math.min(link.latencySeconds ?? 0, most));
+  return Math.round(seconds * 1e6) / 1e6;
+}
+
+/** The lower mean round trip of the last two periods, which one late answer cannot raise. */
+export function sustainedLatencySeconds({
+  periods,
+}: LinkQuality): number | undefined {
+  const means = periods
+    .slice(-2)
+    .flatMap((period) => meanSeconds(period) ?? []);
+  return means.length > 1 ? Math.min(...means) : undefined;
+}
+
+/** Of the last ten minutes; 0 if unknown. */
+export function highestMtuBytes({ periods }: LinkQuality): number {
+  return sum(periods).highestMtuBytes;
+}
+
+function followUsualLatency(
+  usual: UsualLatency | undefined,
+  { link, at }: LinkReads,
+): UsualLatency | undefined {
+  const { latencySeconds: seconds } = link;
+  const seenMs = at.monotonicMs;
+  if (seconds === undefined) return usual;
+  if (usual === undefined || seenMs - usual.seenMs > USUAL_AFTER_MS)
+    return { seconds, seenMs };
+  return seconds > 2 * usual.seconds
+    ? usual
+    : { seconds: Math.min(seconds, usual.seconds), seenMs };
+}
+
+interface PingStep extends Pick<LinkQuality, "answeredUntil" | "unconfirmed"> {
+  readonly confirmed: Pings;
+}
+
+/** knet also pings nodes that are off, and links that are cut. Those pings do not count. */
+function followPings(
+  before: LinkQuality | undefined,
+  { previous, link, isMember }: LinkReads,
+): PingStep {
+  const interrupted = {
+    confirmed: noPings,
+    unconfirmed: noPings,
+    answeredUntil: undefined,
+  };
+  const { pings } = link;
+  if (!isMember || pings === undefined) return interrupted;
+  if (before?.answeredUntil === undefined || previous === undefined) {
+    return {
+      ...interrupted,
+      answeredUntil: link.connected ? pings : undefined,
+    };
+  }
+  const { answeredUntil, unconfirmed } = before;
+  const sent = pings.sent - answeredUntil.sent;
+  const answered = pings.answered - answeredUntil.answered;
+  if (sent < 0 || answered < 0) return interrupted;
+  if (answered > 0)
+    return {
+      confirmed: unconfirmed,
+      unconfirmed: { sent, answered },
+      answeredUntil: pings,
+    };
+  return sent > OUTAGE_PINGS
+    ? interrupted
+    : { confirmed: noPings, unconfirmed, answeredUntil };
+}
+
+/** Each answer moves knet's average by (round trip − average) / samples. So the movement gives the sum of the round trips. */
+function latencyBetween({ previous, link }: LinkReads): Latency {
+  const { pings, latencySeconds, latencySamples = Infinity } = link;
+  if (previous?.pings === undefined || previous.latencySeconds === undefined)
+    return noLatency;
+  if (pings === undefined || latencySeconds === undefined) return noLatency;
+  const roundTrips = pings.answered - previous.pings.answered;
+  if (roundTrips < 0 || latencySamples > MAX_LATENCY_SAMPLES) return noLatency;
+  const movement = latencySeconds - previous.latencySeconds;
+  return {
+    roundTrips,
+    roundTripSeconds:
+      roundTrips * previous.latencySeconds + movement * latencySamples,
+  };
+}
+
+function addToPeriods(
+  periods: readonly Period[],
+  read: Period,
+): readonly Period[] {
+  const newest = periods.at(-1);
+  if (newest !== undefined && read.startMs - newest.startMs < PERIOD_MS) {
+    return [...periods.slice(0, -1), merge(newest, read)];
+  }
+  return [
+    ...periods.filter(({ startMs }) => read.startMs - startMs < HISTORY_MS),
+    read,
+  ];
+}
+
+/** Those that began within the window. A period ends only with a read, so the two of a minute can take two reads longer. */
+function periodsWithin(
+  { periods }: LinkQuality,
+  windowMs: number,
+  now: Instant,
+): readonly Period[] {
+  return periods.filter(
+    ({ startMs }) =>
+      now.monotonicMs - startMs <= windowMs + 2 * CMAP_INTERVAL_MS,
+  );
+}
+
+function sum(periods: readonly Period[]): Period {
+  return periods.reduce(merge, {
+    startMs: 0,
+    highestMtuBytes: 0,
+    sent: 0,
+    lost: 0,
+    lossyReads: 0,
+    roundTrips: 0,
+    roundTripSeconds: 0,
+  });
+}
+
+function merge(first: Period, second: Period): Period {
+  return {
+    startMs: first.startMs,
+    highestMtuBytes: Math.max(first.highestMtuBytes, second.highestMtuBytes),
+    sent: first.sent + second.sent,
+    lost: first.lost + second.lost,
+    lossyReads: first.lossyReads + second.lossyReads,
+    roundTrips: first.roundTrips + second.roundTrips,
+    roundTripSeconds: first.roundTripSeconds + second.roundTripSeconds,
+  };
+}
+
+function meanSeconds({
+  roundTrips,
+  roundTripSeconds,
+}: Latency): number | undefined {
+  return roundTrips > 0 ? roundTripSeconds / roundTrips : undefined;
+}

@@ -1,0 +1,18 @@
+// The changes that following the token reports.
+import type { Observed } from "../../instant.ts";
+
+export type TokenChange = TokenFacts & Observed;
+
+export type TokenFacts =
+  /** Near misses between `since` and `at`: the token came back, but after more than half its timeout. */
+  | {
+      readonly kind: "token-late";
+      readonly count: number;
+      /** The longest of them. */
+      readonly gapSeconds: number;
+      readonly tokenTimeoutSeconds: number;
+    }
+  /** The token has been away for a whole timeout. It was last seen at `since`. */
+  | { readonly kind: "token-lost" }
+  /** The token circulates again, `gapSeconds` after it was last seen. */
+  | { readonly kind: "token-back"; readonly gapSeconds: number };

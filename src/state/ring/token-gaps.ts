@@ -1,0 +1,132 @@
+// Counts the gaps of the token that the cluster has survived, and reports the near misses.
+import type { TokenChange } from "./token-change.ts";
+import { earlier, type Instant } from "../../instant.ts";
+import { LATE_SHARE, type TokenGap } from "./token.ts";
+
+/** Since the exporter started. */
+export interface TokenGaps {
+  /** How many gaps reached each share of the token timeout. */
+  readonly counts: readonly {
+    readonly share: number;
+    readonly count: number;
+  }[];
+  /** Oldest first. */
+  readonly recent: readonly TokenGap[];
+  /** Near misses that are not in the journal yet. */
+  readonly unreported: NearMisses | undefined;
+  /** CLOCK_MONOTONIC of the last report, and how long to wait after it. */
+  readonly reportedMs: number;
+  readonly pauseMs: number;
+}
+
+export interface NearMisses {
+  readonly since: Instant;
+  readonly count: number;
+  readonly longest: TokenGap;
+}
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+/** As long as the longest scrape interval that works with Prometheus. */
+const LONGEST_GAP_WINDOW_MS = 5 * MINUTE_MS;
+/** An hour holds no more late tokens than this with the default timeout. */
+const MAX_RECENT = 2_400;
+
+export const noTokenGaps: TokenGaps = {
+  counts: [0.25, LATE_SHARE, 0.75, 1].map((share) => ({ share, count: 0 })),
+  recent: [],
+  unreported: undefined,
+  reportedMs: -Infinity,
+  pauseMs: 0,
+};
+
+export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
+  const kept = gaps.recent.filter((each) =>
+    endedWithin(
+      each,
+      reaches(each, LATE_SHARE) ? HOUR_MS : LONGEST_GAP_WINDOW_MS,
+      gap.endedAt,
+    ),
+  );
+  // A lost token has its own changes.
+  const isNearMiss = reaches(gap, LATE_SHARE) && !reaches(gap, 1);
+  return {
+    ...gaps,
+    counts: gaps.counts.map(({ share, count }) => ({
+      share,
+      count: reaches(gap, share) ? count + 1 : count,
+    })),
+    recent: [...kept, gap].slice(-MAX_RECENT),
+    unreported: isNearMiss
+      ? addNearMiss(gaps.unreported, gap)
+      : gaps.unreported,
+  };
+}
+
+/**
+ * The first near miss is reported at once. While they go on, the pause between reports doubles from a minute to an hour,
+ * so that they cannot push incidents out of the journal.
+ * @param isUrgent an incident begins, which they may explain
+ */
+export function reportNearMisses(
+  gaps: TokenGaps,
+  at: Instant,
+  isUrgent: boolean,
+): { readonly gaps: TokenGaps; readonly changes: readonly TokenChange[] } {
+  const { unreported, reportedMs, pauseMs } = gaps;
+  const waitedMs = at.monotonicMs - reportedMs;
+  if (unreported === undefined || (waitedMs < pauseMs && !isUrgent))
+    return { gaps, changes: [] };
+  const wasCalm = waitedMs > pauseMs + HOUR_MS;
+  const { since, count, longest } = unreported;
+  return {
+    gaps: {
+      ...gaps,
+      unreported: undefined,
+      reportedMs: at.monotonicMs,
+      pauseMs: wasCalm ? MINUTE_MS : Math.min(2 * pauseMs, HOUR_MS),
+    },
+    changes: [
+      {
+        kind: "token-late",
+        at,
+        since,
+        count,
+        gapSeconds: Math.round(longest.gapMs) / 1e3,
+        tokenTimeoutSeconds: longest.timeoutMs / 1e3,
+      },
+    ],
+  };
+}
+
+/** Includes losses after which the same members met again. */
+export function lateInLastHour(
+  { recent }: TokenGaps,
+  now: Instant,
+): NearMisses | undefined {
+  return recent
+    .filter((gap) => reaches(gap, LATE_SHARE) && endedWithin(gap, HOUR_MS, now))
+    .reduce<NearMisses | undefined>(addNearMiss, undefined);
+}
+
+/** Of the last five minutes; 0 if there was none. */
+export function longestGapMs({ recent }: TokenGaps, now: Instant): number {
+  return recent
+    .filter((gap) => endedWithin(gap, LONGEST_GAP_WINDOW_MS, now))
+    .reduce((longestMs, { gapMs }) => Math.max(longestMs, gapMs), 0);
+}
+
+function addNearMiss(known: NearMisses | undefined, gap: TokenGap): NearMisses {
+  if (known === undefined)
+    return { since: earlier(gap.endedAt, gap.gapMs), count: 1, longest: gap };
+  const longest = gap.gapMs > known.longest.gapMs ? gap : known.longest;
+  return { since: known.since, count: known.count + 1, longest };
+}
+
+function reaches({ gapMs, timeoutMs }: TokenGap, share: number): boolean {
+  return gapMs >= share * timeoutMs;
+}
+
+function endedWithin({ endedAt }: TokenGap, ms: number, now: Instant): boolean {
+  return now.monotonicMs - endedAt.monotonicMs <= ms;
+}

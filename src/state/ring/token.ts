@@ -1,0 +1,253 @@
+// Follows the token: whether it circulates, is overdue or lost, and for how long it was away.
+//
+// Only the node just behind a fault misses the token. The others keep receiving resent copies, until that node times out
+// and makes them gather members. They recognize the loss by how long the gathering takes: after a clean stop it ends at
+// once, after a failure only with the consensus timeout.
+import type { TokenChange } from "./token-change.ts";
+import type { Timers } from "../cmap/cluster-config.ts";
+import { earlier, type Instant } from "../../instant.ts";
+import type { TokenSample } from "../cmap/token-sample.ts";
+
+export interface Token {
+  /** The latest sample. They are rare while the token circulates normally. */
+  readonly sample?: TokenSample;
+  /** How long the token has been away, at least. 0 while it circulates. */
+  readonly awayMs: number;
+  readonly gathering?: Gathering | undefined;
+  readonly loss?: Loss | undefined;
+  /** A loss that has ended. The next poll shows whether the same members have met again. */
+  readonly endedLoss?: (Loss & { readonly backAt: Instant }) | undefined;
+  /** CLOCK_MONOTONIC of the last new membership, the last one with other members, and the end of the last loss. */
+  readonly formedMs: number;
+  readonly membersChangedMs: number;
+  readonly backMs: number;
+}
+
+interface Gathering {
+  readonly since: Instant;
+  /** At least, as of the latest sample. */
+  readonly lastedMs: number;
+}
+
+interface Loss {
+  readonly seenAt: Instant;
+  /** How long the token was away, at least. */
+  readonly gapMs: number;
+}
+
+/** A time without the token, after which no node left. */
+export interface TokenGap {
+  readonly endedAt: Instant;
+  readonly gapMs: number;
+  readonly timeoutMs: number;
+}
+
+export interface Membership {
+  readonly haveMembersChanged: boolean;
+  /** If not, it may have formed long before it was noticed. */
+  readonly wasWatched: boolean;
+}
+
+export interface TokenStep {
+  readonly token: Token;
+  readonly changes: readonly TokenChange[];
+  readonly gap?: TokenGap;
+}
+
+export interface CurrentToken {
+  readonly state: "circulating" | "overdue" | "lost";
+  readonly ageSeconds: number;
+  readonly timeoutSeconds: number;
+}
+
+export const unseenToken: Token = {
+  awayMs: 0,
+  formedMs: -Infinity,
+  membersChangedMs: -Infinity,
+  backMs: -Infinity,
+};
+
+/** Beyond this share of its timeout, the token is late. */
+export const LATE_SHARE = 0.5;
+/** A gathering that takes this share of the consensus timeout waits for a node that has failed. */
+const FAILED_SHARE = 0.75;
+
+export function tokenAfterSample(
+  before: Token,
+  sample: TokenSample,
+  timers: Timers,
+  at: Instant,
+): TokenStep {
+  const token: Token = {
+    ...before,
+    sample,
+    // A sample can lag behind the membership that has brought the token back.
+    awayMs: Math.max(
+      0,
+      Math.min(sample.awayMs, at.monotonicMs - before.formedMs),
+    ),
+    gathering: gatheringAfter(before, sample, at),
+  };
+  const isCirculating = sample.hasArrived && token.gathering === undefined;
+  const isLost =
+    token.loss !== undefined ||
+    hasTimedOut(before, sample) ||
+    token.awayMs >= timers.tokenMs ||
+    (token.gathering?.lastedMs ?? 0) >= FAILED_SHARE * timers.consensusMs;
+  if (isLost) {
+    const lost = lose(token, timers, at);
+    return isCirculating ? regain(lost, at) : lost;
+  }
+  const isSameRing = sample.memberships === before.sample?.memberships;
+  if (!isCirculating || !isSameRing || before.awayMs === 0)
+    return { token, changes: [] };
+  const gap = { endedAt: at, gapMs: before.awayMs, timeoutMs: timers.tokenMs };
+  return { token, changes: [], gap };
+}
+
+/** A new membership proves that the token is back. Samples cannot, because cmap does not answer until the sync has ended. */
+export function tokenAfterMembership(
+  before: Token,
+  { haveMembersChanged, wasWatched }: Membership,
+  timers: Timers,
+  at: Instant,
+): TokenStep {
+  const isLost = wasWatched && hasWaitedForConsensus(before, timers, at);
+  const step = isLost
+    ? lose(before, timers, at)
+    : { token: before, changes: [] };
+  const token: Token = {
+    ...step.token,
+    awayMs: 0,
+    gathering: undefined,
+    formedMs: at.monotonicMs,
+    membersChangedMs: haveMembersChanged
+      ? at.monotonicMs
+      : before.membersChangedMs,
+  };
+  return regain({ token, changes: step.changes }, at);
+}
+
+/** Callbacks come before any later poll, so now the members after a loss are known. */
+export function tokenAfterPoll(
+  before: Token,
+  { tokenMs }: Timers,
+  at: Instant,
+): TokenStep {
+  const { endedLoss: loss } = before;
+  if (loss === undefined || at.monotonicMs < loss.backAt.monotonicMs)
+    return { token: before, changes: [] };
+  const token = { ...before, endedLoss: undefined };
+  if (before.membersChangedMs > loss.seenAt.monotonicMs)
+    return { token, changes: [] };
+  const gap = { endedAt: loss.backAt, gapMs: loss.gapMs, timeoutMs: tokenMs };
+  return { token, changes: [], gap };
+}
+
+export function describeToken(
+  { loss, awayMs, gathering }: Token,
+  { tokenMs }: Timers,
+  now: Instant,
+): CurrentToken {
+  const timeoutSeconds = tokenMs / 1e3;
+  if (loss !== undefined) {
+    const ageSeconds = (now.monotonicMs - loss.seenAt.monotonicMs) / 1e3;
+    return { state: "lost", ageSeconds, timeoutSeconds };
+  }
+  // While totem gathers members, another node has probably missed the token for much longer.
+  const isOverdue =
+    awayMs > (gathering === undefined ? LATE_SHARE * tokenMs : 0);
+  return {
+    state: isOverdue ? "overdue" : "circulating",
+    ageSeconds: awayMs / 1e3,
+    timeoutSeconds,
+  };
+}
+
+function gatheringAfter(
+  { sample: previous, gathering, formedMs }: Token,
+  sample: TokenSample,
+  at: Instant,
+): Gathering | undefined {
+  if (sample.memberships !== previous?.memberships) return undefined;
+  if (gathering !== undefined) {
+    const lastedMs =
+      at.monotonicMs - gathering.since.monotonicMs - sample.lagMs;
+    return { ...gathering, lastedMs };
+  }
+  const hasBegun =
+    sample.gathers > previous.gathers && at.monotonicMs > formedMs;
+  return hasBegun ? { since: at, lastedMs: 0 } : undefined;
+}
+
+/** The counter can also show a loss that was already reported and has ended. Then no token was seen since. */
+function hasTimedOut(
+  { sample: previous, backMs }: Token,
+  sample: TokenSample,
+): boolean {
+  return (
+    previous !== undefined &&
+    sample.timeouts > previous.timeouts &&
+    sample.seenAt.monotonicMs > backMs
+  );
+}
+
+/** For a gathering that ends now. With short timers or lagging counters, no sample may have shown in time how long it took. */
+function hasWaitedForConsensus(
+  { gathering, sample }: Token,
+  { consensusMs }: Timers,
+  at: Instant,
+): boolean {
+  if (gathering === undefined || sample === undefined) return false;
+  const limitMs = Math.max(
+    FAILED_SHARE * consensusMs - sample.lagMs,
+    consensusMs / 2,
+  );
+  return at.monotonicMs - gathering.since.monotonicMs >= limitMs;
+}
+
+/** Begins a loss, or continues it. */
+function lose(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
+  const seenAt = token.loss?.seenAt ?? lastSeen(token, tokenMs, at);
+  const gapMs = Math.max(token.loss?.gapMs ?? tokenMs, token.awayMs);
+  return {
+    token: { ...token, loss: { seenAt, gapMs } },
+    changes:
+      token.loss === undefined
+        ? [{ kind: "token-lost", at, since: seenAt }]
+        : [],
+  };
+}
+
+/** Whatever arrived in the last token timeout before the gathering was a resent copy. */
+function lastSeen(
+  { sample, gathering, formedMs }: Token,
+  tokenMs: number,
+  at: Instant,
+): Instant {
+  const timedOutMs = (gathering?.since ?? at).monotonicMs;
+  // The membership before a gathering proves a token. Without a gathering, it may be the one that has ended this loss.
+  const provenMs = gathering === undefined ? -Infinity : formedMs;
+  const sampledMs = sample?.seenAt.monotonicMs ?? Infinity;
+  const seenMs = Math.max(provenMs, Math.min(sampledMs, timedOutMs - tokenMs));
+  return earlier(at, at.monotonicMs - seenMs);
+}
+
+/** Ends the loss, if there is one. */
+function regain({ token, changes }: TokenStep, at: Instant): TokenStep {
+  const { loss } = token;
+  if (loss === undefined) return { token, changes };
+  const gapMs = Math.max(0, at.monotonicMs - loss.seenAt.monotonicMs);
+  return {
+    token: {
+      ...token,
+      loss: undefined,
+      endedLoss: { ...loss, backAt: at },
+      backMs: at.monotonicMs,
+    },
+    changes: [
+      ...changes,
+      { kind: "token-back", at, gapSeconds: Math.round(gapMs) / 1e3 },
+    ],
+  };
+}

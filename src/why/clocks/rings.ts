@@ -1,0 +1,234 @@
+// Compares the clocks of the past: all members of a new ring record it at the same moment.
+import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
+import { getOrAdd } from "../periods.ts";
+import {
+  type Draft,
+  isBootEntry,
+  moveEntry,
+  moveStretch,
+  type Stretch,
+} from "./stretches.ts";
+
+/** Between two comparisons, a clock lost time. All of `entries` are dated by the later one. */
+export interface Slip {
+  /** From the earlier comparison until before the later one. */
+  readonly entries: readonly Draft[];
+  readonly untilMs: number;
+  /** Negative if it gained time. */
+  readonly lostMs: number;
+  /** Whether one of the comparisons only assumes that the wall clock was right, at that end of the stretch. */
+  readonly assumes: "nothing" | "beginning" | "end";
+  readonly stretch: Stretch;
+}
+
+/** A stretch that is corrected from its end towards its beginning. */
+interface Cursor {
+  readonly stretch: Stretch;
+  readonly previous: Stretch | undefined;
+  /** The first entry of the node's next stretch. */
+  readonly next: Draft | undefined;
+  /** The entries from here on are done. */
+  index: number;
+  /** What has to be added to the times before. */
+  moveMs: number;
+  /** The time of the comparison that was used last. */
+  atMs: number;
+}
+
+/** The entry in which one member recorded a ring. */
+interface RingEntry {
+  readonly cursor: Cursor;
+  readonly index: number;
+  readonly entry: Draft;
+}
+
+/** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
+export function alignByRings(
+  journals: readonly (readonly Stretch[])[],
+  nowMs: number,
+): readonly Slip[] {
+  const cursors = journals.flatMap((stretches) =>
+    stretches.map((stretch, index) => ({
+      stretch,
+      previous: stretches[index - 1],
+      next: stretches[index + 1]?.first,
+      index: stretch.entries.length,
+      moveMs: 0,
+      atMs: nowMs,
+    })),
+  );
+  const slips: Slip[] = [];
+  const rings = sharedRings(cursors);
+  const onceRight = agreeingStretches(rings);
+  for (const ring of rings) {
+    const members = ring.filter(({ cursor, index }) => index < cursor.index);
+    const formedMs = agreedTime(members, onceRight);
+    for (const member of members) {
+      const slip = align(member, formedMs);
+      if (slip) slips.push(slip);
+    }
+  }
+  for (const cursor of cursors) {
+    const entries = advance(cursor, 0);
+    const { first, isPlaced } = cursor.stretch;
+    const lostMs = first.atMs - first.wallMs;
+    if (isPlaced && lostMs > RING_AGREEMENT_MS && canHaveBegunRight(cursor))
+      slips.push({
+        entries,
+        untilMs: cursor.atMs,
+        lostMs,
+        assumes: "beginning",
+        stretch: cursor.stretch,
+      });
+  }
+  return slips;
+}
+
+/** Not if the clock showed a time at which the previous boot was still running, or had only just ended. */
+function canHaveBegunRight({ stretch: { first }, previous }: Cursor): boolean {
+  return (
+    previous?.isPlaced !== true ||
+    !isBootEntry(first) ||
+    first.wallMs > previous.endMs + RING_AGREEMENT_MS
+  );
+}
+
+function align(member: RingEntry, formedMs: number): Slip | undefined {
+  const { cursor, index, entry } = member;
+  const { stretch, next } = cursor;
+  const wasPlaced = stretch.isPlaced;
+  if (!wasPlaced) {
+    // If a clock that was right is set forward later, it may have stood still. But not if it is then ahead by that much.
+    const stepMs =
+      stretch.wallEndMs - stretch.endMs + entry.atMs - entry.wallMs;
+    const isLeftAhead =
+      next !== undefined && agree(next.wallMs - next.atMs, stepMs);
+    const isSetForward =
+      stepMs > RING_AGREEMENT_MS &&
+      agree(entry.wallMs, formedMs) &&
+      !isLeftAhead;
+    const targetMs = isSetForward ? entry.wallMs + stepMs : formedMs;
+    if (!agree(entry.atMs, targetMs))
+      moveStretch(stretch, targetMs - entry.atMs);
+    stretch.isPlaced = true;
+  }
+  const lostMs = timeOf(member) - formedMs;
+  const untilMs = wasPlaced ? cursor.atMs : stretch.endMs;
+  const entries = advance(cursor, index);
+  cursor.atMs = formedMs;
+  if (agree(lostMs, 0)) return undefined;
+  cursor.moveMs -= lostMs;
+  return {
+    entries,
+    untilMs,
+    lostMs,
+    stretch,
+    assumes: wasPlaced ? "nothing" : "end",
+  };
+}
+
+function agree(aMs: number, bMs: number): boolean {
+  return Math.abs(aMs - bMs) <= RING_AGREEMENT_MS;
+}
+
+function advance(cursor: Cursor, index: number): readonly Draft[] {
+  const entries = cursor.stretch.entries.slice(index, cursor.index);
+  for (const entry of entries) moveEntry(entry, cursor.moveMs);
+  cursor.index = index;
+  return entries;
+}
+
+/** Newest first. */
+function sharedRings(
+  cursors: readonly Cursor[],
+): readonly (readonly RingEntry[])[] {
+  const rings = new Map<string, RingEntry[]>();
+  for (const cursor of cursors) {
+    let previousId: string | undefined;
+    cursor.stretch.entries.forEach((entry, index) => {
+      const { change } = entry;
+      const ringId = "ringId" in change ? change.ringId : undefined;
+      if (ringId === undefined || ringId === previousId) return;
+      previousId = ringId;
+      getOrAdd(rings, ringId, () => []).push({ cursor, index, entry });
+    });
+  }
+  // IDs are used again if all nodes lose the file in which corosync keeps them.
+  const isUnique = (ring: readonly RingEntry[]) =>
+    ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
+  return [...rings]
+    .filter(([, ring]) => ring.length > 1 && isUnique(ring))
+    .map(([id, ring]) => ({
+      ring,
+      sequence: parseInt(id.slice(id.indexOf(".") + 1), 16),
+    }))
+    .sort((a, b) => b.sequence - a.sequence)
+    .map(({ ring }) => ring);
+}
+
+/** Those whose clock agreed with that of the next member in some ring. */
+function agreeingStretches(
+  rings: readonly (readonly RingEntry[])[],
+): ReadonlySet<Stretch> {
+  const stretches = new Set<Stretch>();
+  for (const ring of rings) {
+    let previous: RingEntry | undefined;
+    for (const member of ring) {
+      if (previous && agree(previous.entry.atMs, member.entry.atMs))
+        stretches.add(previous.cursor.stretch).add(member.cursor.stretch);
+      previous = member;
+    }
+  }
+  return stretches;
+}
+
+/** The time that most clocks support, as they were read then or counted back from now. */
+function agreedTime(
+  members: readonly RingEntry[],
+  onceRight: ReadonlySet<Stretch>,
+): number {
+  const placed = members.filter(({ cursor }) => cursor.stretch.isPlaced);
+  const counted =
+    placed.length > 0
+      ? earliestFirst(placed)
+      : timesOfEarlierBoots(members, onceRight);
+  const readings = [...counted, ...members.map(({ entry }) => entry.wallMs)];
+  // Clocks that agree when counted back have all been set, if they read something else then.
+  const isConfirmed = counted.some((ms, index) =>
+    agree(ms, counted[index + 1] ?? Infinity),
+  );
+  const read = isConfirmed ? [] : placed.map(({ entry }) => entry.wallMs);
+  let best = { atMs: 0, support: 0 };
+  for (const atMs of [...counted, ...read]) {
+    const support = readings.filter((ms) => agree(ms, atMs)).length;
+    if (support > best.support) best = { atMs, support };
+    if (2 * support > readings.length) break;
+  }
+  return best.atMs;
+}
+
+/** Counted back from a later time, a clock that stood still makes everything before seem late. */
+function earliestFirst(members: readonly RingEntry[]): readonly number[] {
+  return members.map(timeOf).sort((a, b) => a - b);
+}
+
+/** If nothing ties the ring to the present. The most likely time is first. */
+function timesOfEarlierBoots(
+  members: readonly RingEntry[],
+  onceRight: ReadonlySet<Stretch>,
+): readonly number[] {
+  const trusted = members.filter(({ cursor }) => onceRight.has(cursor.stretch));
+  // A clock that was right before can only have fallen behind since.
+  if (trusted.length > 0) return trusted.map(timeOf).sort((a, b) => b - a);
+  const inOrder = members.filter(({ cursor }) => !isBehind(cursor.stretch));
+  return earliestFirst(inOrder.length > 0 ? inOrder : members);
+}
+
+/** Whether the clock showed a time before the last sign of life of the previous boot. */
+function isBehind({ first: { atMs, sinceMs = atMs } }: Stretch): boolean {
+  return atMs < sinceMs;
+}
+
+function timeOf({ cursor, entry }: RingEntry): number {
+  return entry.atMs + cursor.moveMs;
+}

@@ -1,0 +1,134 @@
+// When other nodes saw that a node was running. Whatever they did not see can hide a pause.
+import { type Period, type PeriodIndex, without } from "../periods.ts";
+import type { NodeId } from "../records.ts";
+import type { Entry, Stretch } from "./stretches.ts";
+import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
+
+/**
+ * A pause of the node has ended by `startMs`, or begins after `endMs`. The two are in reverse order if the node is only
+ * known to have run at some moment between them.
+ */
+type Sighting = Period;
+
+/** What a node records about its own joining follows within this time. */
+const FOLLOW_UP_MS = 1000;
+/** The same for its leaving: libqb can take 2 s to fail a poll that the exit has overtaken. */
+const EXIT_SEEN_MS = 2500;
+
+/**
+ * The longest times in which the node can have been paused. They can overlap, but none lies within another.
+ * @param misdated when other nodes stood still too, as on one hypervisor
+ */
+export function timesUnseen(
+  node: NodeId,
+  journals: readonly (readonly Stretch[])[],
+  misdated: PeriodIndex<Period>,
+  timersAt: TimersAt,
+): readonly Period[] {
+  const sightings = journals.flatMap((journal) => {
+    const witness = journal[0]?.by ?? node;
+    if (witness === node) return [];
+    return sightingsIn(journal, node, timersAt).filter(
+      ({ startMs }) => misdated.of(witness, startMs, startMs).length === 0,
+    );
+  });
+  const always = { nodes: [node], startMs: -Infinity, endMs: Infinity };
+  return without(always, sightings)
+    .filter(({ startMs }, index, all) => startMs !== all[index + 1]?.startMs)
+    .filter(({ endMs }, index, all) => endMs !== all[index - 1]?.endMs);
+}
+
+/** @param journal of another node, oldest first */
+function sightingsIn(
+  journal: readonly Stretch[],
+  node: NodeId,
+  timersAt: TimersAt,
+): readonly Sighting[] {
+  const sightings: Sighting[] = [];
+  for (const stretch of journal) {
+    const { entries, endMs } = stretch;
+    for (const entry of entries) {
+      const sighting = glimpse(entry, node, timersAt);
+      if (sighting) sightings.push(sighting);
+    }
+    const lastSignMs = stretch === journal.at(-1) ? Infinity : endMs;
+    sightings.push(...timesInRing(entries, lastSignMs, node, timersAt));
+  }
+  return sightings;
+}
+
+/** An event about the node shows that it ran at some moment before. */
+function glimpse(
+  { change, atMs, sinceMs = atMs }: Entry,
+  node: NodeId,
+  timersAt: TimersAt,
+): Sighting | undefined {
+  if (!("nodeId" in change) || change.nodeId !== node) return undefined;
+  const ranAfter = (endMs: number) => ({ nodes: [node], startMs: atMs, endMs });
+  switch (change.kind) {
+    case "link-up":
+      return ranAfter(sinceMs);
+    case "link-down":
+      return ranAfter(sinceMs - pingTimeoutMs(timersAt(atMs)));
+    case "node-joined":
+      return ranAfter(sinceMs + FOLLOW_UP_MS);
+    case "node-left":
+      return change.isTokenLost === false
+        ? ranAfter(sinceMs + EXIT_SEEN_MS)
+        : undefined;
+  }
+}
+
+/** The times in which the node was a member, and the token circulated. */
+function timesInRing(
+  entries: readonly Entry[],
+  lastSignMs: number,
+  node: NodeId,
+  timersAt: TimersAt,
+): readonly Sighting[] {
+  const sightings: Sighting[] = [];
+  let isMember = false;
+  let startMs: number | undefined;
+  function end(endMs: number): void {
+    // After a stall or a gap, the list of members can be out of date for a moment.
+    if (startMs !== undefined && endMs > startMs + JITTER_MS)
+      sightings.push({ nodes: [node], startMs, endMs });
+    startMs = undefined;
+  }
+  /** The token may have stopped before, without that being recorded. */
+  function loseSight(atMs: number): void {
+    end(atMs - timersAt(atMs).detectionMs);
+    isMember = false;
+  }
+
+  for (const { change, atMs, sinceMs = atMs } of entries) {
+    if (change.kind === "token-lost") {
+      end(sinceMs);
+    } else if (change.kind === "token-late" && startMs !== undefined) {
+      const gapMs = change.gapSeconds * 1000;
+      const backMs = Math.max(
+        startMs,
+        change.count > 1 ? atMs : sinceMs + gapMs,
+      );
+      end(Math.min(sinceMs, atMs - gapMs));
+      sightings.push({ nodes: [node], startMs: backMs, endMs: backMs });
+      startMs = backMs;
+    } else if (change.kind === "token-back" && isMember) {
+      startMs ??= atMs;
+    } else if (change.kind === "node-joined" && change.nodeId === node) {
+      isMember = true;
+      startMs ??= atMs;
+    } else if (change.kind === "node-left" && change.nodeId === node) {
+      if (change.isTokenLost === false) end(atMs);
+      loseSight(sinceMs);
+    } else if (change.kind === "corosync-lost") {
+      loseSight(atMs);
+    } else if (change.kind === "observation-started") {
+      loseSight(sinceMs);
+      isMember = change.members.includes(node);
+      if (isMember) startMs = atMs;
+    }
+  }
+  loseSight(lastSignMs);
+  return sightings;
+}

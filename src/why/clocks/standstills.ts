@@ -1,0 +1,265 @@
+// Finds when a clock lost time. A virtual machine whose clocks stop with it records nothing about its pause: it shows
+// only in that the others did not see the node for as long as its clock has fallen behind.
+import {
+  type ChangeKind,
+  RING_AGREEMENT_MS,
+} from "../../state/quorum/change.ts";
+import {
+  firstStart,
+  getOrAdd,
+  lastEnd,
+  lengthOf,
+  type Period,
+  type PeriodIndex,
+  indexPeriods,
+} from "../periods.ts";
+import type { NodeId } from "../records.ts";
+import type { Slip } from "./rings.ts";
+import { timesUnseen } from "./sightings.ts";
+import {
+  type Draft,
+  isBootEntry,
+  isWithOthers,
+  moveEntry,
+  type Stretch,
+} from "./stretches.ts";
+import {
+  JITTER_MS,
+  pingTimeoutMs,
+  rejoinMs,
+  type Timers,
+  type TimersAt,
+  tokenHoldMs,
+  TOLERANCE_MS,
+} from "./timers.ts";
+
+export interface Standstill extends Period {
+  readonly node: NodeId;
+  /** If not, the node stood still for some part of this period. */
+  readonly isDated: boolean;
+  /** If not, somebody may just have set the clock forward. */
+  readonly isProven: boolean;
+  /** The time that the clock lost. */
+  readonly lostMs: number;
+  /** Where that was put between the node's entries. */
+  readonly assumedAtMs: number;
+}
+
+type Finding = Omit<Standstill, "lostMs" | "assumedAtMs">;
+
+/** A clock that nobody disciplines is off by less than this share of the time. */
+const MAX_DRIFT = 0.0005;
+
+/** What a node records this shortly before the ring that shows its pause, it has recorded after the pause. */
+const RESUME_MS = 500;
+
+/** A node that records one of these while it is missed has not stood still. */
+const signsOfLife: readonly ChangeKind[] = [
+  "token-lost",
+  "token-late",
+  "link-down",
+  "node-left",
+  "corosync-lost",
+  "corosync-back",
+  "corosync-paused",
+  "exporter-started",
+  "host-booted",
+];
+
+/** Also moves the entries that came before the loss of time to where they belong. */
+export function resolveSlips(
+  slips: readonly Slip[],
+  journals: readonly (readonly Stretch[])[],
+  timersAt: TimersAt,
+): readonly Standstill[] {
+  const unseen = new Map<NodeId, PeriodIndex<Period>>();
+  const misdated = indexPeriods(slips.filter(isCertain).map(periodOf));
+  const unseenOf = (node: NodeId) =>
+    getOrAdd(unseen, node, () =>
+      indexPeriods(timesUnseen(node, journals, misdated, timersAt)),
+    );
+  return slips.flatMap((slip) => {
+    const { stretch, lostMs, assumes } = slip;
+    const standstill =
+      lostMs < 0
+        ? undefined
+        : findStandstill(slip, unseenOf(stretch.by), timersAt(slip.untilMs));
+    const before = beforeLoss(slip, standstill);
+    for (const entry of before) moveEntry(entry, -lostMs);
+    if (assumes === "end" && !standstill) stretch.endMs -= lostMs;
+    if (!standstill) return [];
+    const assumedAtMs = before.at(-1)?.atMs ?? standstill.startMs;
+    return { ...standstill, lostMs, assumedAtMs };
+  });
+}
+
+/** The time that was put between the node's entries for a standstill. */
+export function asAssumed({ nodes, assumedAtMs, lostMs }: Standstill): Period {
+  return { nodes, startMs: assumedAtMs, endMs: assumedAtMs + lostMs };
+}
+
+/** The time between the two comparisons. */
+function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
+  const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
+  return { nodes: [stretch.by], startMs, endMs: untilMs };
+}
+
+/** Whether only a standstill can explain it. */
+function isCertain(slip: Slip): boolean {
+  // Each of the two comparisons has its margin.
+  const noiseMs = 2 * RING_AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
+  return slip.assumes === "nothing" && slip.lostMs > noiseMs;
+}
+
+function findStandstill(
+  slip: Slip,
+  unseen: PeriodIndex<Period>,
+  timers: Timers,
+): Finding | undefined {
+  const { lostMs, assumes, stretch } = slip;
+  const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
+  const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
+  if (!isProven && needsUnseenBoot(slip, unseen)) return undefined;
+  // A host that went down was missed from about its last sign of life on.
+  const shortestMs =
+    assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - JITTER_MS;
+  const longEnough = unseen
+    .during(fromMs, untilMs)
+    .filter((time) => isProven || wasSilentlyMissed(time, slip, timers))
+    .map(({ nodes, startMs, endMs }) => ({
+      nodes,
+      startMs: Math.max(startMs, fromMs + 1),
+      endMs: Math.min(endMs, untilMs),
+    }))
+    .filter((time) => lengthOf(time) > shortestMs);
+  const fitting = longEnough.filter((time) => isFilledBy(slip, time, timers));
+  const ofNode = { node: stretch.by, nodes: [stretch.by], isProven };
+  const [only, another] =
+    fitting.length > 1
+      ? fitting.filter((time) => hidesOwnOutages(time, slip, unseen))
+      : fitting;
+  if (only && !another) {
+    const latestMs = Math.max(fromMs + 1, untilMs - lostMs - RESUME_MS);
+    const startMs = Math.min(only.startMs, latestMs);
+    return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
+  }
+  // A clock that was right is not set forward for nothing.
+  if (longEnough.length === 0 || (!isProven && assumes !== "end"))
+    return undefined;
+  const possible = fitting.length > 0 ? fitting : longEnough;
+  return {
+    ...ofNode,
+    startMs: firstStart(possible),
+    endMs: lastEnd(possible),
+    isDated: false,
+  };
+}
+
+/**
+ * Whether the other journals rule out that the clock was behind from the beginning: the node would then have been a
+ * member at a time at which nobody saw it.
+ */
+function contradictsOthers(
+  { assumes, entries, lostMs }: Slip,
+  unseen: PeriodIndex<Period>,
+): boolean {
+  const together = entries.find(isWithOthers);
+  const wasUnseen = (atMs: number) =>
+    unseen
+      .during(atMs, atMs)
+      .some(({ startMs, endMs }) => startMs < atMs && endMs > atMs + JITTER_MS);
+  return (
+    assumes === "beginning" &&
+    together !== undefined &&
+    wasUnseen(together.atMs) &&
+    !wasUnseen(together.atMs - lostMs)
+  );
+}
+
+/** The opposite: they rule out that it was right, because they saw the node all the time in which it would have booted. */
+function needsUnseenBoot(
+  { assumes, stretch: { first }, lostMs }: Slip,
+  unseen: PeriodIndex<Period>,
+): boolean {
+  if (assumes !== "beginning" || !isBootEntry(first)) return false;
+  const { atMs, sinceMs = atMs } = first;
+  const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
+  return unseen.during(lastSignMs, atMs - lostMs).length === 0;
+}
+
+/** What it takes to believe in a standstill if the clock may also have drifted, or been wrong. */
+function wasSilentlyMissed(
+  { startMs }: Period,
+  slip: Slip,
+  { tokenMs }: Timers,
+): boolean {
+  const untilMs = startMs + slip.lostMs - JITTER_MS;
+  // A node that runs records nothing either, until its token times out.
+  const wouldHaveNoticed = untilMs > startMs + tokenMs + JITTER_MS;
+  return (
+    startMs > periodOf(slip).startMs &&
+    wouldHaveNoticed &&
+    isSilent(slip, startMs - TOLERANCE_MS, untilMs)
+  );
+}
+
+/** Whether the lost time explains all of a time in which the node was not seen. */
+function isFilledBy(slip: Slip, time: Period, timers: Timers): boolean {
+  const restMs = lengthOf(time) - slip.lostMs;
+  // Joining can take much longer than the links do. But a node that saw a failure may have run in that time.
+  const limitMs = isSilent(slip, time.endMs - restMs, time.endMs)
+    ? rejoinMs(timers)
+    : pingTimeoutMs(timers) + TOLERANCE_MS;
+  return restMs < limitMs;
+}
+
+/** Whether the pause can lie in that time without the node having been seen while its corosync was down. */
+function hidesOwnOutages(
+  time: Period,
+  { entries, lostMs, untilMs }: Slip,
+  unseen: PeriodIndex<Period>,
+): boolean {
+  const dated = (atMs: number, pausedMs: number) =>
+    atMs - lostMs < pausedMs ? atMs - lostMs : atMs;
+  return entries.every(({ change, atMs }, index) => {
+    if (change.kind !== "corosync-lost") return true;
+    const back = entries
+      .slice(index)
+      .find((each) => each.change.kind === "corosync-back");
+    // The shortest that the outage can have been.
+    const downMs = dated(atMs, time.startMs) + JITTER_MS;
+    const backMs =
+      dated(back?.atMs ?? untilMs, time.endMs - lostMs) - JITTER_MS;
+    return (
+      backMs <= downMs ||
+      unseen.during(downMs, downMs).some(({ endMs }) => endMs >= backMs)
+    );
+  });
+}
+
+function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
+  return !entries.some(
+    ({ atMs, change }) =>
+      atMs > fromMs && atMs < untilMs && signsOfLife.includes(change.kind),
+  );
+}
+
+/** An assumption that no standstill bears out is dropped. */
+function beforeLoss(
+  { entries, untilMs, lostMs, assumes }: Slip,
+  standstill: Finding | undefined,
+): readonly Draft[] {
+  if (!standstill && assumes !== "nothing")
+    return assumes === "end" ? entries : [];
+  const surely = entries.filter(
+    ({ atMs }) => standstill && atMs - lostMs < standstill.startMs,
+  );
+  if (standstill?.isDated === true) return surely;
+  // Events come in bursts, which belong together.
+  const silences = entries.map(({ atMs }, index) =>
+    index < surely.length - 1
+      ? 0
+      : (entries[index + 1]?.atMs ?? untilMs) - atMs,
+  );
+  return entries.slice(0, silences.indexOf(Math.max(...silences)) + 1);
+}

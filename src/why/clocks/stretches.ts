@@ -1,0 +1,158 @@
+// Cuts a journal into stretches in which the time between events is known: usually one for each boot.
+import { journalUpgrade } from "../../api/upgrade-journal.ts";
+import {
+  CLOCK_STEP_MS,
+  type RecordedChange,
+} from "../../state/quorum/change.ts";
+import type { NodeId, NodeRecord } from "../records.ts";
+
+/** An event, who recorded it, and when by the cluster's clock. */
+export interface Entry {
+  readonly by: NodeId;
+  readonly atMs: number;
+  readonly sinceMs: number | undefined;
+  readonly change: RecordedChange;
+  /** The clock was wrong by an unknown amount. Of a boot, this is about the end of the previous one. */
+  readonly isUndated?: boolean;
+}
+
+/** An entry whose times are still being corrected. */
+export interface Draft extends Entry {
+  atMs: number;
+  sinceMs: number | undefined;
+  isUndated?: boolean;
+  /** As it was recorded. */
+  readonly wallMs: number;
+}
+
+/** At first its times are those of the node's clock as it was set at the end. */
+export interface Stretch {
+  readonly by: NodeId;
+  readonly first: Draft;
+  readonly entries: Draft[];
+  /** The last sign of life. */
+  endMs: number;
+  /** The same, as it was recorded. */
+  wallEndMs: number;
+  /** Whether it is known where it lies on the cluster's clock. */
+  isPlaced: boolean;
+}
+
+/** Events are recorded at most so far out of order, unless the clock was set back. */
+const DISORDER_MS = 10_000;
+
+/** Oldest first. */
+export function findStretches(
+  by: NodeId,
+  record: NodeRecord,
+): readonly Stretch[] {
+  const stretches = cutJournal(by, record.journal.map(journalUpgrade()));
+  stretches.forEach((stretch, index) => {
+    const next = stretches[index + 1]?.first;
+    undoSteps(stretch, next ? previousZero(next) : record.monotonicZeroMs);
+    const lastSignMs = next && isBootEntry(next) ? next.sinceMs : undefined;
+    stretch.endMs =
+      lastSignMs ?? (stretch.entries.at(-1) ?? stretch.first).atMs;
+    stretch.wallEndMs = stretch.endMs;
+  });
+  return stretches;
+}
+
+function cutJournal(
+  by: NodeId,
+  journal: readonly RecordedChange[],
+): readonly Stretch[] {
+  const stretches: Stretch[] = [];
+  let stretch: Stretch | undefined;
+  let wallMs = 0;
+  let wallText = "";
+  for (const change of journal) {
+    // The events of one membership change have the same time.
+    if (change.time !== wallText) wallMs = Date.parse(change.time);
+    wallText = change.time;
+    const sinceMs =
+      change.since === undefined ? undefined : Date.parse(change.since);
+    const entry = { by, atMs: wallMs, sinceMs, wallMs, change };
+    if (stretch === undefined || !continues(stretch, entry)) {
+      stretch = {
+        by,
+        first: entry,
+        entries: [],
+        endMs: 0,
+        wallEndMs: 0,
+        isPlaced: false,
+      };
+      stretches.push(stretch);
+    }
+    stretch.entries.push(entry);
+  }
+  return stretches;
+}
+
+function continues({ first, entries }: Stretch, entry: Draft): boolean {
+  const { change, wallMs } = entry;
+  if (isBootEntry(entry) || isMonotonic(entry) !== isMonotonic(first))
+    return false;
+  // An exporter that has lost its saved state does not know whether the host has booted.
+  if (isMonotonic(entry))
+    return change.kind !== "exporter-started" || change.since !== undefined;
+  const isBackdated = change.kind === "corosync-paused";
+  const isSetBack =
+    !isBackdated && wallMs < (entries.at(-1) ?? first).wallMs - DISORDER_MS;
+  const { sinceMs: lastSignMs = 0 } = first;
+  const hasCaughtUp = first.wallMs < lastSignMs && wallMs > lastSignMs;
+  return !isSetBack && !hasCaughtUp;
+}
+
+/** @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's clock at the end of the stretch */
+function undoSteps(
+  { first, entries }: Stretch,
+  endZeroMs: number | undefined,
+): void {
+  if (!isMonotonic(first)) return;
+  const zeroOf = ({ wallMs, change }: Draft) =>
+    wallMs - (change.monotonicSeconds ?? 0) * 1000;
+  const zeroMs = endZeroMs ?? zeroOf(entries.at(-1) ?? first);
+  for (const entry of entries) {
+    const stepMs = Math.round(zeroMs - zeroOf(entry));
+    if (Math.abs(stepMs) > CLOCK_STEP_MS) moveEntry(entry, stepMs);
+  }
+}
+
+function previousZero({ change, sinceMs }: Draft): number | undefined {
+  const seconds =
+    change.kind === "host-booted" ? change.sinceMonotonicSeconds : undefined;
+  return sinceMs === undefined || seconds === undefined
+    ? undefined
+    : sinceMs - seconds * 1000;
+}
+
+export function moveEntry(entry: Draft, ms: number): void {
+  entry.atMs += ms;
+  if (entry.sinceMs !== undefined) entry.sinceMs += ms;
+}
+
+export function moveStretch(stretch: Stretch, ms: number): void {
+  if (ms === 0) return;
+  for (const entry of stretch.entries) moveEntry(entry, ms);
+  stretch.endMs += ms;
+}
+
+export function undate(entries: readonly Draft[]): void {
+  for (const entry of entries) entry.isUndated = true;
+}
+
+export function isBootEntry({ change }: Entry): boolean {
+  return change.kind === "host-booted";
+}
+
+export function isWithOthers({ change }: Entry): boolean {
+  return (
+    change.kind === "node-joined" ||
+    (change.kind === "observation-started" && change.members.length > 1)
+  );
+}
+
+export function isMonotonic({ change }: Entry): boolean {
+  return change.monotonicSeconds !== undefined;
+}

@@ -1,0 +1,123 @@
+// How long things take: by the cluster's own timers as they were at the time, and by how exporters observe.
+import type { TotemSettings } from "../../state/cmap/cluster-config.ts";
+import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
+import type { Entry } from "./stretches.ts";
+import { countStarted } from "../periods.ts";
+import type { ClusterRecords } from "../records.ts";
+
+/** Nodes record one change up to so far apart. */
+export const JITTER_MS = 3_000;
+/** The same, if their clocks differed by 5 s more than they do today. */
+export const TOLERANCE_MS = JITTER_MS + 5_000;
+/** The same for the last signs of life before a reset. */
+export const LAST_SIGN_MS = TOLERANCE_MS + SAVE_INTERVAL_MS;
+/** What begins again so soon after its end is flapping. */
+export const FLAP_MS = 20_000;
+/** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
+const SYNC_TIMEOUT_MS = 30_000;
+
+export interface Timers {
+  /** False if no exporter reports them. Then these are corosync's defaults. */
+  readonly areKnown: boolean;
+  readonly tokenMs: number;
+  /** From a failure until the others drop the node: token + consensus. */
+  readonly detectionMs: number;
+  /** The links whose state can be read. Only knet has that for each peer. */
+  readonly links: readonly number[];
+  readonly isMulticast: boolean;
+}
+
+export type TimersAt = (atMs: number) => Timers;
+
+/** The oldest recorded settings also apply to the time before them. */
+export function readTimers(
+  entries: readonly Entry[],
+  cluster: ClusterRecords,
+): TimersAt {
+  const recorded: { startMs: number; timers: Timers }[] = [];
+  for (const { change, atMs } of entries) {
+    if (change.kind !== "totem-configured") continue;
+    recorded.push({ startMs: atMs, timers: timersOf(change) });
+  }
+  recorded.sort((a, b) => a.startMs - b.startMs);
+  const oldest =
+    recorded[0]?.timers ??
+    (cluster.totem ? timersOf(cluster.totem) : defaultTimers(entries, cluster));
+  return (atMs) => recorded[countStarted(recorded, atMs) - 1]?.timers ?? oldest;
+}
+
+/** How long a node can keep its old quorum state while it waits for the quorum device. */
+export function qdeviceWaitMs({
+  syncTimeoutMs = SYNC_TIMEOUT_MS,
+}: ClusterRecords): number {
+  return syncTimeoutMs + TOLERANCE_MS;
+}
+
+/** How long a working link can take to be read as up: knet waits for a few pings. */
+export function linkUpMs({ tokenMs }: Timers): number {
+  return tokenMs + TOLERANCE_MS;
+}
+
+/** How long knet takes to use a working link: up to three pings, with corosync's default `knet_ping_interval`. */
+export function pingsToLinkUpMs({ tokenMs }: Timers): number {
+  return (3 * tokenMs) / 4;
+}
+
+/** How long a dead link is still read as up, with corosync's default `knet_ping_timeout`. */
+export function pingTimeoutMs({ tokenMs }: Timers): number {
+  return tokenMs / 2;
+}
+
+/** When a link has probably failed: in the middle of the ping timeout before it was last read as up. */
+export function linkFailedAt(lastUpMs: number, timers: Timers): number {
+  return Math.round(lastUpMs - pingTimeoutMs(timers) / 2);
+}
+
+/** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
+export function rejoinMs({ detectionMs }: Timers): number {
+  return detectionMs + TOLERANCE_MS;
+}
+
+/** By how much corosync can overstate a pause: the period of the timer that measures it. */
+export function pauseExcessMs({ tokenMs }: Timers): number {
+  return Math.round(tokenMs / 3);
+}
+
+/** How long an idle ring rests the token. It can have been last seen so long before a failure. */
+export function tokenHoldMs({ tokenMs }: Timers): number {
+  return tokenMs / 5;
+}
+
+function timersOf(totem: TotemSettings): Timers {
+  const tokenMs = Math.round(totem.tokenTimeoutSeconds * 1000);
+  return {
+    areKnown: true,
+    tokenMs,
+    detectionMs: tokenMs + Math.round(totem.consensusTimeoutSeconds * 1000),
+    links: totem.transport === "knet" ? totem.links : [],
+    isMulticast: totem.transport === "udp",
+  };
+}
+
+/** As in corosync.conf(5), with the links that any node has seen. */
+function defaultTimers(
+  entries: readonly Entry[],
+  { nodeIds, records }: ClusterRecords,
+): Timers {
+  const links = new Set<number>();
+  for (const { change } of entries) {
+    if ("link" in change) links.add(change.link);
+  }
+  for (const { view } of records.values()) {
+    view?.links.forEach(({ link }) => links.add(link));
+  }
+  const tokenMs = 3000 + 650 * Math.max(0, nodeIds.length - 2);
+  const detectionMs = tokenMs + 1.2 * tokenMs;
+  return {
+    areKnown: false,
+    tokenMs,
+    detectionMs,
+    links: [...links],
+    isMulticast: false,
+  };
+}

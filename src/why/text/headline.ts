@@ -1,0 +1,97 @@
+// One line on what an incident did to the cluster.
+import { durationText, listText } from "../../text.ts";
+import { keepsRingUnstable } from "../causes/consequences.ts";
+import type { Incident } from "../causes/incidents.ts";
+import type { NameOf, NodeId } from "../records.ts";
+
+const ONGOING = " (still going on)";
+
+export function headline(incident: Incident, nameOf: NameOf): string {
+  const text = impactText(incident, (nodes) => listText(nodes.map(nameOf)));
+  // A fault can outlast its impact: a node is still off, or a link still down.
+  const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
+  return isFaultLeft ? `${text} (not everything is back yet)` : text;
+}
+
+function impactText(
+  incident: Incident,
+  names: (nodes: readonly NodeId[]) => string,
+): string {
+  const { impact, quorumLost, lostMs, maxLostMs, isKept, blockedMs } = incident;
+  const isOnce = incident.faults.every(({ times }) => times === 1);
+  switch (impact.kind) {
+    case "split-brain": {
+      const { nodes, reset, lengthMs } = impact;
+      const length =
+        reset.length > 0
+          ? ` until the reset of ${names(reset)}`
+          : forText(lengthMs, isOnce ? "" : "up to ");
+      return `Split brain: ${names(nodes)} were separated, and both sides had quorum${length}`;
+    }
+    case "all-down":
+      return impact.isOngoing
+        ? `All nodes are down: corosync runs on none of them${ONGOING}`
+        : "All nodes were down: corosync ran on none of them";
+    case "quorum-moved":
+      return `Quorum moved from ${names(impact.from)} to ${names(impact.to)} with the vote of the quorum device`;
+    case "quorum-lost": {
+      const who =
+        impact.isEverywhere && quorumLost.length > 1
+          ? "All nodes"
+          : names(quorumLost);
+      const isExact =
+        impact.isEndObserved &&
+        lostMs === maxLostMs &&
+        quorumLost.length === 1 &&
+        isOnce;
+      const noneLeft =
+        impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
+      const lost = `${who} lost quorum${forText(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
+      if (blockedMs === 0)
+        return isKept ? `${lost}; other nodes kept it` : lost;
+      const others = isKept
+        ? "other nodes kept it, but were"
+        : "the cluster was also";
+      return `${lost}; ${others} blocked${blockedFor(incident)}`;
+    }
+    case "quorum-kept":
+      if (blockedMs === Infinity)
+        return `The cluster is blocked although it reports quorum${ONGOING}`;
+      return blockedMs > 0
+        ? `The cluster was blocked${blockedFor(incident)}, but kept quorum`
+        : "Quorum was kept";
+    case "unknown":
+      return impact.down.length > 0
+        ? `corosync was down on ${names(impact.down)}; the state of the other nodes is unknown`
+        : "No node recorded a loss of quorum";
+  }
+}
+
+function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolean {
+  switch (impact.kind) {
+    case "split-brain":
+      return impact.lengthMs === Infinity;
+    case "all-down":
+      return impact.isOngoing;
+    case "quorum-lost":
+    case "quorum-kept":
+      return Math.max(lostMs, blockedMs) === Infinity;
+    case "quorum-moved":
+    case "unknown":
+      return false;
+  }
+}
+
+/** Only the longest stall is known, and there can have been more. */
+function blockedFor({ blockedMs, faults }: Incident): string {
+  const isRepeated = faults.some(
+    (fault) => fault.times > 1 || keepsRingUnstable(fault),
+  );
+  return forText(blockedMs, isRepeated ? "at least " : "");
+}
+
+function forText(ms: number, qualifier = ""): string {
+  // Events that were read together have the same time, however far apart they were.
+  if (ms < 1) return "";
+  return ms === Infinity ? ONGOING : ` for ${qualifier}${durationText(ms)}`;
+}

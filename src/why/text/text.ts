@@ -1,0 +1,217 @@
+// Faults and incidents as plain text, for the command, the status page and alerts.
+import type { Cause } from "../../api/incidents.ts";
+import { groupBy } from "../../groups.ts";
+import { listText } from "../../text.ts";
+import { explainDegradation } from "./degradation-text.ts";
+import { bootedAfter, canBeNetwork, type Fault } from "../causes/fault.ts";
+import { headline } from "./headline.ts";
+import type { Incident } from "../causes/incidents.ts";
+import type { NameOf, NodeId } from "../records.ts";
+import { affectsQuorum } from "../causes/selection.ts";
+import { isDated } from "../timeline/timeline.ts";
+import { LAST_SIGN_MS } from "../clocks/timers.ts";
+import { undatedParts } from "../causes/undated.ts";
+import {
+  doubtWordings,
+  FENCING_HISTORY,
+  type Subject,
+  wordings,
+} from "./wording.ts";
+
+export interface ExplainedIncident {
+  readonly startMs: number;
+  /** Infinity while it is ongoing. */
+  readonly endMs: number;
+  readonly headline: string;
+  readonly affectsQuorum: boolean;
+  readonly faults: readonly ExplainedFault[];
+}
+
+export interface ExplainedFault {
+  readonly cause: Cause;
+  readonly startMs: number;
+  /** Infinity if no end is recorded. */
+  readonly endMs: number;
+  /** One short sentence without a full stop. */
+  readonly summary: string;
+  readonly message: string;
+  /** Things to check. */
+  readonly nextSteps: readonly string[];
+  /** The entries of the system log that the message relies on. */
+  readonly quotes: readonly string[];
+}
+
+/** What a system log shows about a node. */
+export interface LogFact {
+  readonly nodeId: NodeId;
+  readonly timeMs: number;
+  /** Whether it is why the node left, rather than a consequence. */
+  readonly isCause: boolean;
+  readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
+  readonly message: string;
+  readonly quotes: readonly string[];
+}
+
+/** How long a fence agent usually takes to confirm a reset. */
+const FENCING_MS = 30_000;
+/** Proxmox VE acknowledges it only when the locks of the node have expired. */
+export const SLOWEST_FENCING_MS = 180_000;
+
+export function explainIncident(
+  incident: Incident,
+  nameOf: NameOf,
+  facts: readonly LogFact[] = [],
+): ExplainedIncident {
+  const { startMs, endMs, faults } = incident;
+  const factsOf = groupBy(facts, (fact) => faultOfFact(fact, incident));
+  return {
+    startMs,
+    endMs,
+    headline: headline(incident, nameOf),
+    affectsQuorum: affectsQuorum(incident),
+    faults: faults.map((fault) => {
+      // Somebody can also fence a node that failed long before.
+      const own = factsOf.get(fault)?.map((fact) => ({
+        ...fact,
+        isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
+      }));
+      return explainFault(fault, nameOf, own);
+    }),
+  };
+}
+
+/** Fencing is logged only once the cluster is no longer blocked, even if it caused the fault. */
+function loggedByMs(
+  { startMs, noticedMs }: Fault,
+  { blockedMs }: Incident,
+): number {
+  return Math.max(noticedMs, startMs + blockedMs) + FENCING_MS;
+}
+
+function faultOfFact(
+  { kind, nodeId, timeMs }: LogFact,
+  incident: Incident,
+): Fault | undefined {
+  // Some drivers also report a lost carrier when the host shuts down.
+  return incident.faults
+    .filter(({ cause }) => kind !== "carrier-lost" || canBeNetwork[cause])
+    .findLast(
+      (fault) =>
+        fault.nodes.includes(nodeId) &&
+        timeMs > fault.startMs - LAST_SIGN_MS &&
+        timeMs <
+          Math.max(
+            fault.endMs + LAST_SIGN_MS,
+            loggedByMs(fault, incident),
+            kind === "fenced" ? fault.noticedMs + SLOWEST_FENCING_MS : 0,
+          ),
+    );
+}
+
+export function explainFault(
+  fault: Fault,
+  nameOf: NameOf,
+  facts: readonly LogFact[] = [],
+): ExplainedFault {
+  const { cause, nodes, startMs, endMs, times, doubt } = fault;
+  const subject = (who: readonly NodeId[]): Subject => ({
+    nodes: listText(who.map(nameOf)),
+    was: who.length > 1 ? "were" : "was",
+    links: listText(fault.links.map(linkName)),
+  });
+  const wording =
+    doubt === undefined
+      ? wordings[cause](subject(nodes))
+      : doubtWordings[doubt](subject(nodes), cause);
+  const factsAbout = (node: NodeId) =>
+    facts.filter(({ nodeId }) => nodeId === node);
+
+  // What the log shows replaces the guesses.
+  const isDecided = nodes.every((node) =>
+    factsAbout(node).some(({ isCause }) => isCause),
+  );
+  const isFencedFirst = isDecided && facts.every(isFencing);
+  const sentences = [
+    `${wording.summary}${isDecided ? "" : (wording.detail ?? "")}.`,
+  ];
+  const nextSteps = isFencedFirst ? [] : [...wording.nextSteps];
+  if (times > 1)
+    sentences.push(`This happened at least ${times} times in a row.`);
+
+  sentences.push(...undatedSentences(fault, subject));
+
+  const degradation = isDecided
+    ? undefined
+    : explainDegradation(fault.degradations, nameOf);
+  if (degradation) {
+    sentences.push(degradation.message);
+    nextSteps.unshift(degradation.nextStep);
+  }
+  sentences.push(...new Set(facts.map(({ message }) => message)));
+
+  const boots = fault.boots.filter(isDated);
+  const reset = bootedAfter({ boots }, "reset").filter(
+    (node) => !factsAbout(node).some(isFencing),
+  );
+  if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
+    // Nobody fences a node for leaving cleanly.
+    sentences.push(`Then ${wordings.reset(subject(reset)).summary}.`);
+  } else if (reset.length > 0 && cause === "vanished") {
+    sentences.push(
+      `Later ${subject(reset).nodes} booted without having been shut down.`,
+    );
+    nextSteps.push(...wordings.reset(subject(reset)).nextSteps);
+  } else if (reset.length > 0) {
+    const { nodes, was } = subject(reset);
+    sentences.push(
+      `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
+    );
+    nextSteps.push(`${FENCING_HISTORY} for who fenced ${nodes}`);
+  }
+  const rebooted = bootedAfter({ boots }, "rebooted");
+  if (rebooted.length > 0)
+    sentences.push(`Later ${subject(rebooted).nodes} booted.`);
+  const shutDown = bootedAfter({ boots }, "shut-down");
+  if (shutDown.length > 0) {
+    const { nodes, was } = subject(shutDown);
+    sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
+  }
+  return {
+    cause,
+    startMs,
+    endMs,
+    summary: wording.summary,
+    message: sentences.join(" "),
+    nextSteps,
+    quotes: facts.flatMap(({ quotes }) => quotes),
+  };
+}
+
+function undatedSentences(
+  fault: Fault,
+  subject: (nodes: readonly NodeId[]) => Subject,
+): readonly string[] {
+  return undatedParts(fault).map((part, index, parts) => {
+    const { cause, node, kind, hasCrashed } = part;
+    const what =
+      cause === undefined
+        ? `${subject([node]).nodes} booted`
+        : wordings[cause](subject([node])).summary;
+    const told = [...fault.outages.filter(isDated), ...parts.slice(0, index)];
+    const isAgain = told.some(
+      (each) =>
+        each.node === node &&
+        each.kind === kind &&
+        each.hasCrashed === hasCrashed,
+    );
+    return `At some point in that time, ${what}${isAgain ? " again" : ""}.`;
+  });
+}
+
+function isFencing({ kind }: LogFact): boolean {
+  return kind === "fenced" || kind === "watchdog";
+}
+
+export function linkName(link: number): string {
+  return `link ${link}`;
+}

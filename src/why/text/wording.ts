@@ -1,0 +1,218 @@
+// The words for each cause. They say no more than the journals show, and then what to check.
+import type { Cause } from "../../api/incidents.ts";
+import type { Doubt } from "../causes/fault.ts";
+
+export interface Wording {
+  /** What is certain, without a full stop. */
+  readonly summary: string;
+  /** What else can be said, such as the possible reasons. Continues the summary, from its punctuation on. */
+  readonly detail?: string;
+  readonly nextSteps: readonly string[];
+}
+
+export interface Subject {
+  /** "node1 and node2" */
+  readonly nodes: string;
+  readonly was: "was" | "were";
+  /** "link 0 and link 1" */
+  readonly links: string;
+}
+
+export const FENCING_HISTORY = `"stonith_admin --history '*'"`;
+
+export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
+  {
+    "shut-down": ({ nodes, was }) => ({
+      summary: `${nodes} ${was} shut down or rebooted cleanly`,
+      nextSteps: [`"last -x" on ${nodes}`],
+    }),
+    stopped: ({ nodes }) => ({
+      summary: `corosync on ${nodes} was stopped cleanly`,
+      nextSteps: [`"journalctl -u corosync -u pacemaker" on ${nodes}`],
+    }),
+    crashed: ({ nodes }) => ({
+      summary: `corosync on ${nodes} crashed or was killed`,
+      detail: " while the host kept running",
+      nextSteps: [
+        `"journalctl -u corosync" and "coredumpctl list corosync" on ${nodes}`,
+      ],
+    }),
+    ended: ({ nodes }) => ({
+      summary: `corosync on ${nodes} exited`,
+      detail: ": either it was stopped, or it crashed",
+      nextSteps: [`"journalctl -u corosync" on ${nodes}`],
+    }),
+    hung: ({ nodes }) => ({
+      summary: `corosync on ${nodes} hung`,
+      detail:
+        " while the host kept running: a stuck disk or network card, overload, or a debugger",
+      nextSteps: [`"journalctl -k" on ${nodes} for disk errors and hung tasks`],
+    }),
+    paused: ({ nodes }) => ({
+      summary: `corosync on ${nodes} got no CPU time`,
+      detail: ": a paused virtual machine, an overloaded host, or a stuck disk",
+      nextSteps: [
+        `the hypervisor's log for a backup, snapshot or migration of ${nodes}`,
+        `"journalctl -k" on ${nodes} for disk errors and hung tasks`,
+      ],
+    }),
+    reset: ({ nodes }) => ({
+      summary: `${nodes} went down without a clean shutdown`,
+      detail:
+        ": power failure, kernel crash or freeze, or a reset by fencing or a watchdog",
+      nextSteps: [
+        `${FENCING_HISTORY}, "ipmitool sel list" and "ls /var/lib/systemd/pstore" on ${nodes}`,
+      ],
+    }),
+    "power-failure": ({ nodes }) => ({
+      summary: `${nodes} went down at the same time without a clean shutdown`,
+      detail: ": probably a power failure",
+      nextSteps: ["what they share: power, rack, hypervisor"],
+    }),
+    "seems-stopped": ({ nodes }) => ({
+      summary: `${nodes} left as if corosync had been stopped cleanly`,
+      nextSteps: [`"systemctl status corosync" on ${nodes}, or the console`],
+    }),
+    "seems-hung": ({ nodes }) => ({
+      summary: `${nodes} left although the links were up`,
+      detail:
+        ": corosync was stopped there or hangs, or its packets did not reach all nodes",
+      nextSteps: [`"systemctl status corosync" on ${nodes}`],
+    }),
+    vanished: ({ nodes }) => ({
+      summary: `Contact with ${nodes} was lost`,
+      detail:
+        ": network failure, power failure, crash, pause, or corosync exited there",
+      nextSteps: [
+        `the console of ${nodes} and, if the host is running, its network`,
+      ],
+    }),
+    removed: ({ nodes }) => ({
+      summary: `${nodes} left, and expected votes fell at once`,
+      detail:
+        ': removed from corosync.conf while running, or stopped with "allow_downscale"',
+      nextSteps: [
+        `corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`,
+      ],
+    }),
+    alone: ({ nodes }) => ({
+      summary: `${nodes} lost contact with all other nodes`,
+      detail:
+        ". Either its network failed, all other nodes went down, or their corosync.conf no longer lists its node ID",
+      nextSteps: [
+        `the consoles of the other nodes, then the network card and cable of ${nodes}`,
+      ],
+    }),
+    isolated: ({ nodes }) => ({
+      summary: `${nodes} was cut off from the ring network`,
+      nextSteps: [
+        `network card, cable, switch port, VLAN and firewall of ${nodes}`,
+      ],
+    }),
+    split: ({ nodes }) => ({
+      summary: `The ring network split: ${nodes} could only reach each other`,
+      nextSteps: ["the connection between the switches"],
+    }),
+    apart: ({ nodes }) => ({
+      summary: `${nodes} could not reach each other over the ring network`,
+      detail: ". It is unknown on which side it failed",
+      nextSteps: ["the switch, then the network cards and cables"],
+    }),
+    path: ({ nodes }) => ({
+      summary: `The network path between ${nodes} was broken`,
+      detail: "; another node could still reach them",
+      nextSteps: [`firewall rules, ARP and switch tables between ${nodes}`],
+    }),
+    "packet-loss": ({ nodes }) => ({
+      summary: `${nodes} lost contact although the links stayed up`,
+      detail: ": packet loss, a wrong MTU, or overload",
+      nextSteps: [`"corosync-cfgtool -s", MTU and load on ${nodes}`],
+    }),
+    interrupted: ({ nodes }) => ({
+      summary: `The ring connection of ${nodes} was interrupted without any node leaving`,
+      detail: ": the network dropped out, or a host froze or failed",
+      nextSteps: [`cable, switch port and load of ${nodes}`],
+    }),
+    stalled: () => ({
+      summary: "The token stopped circulating without any node leaving",
+      detail:
+        ": the ring network dropped out or was congested, or a host froze or failed",
+      nextSteps: ["the switches' logs, and backups or migrations at that time"],
+    }),
+    link: ({ nodes, links }) => ({
+      summary: `${nodes} lost ${links}`,
+      detail: "; no node left because of that",
+      nextSteps: [`"corosync-cfgtool -s" on ${nodes}`],
+    }),
+    qdevice: ({ nodes }) => ({
+      summary: `The quorum device stopped voting for ${nodes}`,
+      nextSteps: [
+        `corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`,
+      ],
+    }),
+    expected: ({ nodes }) => ({
+      summary: `Expected votes were changed on ${nodes}`,
+      nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
+    }),
+    quorum: ({ nodes }) => ({
+      summary: `${nodes} lost quorum for an unknown reason`,
+      nextSteps: [`"journalctl -u corosync" on ${nodes}`],
+    }),
+  };
+
+/** They replace the words for the cause. */
+export const doubtWordings: Readonly<
+  Record<Doubt, (subject: Subject, cause: Cause) => Wording>
+> = {
+  "not-noticed": ({ nodes, was }) => ({
+    summary: `${nodes} ${was} dropped, but recorded nothing`,
+    detail:
+      ". The journals contradict each other: a virtual machine was paused with its clock, a clock was wrong, or the network failed in part",
+    nextSteps: [
+      `the hypervisor's log, and "journalctl -u corosync" on ${nodes}`,
+    ],
+  }),
+  "not-missed": ({ nodes, was }) => ({
+    summary: `${nodes} recorded an outage, but ${was} not dropped`,
+    detail:
+      ". The journals contradict each other: a clock was wrong, or a journal was restored or copied",
+    nextSteps: [
+      `"journalctl --list-boots" and "journalctl -u corosync" on ${nodes}`,
+    ],
+  }),
+  "stood-still": (subject) => ({
+    summary: wordings.vanished(subject).summary,
+    detail:
+      ". The clock there seems to have stood still for a part of that time, as in a paused virtual machine; the network may have failed too",
+    nextSteps: [`the hypervisor's log, then the network of ${subject.nodes}`],
+  }),
+  "may-have-left": (subject, cause) => ({
+    ...wordings[cause](subject),
+    summary:
+      cause === "interrupted"
+        ? `The ring connection of ${subject.nodes} was interrupted`
+        : "The token stopped circulating",
+  }),
+  undated: (subject, cause) => {
+    const wording = wordings[cause](subject);
+    return {
+      ...wording,
+      detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong`,
+    };
+  },
+  "found-late": (subject, cause) =>
+    cause === "vanished"
+      ? {
+          ...wordings.vanished(subject),
+          summary: `${subject.nodes} ${subject.was} found missing`,
+        }
+      : {
+          summary: `corosync ran on ${subject.nodes}, but ${cause === "apart" ? "they did not reach each other" : "did not reach the other nodes"}`,
+          detail:
+            ": the ring network had failed by then, or corosync.conf or the authkey differ",
+          nextSteps: [
+            ...wordings[cause](subject).nextSteps,
+            `"votequorum-exporter doctor" on ${subject.nodes}`,
+          ],
+        },
+};

@@ -1,0 +1,183 @@
+// Pairs the events that begin and end a loss: of contact or a link between two nodes, of quorum, or of a device's vote.
+// Either event can be missing, because the first value after a restart is not a change.
+import type { Entry } from "../clocks/stretches.ts";
+import { getOrAdd, maxOf, type Period } from "../periods.ts";
+import type { NodeId } from "../records.ts";
+
+export interface Loss extends Period {
+  /** Of its beginning. Empty if it was already so when the node started. */
+  readonly reports: readonly Entry[];
+  /** The nodes that found it without having seen it begin. */
+  readonly foundBy?: readonly NodeId[] | undefined;
+  /** Whether it ends only because the next one begins. */
+  readonly isContinued?: boolean;
+}
+
+/** All losses of one node, or of one pair. */
+export interface LossHistory {
+  readonly nodes: readonly NodeId[];
+  /** Oldest first. */
+  readonly losses: readonly Loss[];
+}
+
+/** Takes events in the order of their time. `peer` is the other node of a loss between two. */
+export interface LossTracker {
+  readonly histories: () => readonly LossHistory[];
+  readonly begin: (report: Entry, peer?: NodeId) => void;
+  readonly end: (report: Entry, peer?: NodeId) => void;
+  /** Takes a loss that began at some earlier time. */
+  readonly find: (report: Entry, peer?: NodeId) => void;
+  /** The beginning of a loss that has not ended. */
+  readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
+  /** The end of the latest loss. */
+  readonly endedAt: (node: NodeId, peer?: NodeId) => number | undefined;
+  /** Whether the node has seen a loss begin since its start, and so will record its end. */
+  readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
+  /** Takes a state that a node sees without having seen it change. */
+  readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
+}
+
+interface OpenLoss extends Loss {
+  endMs: number;
+  readonly reports: Entry[];
+  foundBy?: readonly NodeId[] | undefined;
+  isContinued?: boolean;
+}
+
+interface OpenHistory extends LossHistory {
+  readonly losses: OpenLoss[];
+}
+
+/** @param startsOf when corosync or the exporter of a node has started so far, oldest first */
+export function trackLosses(
+  startsOf: (node: NodeId) => readonly number[],
+): LossTracker {
+  const histories = new Map<NodeId, Map<NodeId | undefined, OpenHistory>>();
+  const lastStart = (node: NodeId) => startsOf(node).at(-1) ?? 0;
+
+  function historyOf(node: NodeId, peer: NodeId | undefined): OpenHistory {
+    if (peer !== undefined && peer < node) return historyOf(peer, node);
+    const byPeer = getOrAdd(
+      histories,
+      node,
+      () => new Map<NodeId | undefined, OpenHistory>(),
+    );
+    return getOrAdd(byPeer, peer, () => ({
+      nodes: peer === undefined ? [node] : [node, peer],
+      losses: [],
+    }));
+  }
+
+  function hasWatched({ reports }: Loss, node: NodeId): boolean {
+    return reports.some(({ by, atMs }) => by === node && atMs >= lastStart(by));
+  }
+
+  /** The restart that hid the end of a loss. */
+  function hiddenEnd({ nodes, startMs }: Loss): number | undefined {
+    const endMs = maxOf(nodes, (node) => {
+      const starts = startsOf(node);
+      return starts[starts.findLastIndex((ms) => ms <= startMs) + 1] ?? 0;
+    });
+    return endMs > startMs ? endMs : undefined;
+  }
+
+  function addSinceStart(
+    { nodes, losses }: OpenHistory,
+    by: NodeId,
+    endMs: number,
+  ): void {
+    const startMs = lastStart(by);
+    const isCovered = (losses.at(-1)?.endMs ?? -1) >= startMs;
+    if (!isCovered) losses.push({ nodes, startMs, endMs, reports: [] });
+  }
+
+  return {
+    histories: () =>
+      [...histories.values()].flatMap((byPeer) => [...byPeer.values()]),
+    begin(report, peer) {
+      const { nodes, losses } = historyOf(report.by, peer);
+      const last = losses.at(-1);
+      if (last?.endMs === Infinity) {
+        const isWatched = last.reports.some(
+          ({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by),
+        );
+        if (isWatched && !isReportedBy(last, report.by)) {
+          last.reports.push(report);
+          return;
+        }
+        last.endMs = hiddenEnd(last) ?? report.atMs;
+        last.isContinued = last.endMs === report.atMs;
+      }
+      losses.push({
+        nodes,
+        startMs: report.atMs,
+        endMs: Infinity,
+        reports: [report],
+        foundBy: last?.endMs === report.atMs ? last.foundBy : undefined,
+      });
+    },
+    find({ by, atMs }, peer) {
+      const { nodes, losses } = historyOf(by, peer);
+      const last = losses.at(-1);
+      if (last?.endMs === Infinity)
+        last.foundBy = [...new Set(last.foundBy).add(by)];
+      else
+        losses.push({
+          nodes,
+          startMs: atMs,
+          endMs: Infinity,
+          reports: [],
+          foundBy: [by],
+        });
+    },
+    end({ by, atMs }, peer) {
+      const { nodes, losses } = historyOf(by, peer);
+      const last = losses.at(-1);
+      // Of two nodes that watched it, the later one ends it.
+      if (last && (last.endMs === Infinity || hasWatched(last, by)))
+        last.endMs = atMs;
+      else addSinceStart({ nodes, losses }, by, atMs);
+    },
+    lostSince(node, peer) {
+      const last = historyOf(node, peer).losses.at(-1);
+      return last?.endMs === Infinity ? last.startMs : undefined;
+    },
+    endedAt: (node, peer) => historyOf(node, peer).losses.at(-1)?.endMs,
+    isWatchedBy(node, peer) {
+      const last = historyOf(node, peer).losses.at(-1);
+      return last?.endMs === Infinity && hasWatched(last, node);
+    },
+    settle(isLost, node, peer) {
+      const { nodes, losses } = historyOf(node, peer);
+      const last = losses.at(-1);
+      if (isLost) addSinceStart({ nodes, losses }, node, Infinity);
+      else if (last?.endMs === Infinity)
+        last.endMs = hiddenEnd(last) ?? Infinity;
+    },
+  };
+}
+
+export function isReported({ reports }: Loss): boolean {
+  return reports.length > 0;
+}
+
+export function isReportedBy({ reports }: Loss, node: NodeId): boolean {
+  return reports.some(({ by }) => by === node);
+}
+
+export function allLosses(histories: readonly LossHistory[]): readonly Loss[] {
+  return histories.flatMap(({ losses }) => losses);
+}
+
+/** What the nodes that dropped others saw of the token before. A clean stop does not cost it. */
+export type TokenBefore = "lost" | "kept" | "unknown";
+
+export function tokenBefore(drops: readonly Loss[]): TokenBefore {
+  const recorded = drops.flatMap(({ reports }) =>
+    reports.map(({ change }) =>
+      change.kind === "node-left" ? change.isTokenLost : undefined,
+    ),
+  );
+  if (recorded.includes(true)) return "lost";
+  return recorded.includes(false) ? "kept" : "unknown";
+}

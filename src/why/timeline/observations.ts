@@ -1,0 +1,474 @@
+// Turns events into periods. This is the one place that says what each kind of event means for `why`.
+import type { DegradationSign } from "../../state/ring/degradation.ts";
+import type { DegradedLink } from "../../state/quorum/change.ts";
+import type { Failure } from "../../state/quorum/corosync-event.ts";
+import { type Entry, isMonotonic } from "../clocks/stretches.ts";
+import { type LossHistory, type LossTracker, trackLosses } from "./losses.ts";
+import type { MergedJournals } from "../clocks/merge.ts";
+import { getOrAdd, lengthOf, type Period } from "../periods.ts";
+import type { ClusterRecords, CurrentView, NodeId } from "../records.ts";
+import { JITTER_MS, type TimersAt, TOLERANCE_MS } from "../clocks/timers.ts";
+
+/** A time in which corosync did not run, by the node's own record. */
+export interface Outage extends Period {
+  readonly node: NodeId;
+  /** `rebooted`: the exporter was stopped while corosync still ran, so it has not seen how that boot ended. */
+  readonly kind:
+    "shut-down" | "rebooted" | "reset" | "ended" | "hung" | "paused";
+  /** Whether its beginning is only a guess. */
+  readonly isUndated?: boolean;
+  /** Of an exit, if the node knows. */
+  readonly hasCrashed?: boolean | undefined;
+}
+
+/** A time in which a node saw no token. */
+export interface Stall extends Period {
+  /** A node that gets resent tokens only estimates `startMs`, and too early if another node joins or leaves meanwhile. */
+  readonly latestStartMs: number;
+  /** False if it came back before its timeout. */
+  readonly isTokenLost: boolean;
+  /** Near misses are recorded in batches. A batch has the time of its first and the length of its longest. */
+  readonly times: number;
+}
+
+export interface VotesChange extends Period {
+  readonly isDecrease: boolean;
+}
+
+/** Signs of a bad network that a node saw before an incident. */
+export interface Degradation extends Period {
+  readonly by: NodeId;
+  readonly signs: readonly DegradationSign[];
+  readonly retransmits: number;
+  readonly isMulticast: boolean;
+  readonly links: readonly DegradedLink[];
+}
+
+export interface Observations {
+  readonly outages: readonly Outage[];
+  /** Times about which a node's journal says nothing. */
+  readonly gaps: readonly Period[];
+  readonly stalls: readonly Stall[];
+  readonly degradations: readonly Degradation[];
+  readonly expectedVotes: readonly VotesChange[];
+  readonly contactLosses: readonly LossHistory[];
+  readonly quorumLosses: readonly LossHistory[];
+  readonly qdeviceLosses: readonly LossHistory[];
+  /** By link number. */
+  readonly linkLosses: ReadonlyMap<number, readonly LossHistory[]>;
+}
+
+type Open<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
+
+/** What is remembered about a node between its events. */
+interface NodeReading {
+  /** Of corosync and of the exporter. */
+  readonly starts: number[];
+  /** Set while corosync does not answer. */
+  silence?: Open<Period> & { hasCrashed?: boolean | undefined };
+  /** Set from the start of the exporter until it has reached corosync. */
+  waitingSinceMs?: number;
+  /** Set while the token is lost. */
+  stall?: Open<Stall>;
+  /** When another node last saw it join, and which. */
+  welcome?: Entry;
+  /** The latest hang or pause. */
+  freeze?: Outage;
+}
+
+interface Reading {
+  readonly outages: Outage[];
+  readonly gaps: Period[];
+  readonly stalls: Stall[];
+  readonly degradations: Degradation[];
+  readonly expectedVotes: VotesChange[];
+  readonly contact: LossTracker;
+  readonly quorum: LossTracker;
+  readonly qdevice: LossTracker;
+  readonly link: (link: number) => LossTracker;
+  readonly node: (node: NodeId) => NodeReading;
+  readonly nodeIds: readonly NodeId[];
+  readonly timersAt: TimersAt;
+}
+
+interface Pause extends Period {
+  readonly node: NodeId;
+  /** If not, corosync has reported it. */
+  readonly hasClockStopped: boolean;
+}
+
+/** What a node records after a pause can be dated so long before its end. */
+const PAUSE_ORDER_MS = 500;
+
+export function observe(
+  { entries, standstills, timersAt }: MergedJournals,
+  { records, nodeIds }: ClusterRecords,
+): Observations {
+  const nodes = new Map<NodeId, NodeReading>();
+  const links = new Map<number, LossTracker>();
+  const node = (id: NodeId) => getOrAdd(nodes, id, () => ({ starts: [] }));
+  const track = () => trackLosses((id) => node(id).starts);
+  const reading: Reading = {
+    outages: [],
+    gaps: [],
+    stalls: [],
+    degradations: [],
+    expectedVotes: [],
+    contact: track(),
+    quorum: track(),
+    qdevice: track(),
+    link: (link) => getOrAdd(links, link, track),
+    node,
+    nodeIds,
+    timersAt,
+  };
+  // A pause is read just before its end, so that it is known for whatever the node records when it runs again.
+  const pauses = [
+    ...standstills
+      .filter(({ isDated }) => isDated)
+      .map((standstill): Pause => ({ ...standstill, hasClockStopped: true })),
+    ...recordedPauses(entries),
+  ].sort((a, b) => b.endMs - a.endMs);
+  for (const entry of entries) {
+    for (
+      let pause = pauses.at(-1);
+      pause && pause.endMs - PAUSE_ORDER_MS <= entry.atMs;
+      pause = pauses.at(-1)
+    ) {
+      addPause(reading, pause);
+      pauses.pop();
+    }
+    readEntry(reading, entry);
+  }
+  for (const pause of pauses) addPause(reading, pause);
+  for (const [id, { view, isTruncated }] of records) {
+    const { waitingSinceMs: startMs } = node(id);
+    if (startMs !== undefined)
+      reading.gaps.push({ nodes: [id], startMs, endMs: Infinity });
+    if (view) readView(reading, id, view);
+    const first = isTruncated && entries.find(({ by }) => by === id);
+    if (first)
+      reading.gaps.push({ nodes: [id], startMs: 0, endMs: first.atMs });
+  }
+  const { outages, gaps, stalls, degradations, expectedVotes } = reading;
+  return {
+    outages,
+    gaps,
+    stalls,
+    degradations,
+    expectedVotes,
+    contactLosses: reading.contact.histories(),
+    quorumLosses: reading.quorum.histories(),
+    qdeviceLosses: reading.qdevice.histories(),
+    linkLosses: new Map(
+      [...links].map(([link, { histories }]) => [link, histories()]),
+    ),
+  };
+}
+
+function readEntry(reading: Reading, entry: Entry): void {
+  const { change, by, atMs, sinceMs } = entry;
+  const node = reading.node(by);
+  switch (change.kind) {
+    case "node-left":
+      if (isOldNews(reading, entry, change.nodeId))
+        reading.contact.find(entry, change.nodeId);
+      else reading.contact.begin(entry, change.nodeId);
+      break;
+    case "node-joined":
+      if (sinceMs === undefined) reading.node(change.nodeId).welcome = entry;
+      reading.contact.end(entry, change.nodeId);
+      break;
+    case "link-down":
+      reading.link(change.link).begin(entry, change.nodeId);
+      break;
+    case "link-up":
+      reading.link(change.link).end(entry, change.nodeId);
+      break;
+    case "quorum-lost":
+      reading.quorum.begin(entry);
+      break;
+    case "quorum-gained":
+      reading.quorum.end(entry);
+      break;
+    case "qdevice-vote-lost":
+      reading.qdevice.begin(entry);
+      break;
+    case "qdevice-vote-gained":
+      reading.qdevice.end(entry);
+      break;
+    case "expected-votes-changed":
+      reading.expectedVotes.push({
+        ...endingAt(entry, atMs),
+        isDecrease: change.to < change.from,
+      });
+      break;
+    case "corosync-lost":
+      beginSilence(reading, entry, change);
+      break;
+    case "corosync-exited":
+      if (node.silence) node.silence.hasCrashed = change.hasCrashed;
+      break;
+    case "corosync-back":
+      endSilence(node, atMs);
+      break;
+    case "host-booted":
+      addBoot(reading, entry, change.wasStopped);
+      restart(node, entry);
+      break;
+    case "exporter-started":
+      reading.gaps.push(endingAt(entry, sinceMs ?? 0));
+      if (isMonotonic(entry)) node.waitingSinceMs ??= atMs;
+      restart(node, entry);
+      break;
+    case "observation-started":
+      node.starts.push(atMs);
+      reading.quorum.settle(!change.quorate, by);
+      reading.gaps.push(endingAt(entry, sinceMs ?? atMs));
+      delete node.waitingSinceMs;
+      for (const peer of reading.nodeIds.filter((id) => id !== by)) {
+        if (!change.members.includes(peer)) reading.contact.find(entry, peer);
+        else if (!isStale(reading, by, peer))
+          reading.contact.settle(false, by, peer);
+      }
+      break;
+    case "token-late":
+      reading.stalls.push(nearMisses(entry, change.gapSeconds, change.count));
+      break;
+    case "token-lost":
+      endStall(node, sinceMs ?? atMs);
+      node.stall = {
+        nodes: [by],
+        startMs: sinceMs ?? atMs,
+        latestStartMs: Math.max(
+          sinceMs ?? atMs,
+          atMs - reading.timersAt(atMs).tokenMs,
+        ),
+        endMs: Infinity,
+        isTokenLost: true,
+        times: 1,
+      };
+      reading.stalls.push(node.stall);
+      break;
+    case "token-back":
+      endStall(node, atMs);
+      break;
+    case "ring-degraded":
+      reading.degradations.push({
+        ...endingAt(entry, atMs),
+        by,
+        isMulticast: reading.timersAt(atMs).isMulticast,
+        signs: change.signs,
+        retransmits: change.retransmits,
+        links: change.links,
+      });
+      break;
+    case "total-votes-changed": // Follows from the members and the quorum device.
+    case "corosync-paused": // See recordedPauses().
+    case "ring-renewed": // See rings.ts.
+    case "totem-configured": // See timers.ts.
+      break;
+    default:
+      change satisfies never;
+  }
+}
+
+/** A node that was frozen or unobserved learns late that others left, or that they dropped it. But not after it has rejoined them. */
+function isOldNews(
+  reading: Reading,
+  { by, atMs, sinceMs }: Entry,
+  peer: NodeId,
+): boolean {
+  const { freeze } = reading.node(by);
+  if (sinceMs !== undefined) return true;
+  if (freeze === undefined) return false;
+  const metMs = reading.contact.endedAt(by, peer) ?? 0;
+  if (metMs > freeze.endMs - JITTER_MS && metMs < atMs - JITTER_MS)
+    return false;
+  const { tokenMs, detectionMs } = reading.timersAt(atMs);
+  const frozenMs = lengthOf(freeze);
+  const lateMs =
+    frozenMs > tokenMs
+      ? detectionMs + Math.min(frozenMs, 2 * TOLERANCE_MS)
+      : frozenMs;
+  const apartMs =
+    frozenMs > tokenMs ? reading.contact.lostSince(by, peer) : undefined;
+  return (apartMs ?? atMs) < freeze.endMs + lateMs;
+}
+
+/**
+ * A corosync that was frozen lists its old members until it has noticed that they are gone. Even if the freeze is not
+ * known, a peer that saw the node leave would have seen it join.
+ */
+function isStale(reading: Reading, by: NodeId, peer: NodeId): boolean {
+  if (reading.contact.isWatchedBy(peer, by)) return true;
+  const { freeze } = reading.node(by);
+  const apartMs = reading.contact.lostSince(by, peer);
+  return (
+    freeze !== undefined &&
+    apartMs !== undefined &&
+    apartMs < freeze.endMs + reading.timersAt(apartMs).detectionMs
+  );
+}
+
+function beginSilence(
+  reading: Reading,
+  { by, atMs, isUndated = false }: Entry,
+  { call, code }: Failure,
+): void {
+  const node = reading.node(by);
+  // It has exited while it hung.
+  if (node.silence && node.silence === node.freeze && code !== "TIMEOUT") {
+    node.silence.endMs = atMs;
+    forgetHangOfExit(reading, node, atMs);
+  } else if (node.silence) return;
+  const period = { nodes: [by], startMs: atMs, endMs: Infinity };
+  endStall(node, atMs);
+  if (call === "votequorum_initialize" || code === "CS_ERR_ACCESS") {
+    // An exporter that cannot connect has not seen what happened to corosync.
+    node.silence = period;
+    reading.gaps.push(period);
+    return;
+  }
+  const outage: Open<Outage> = {
+    ...period,
+    node: by,
+    kind: code === "TIMEOUT" ? "hung" : "ended",
+    isUndated,
+  };
+  node.silence = outage;
+  reading.outages.push(outage);
+  if (outage.kind === "hung") node.freeze = outage;
+  else delete node.freeze;
+}
+
+/** A corosync that is exiting can leave a poll unanswered. */
+function forgetHangOfExit(
+  { outages }: Reading,
+  { freeze, silence }: NodeReading,
+  exitMs: number,
+): void {
+  if (freeze && freeze === silence && exitMs - freeze.startMs < JITTER_MS)
+    outages.splice(outages.lastIndexOf(freeze), 1);
+}
+
+function endSilence(node: NodeReading, atMs: number): void {
+  if (node.silence) node.silence.endMs = atMs;
+  node.starts.push(atMs);
+  delete node.silence;
+}
+
+function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
+  const { by, atMs, sinceMs = atMs } = entry;
+  const node = reading.node(by);
+  const period = endingAt(
+    entry,
+    wasStopped ? sinceMs : Math.max(sinceMs, lastSeenByOthers(reading, entry)),
+  );
+  if (wasStopped) forgetHangOfExit(reading, node, sinceMs);
+  const wasDown = node.silence !== undefined && node.silence !== node.freeze;
+  delete node.freeze;
+  const stop = wasDown ? "shut-down" : "rebooted";
+  reading.outages.push({
+    ...period,
+    node: by,
+    kind: wasStopped ? stop : "reset",
+    isUndated: entry.isUndated === true,
+  });
+}
+
+/** A node that joined before its host booted, or failed again before it recorded that, has outlived its last sign of life. */
+function lastSeenByOthers(
+  reading: Reading,
+  { by: node, atMs, change }: Entry,
+): number {
+  const { welcome } = reading.node(node);
+  if (welcome === undefined) return 0;
+  const bootedMs = atMs - (change.monotonicSeconds ?? Infinity) * 1000;
+  if (welcome.atMs < bootedMs) return welcome.atMs;
+  const hasFailedAgain =
+    reading.contact.lostSince(welcome.by, node) !== undefined ||
+    reading.node(welcome.by).stall !== undefined ||
+    reading
+      .timersAt(welcome.atMs)
+      .links.some(
+        (link) =>
+          (reading.link(link).lostSince(welcome.by, node) ?? 0) > welcome.atMs,
+      );
+  return hasFailedAgain ? welcome.atMs : 0;
+}
+
+function recordedPauses(entries: readonly Entry[]): readonly Pause[] {
+  const pauses: Pause[] = [];
+  for (const entry of entries) {
+    const { change, by, atMs } = entry;
+    if (change.kind === "corosync-paused")
+      pauses.push({
+        ...endingAt(entry, atMs - change.seconds * 1000),
+        node: by,
+        hasClockStopped: false,
+      });
+  }
+  return pauses;
+}
+
+function addPause(
+  reading: Reading,
+  { hasClockStopped, ...period }: Pause,
+): void {
+  const node = reading.node(period.node);
+  const pause: Outage = { ...period, kind: "paused" };
+  const isInHang =
+    node.freeze?.kind === "hung" &&
+    node.freeze.endMs > Math.max(pause.startMs, pause.endMs - JITTER_MS);
+  if (!isInHang) node.freeze = pause;
+  // corosync also reports a hang as a pause. But the exporter saw that one, so the host was running.
+  if (!isInHang || hasClockStopped) reading.outages.push(pause);
+}
+
+function nearMisses(
+  { by, atMs, sinceMs }: Entry,
+  gapSeconds: number,
+  times: number,
+): Stall {
+  const gapMs = Math.round(gapSeconds * 1000);
+  const startMs = sinceMs ?? atMs - gapMs;
+  return {
+    nodes: [by],
+    startMs,
+    latestStartMs: startMs,
+    endMs: startMs + gapMs,
+    isTokenLost: false,
+    times,
+  };
+}
+
+function restart(node: NodeReading, { atMs, sinceMs }: Entry): void {
+  node.starts.push(atMs);
+  endStall(node, sinceMs ?? atMs);
+}
+
+function endStall(node: NodeReading, atMs: number): void {
+  if (node.stall) node.stall.endMs = Math.max(node.stall.startMs, atMs);
+  delete node.stall;
+}
+
+function readView(reading: Reading, node: NodeId, view: CurrentView): void {
+  if (reading.node(node).silence) return;
+  reading.quorum.settle(!view.isQuorate, node);
+  reading.qdevice.settle(view.lacksQdeviceVote, node);
+  for (const member of view.members)
+    reading.contact.settle(false, node, member);
+  for (const { nodeId, link, connected } of view.links) {
+    reading.link(link).settle(!connected, node, nodeId);
+  }
+}
+
+function endingAt({ by, atMs }: Entry, startMs: number): Period {
+  // A host can boot with a clock that is behind its last sign of life.
+  return {
+    nodes: [by],
+    startMs: Math.min(Math.max(0, Math.round(startMs)), atMs),
+    endMs: atMs,
+  };
+}

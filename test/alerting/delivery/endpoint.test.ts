@@ -1,0 +1,140 @@
+// What all receivers share: renewed secrets, and what an answer means.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { until } from "../../../lab/until.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { readExporterFlags } from "../../../src/config/config.ts";
+import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
+import type { HttpResponse } from "../../../src/net/client.ts";
+import { startAlertmanager } from "../../../src/alerting/delivery/alertmanager.ts";
+import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
+import { connectNotifier } from "../../../src/alerting/delivery/notifier.ts";
+import { startWebhook } from "../../../src/alerting/delivery/webhook.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { folderOf } from "../../service/http/serve.ts";
+import { at, healthy } from "../../state/quorum/events.ts";
+import { firingAlert, realDeps } from "./receivers.ts";
+import { startRecorder } from "./recorder.ts";
+import { respond } from "./simulation.ts";
+
+const message = { title: "shop", body: "ü", priority: "urgent" } as const;
+const alert = firingAlert("CorosyncQuorumLost");
+const notification = {
+  ...(alert.text ?? assert.fail()),
+  startsAtMs: 0,
+  endsAtMs: undefined,
+};
+
+/** Makes no connection. */
+function answering(response: Partial<HttpResponse>): typeof realDeps {
+  return { ...realDeps, createClient: () => () => respond(response) };
+}
+
+test("a changed url_file is used and shown, although the old URL works", async (t) => {
+  using old = await startRecorder();
+  using next = await startRecorder();
+  const folder = folderOf(t, {
+    url: `ntfy+${old.url}/a`,
+    yml: `notify: [{ url_file: url }, { url: "ntfy+${next.url}/other" }]`,
+  });
+  const { notifiers } = await readExporterFlags(
+    [`--alertmanager.config.file=${folder}/yml`],
+    {},
+  );
+  const notifier = connectNotifier(notifiers[0] ?? assert.fail(), realDeps);
+  await notifier.send(message);
+  writeFileSync(`${folder}/url`, `ntfy+${next.url}/b`);
+  // A request does not wait for a slow disk.
+  const { path, headers, body } = await until(
+    "the new URL is used",
+    async () => {
+      await notifier.send(message);
+      return next.requests[0];
+    },
+  );
+  assert.deepEqual([path, headers["title"], body], ["/b", "shop", "ü"]);
+  assert.equal(notifier.status().name, `${next.url} (2)`);
+});
+
+test("a stuck disk is read once, and loses no message", async (t) => {
+  using receiver = await startRecorder();
+  const reload = t.mock.fn(() => new Promise<never>(() => undefined));
+  const target = notifyUrl.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();
+  const notifier = connectNotifier({ ...target, reload }, realDeps);
+  await notifier.send(message);
+  await notifier.send(message);
+  assert.deepEqual([receiver.requests.length, reload.mock.callCount()], [2, 1]);
+});
+
+test("a login page with status 200 is no delivery, but Slack's ok is", async () => {
+  const target = notifyUrl.parse("slack+http://chat/a") ?? assert.fail();
+  const kindOf = async (text: string) =>
+    (
+      await connectNotifier(
+        target,
+        answering({ contentType: "text/html", text }),
+      ).send(message)
+    ).kind;
+  assert.equal(await kindOf("<!DOCTYPE html>"), "rejected");
+  assert.equal(await kindOf("ok"), "accepted");
+});
+
+test("Healthchecks' 200 for an unknown UUID is an error", async (t) => {
+  using receiver = await startRecorder("127.0.0.1", (_, response) =>
+    response.end("OK (not found)"),
+  );
+  const heartbeat = startHeartbeat(
+    webhookUrl.parse(receiver.url) ?? assert.fail(),
+    { ...realDeps, quorum: () => current(healthy, at(1_000)) },
+  );
+  t.after(heartbeat.close);
+  await assert.rejects(heartbeat.test(notification), /check the UUID/);
+});
+
+test("the test of a webhook says that its format does not fit a chat", async (t) => {
+  for (const [url, status] of [
+    ["https://a.westeurope.logic.azure.com/workflows/a", 202],
+    ["https://discord.com/api/webhooks/1/a", 400],
+    ["https://chat.example/a", 400],
+  ] as const) {
+    const webhook = startWebhook(
+      webhookUrl.parse(url) ?? assert.fail(),
+      answering({ status }),
+    );
+    t.after(webhook.close);
+    await assert.rejects(webhook.test(notification), /format/);
+  }
+});
+
+for (const [retryAfterMs, expected] of [
+  [20_000, [0, 20]],
+  [3_600_000, [0, 30]],
+] as const) {
+  test(`after Retry-After of ${retryAfterMs} ms, Alertmanager gets no request for ${expected[1]} s`, async (t) => {
+    t.mock.timers.enable({ apis: ["setTimeout"] });
+    let second = 0;
+    const requests: number[] = [];
+    const alertmanager = startAlertmanager(
+      alertmanagerFromUrl("http://am") ?? assert.fail(),
+      {
+        ...realDeps,
+        now: () => at(second * 1_000),
+        createClient: () => () => {
+          requests.push(second);
+          return respond({ status: 429, retryAfterMs });
+        },
+      },
+    );
+    alertmanager.update([alert]);
+    while (second < 35) {
+      await settled();
+      second += 1;
+      t.mock.timers.tick(1_000);
+    }
+    await alertmanager.close();
+    assert.deepEqual(requests, expected);
+  });
+}

@@ -1,0 +1,45 @@
+// What the tests of single receivers share.
+import { pino } from "pino";
+import {
+  type Alert,
+  type AlertName,
+  idleAlert,
+} from "../../../src/alerting/rules/alert.ts";
+import { now } from "../../../src/runtime/clock.ts";
+import { createClient } from "../../../src/net/client.ts";
+
+/** Real time and real requests, without a log or a journal. */
+export const realDeps = {
+  log: pino({ enabled: false }),
+  now,
+  generatorUrl: () => "http://node1:10064/",
+  createClient,
+  onAccepted: () => undefined,
+  onChange: () => undefined,
+};
+
+/** A page that has just begun. */
+export function firingAlert(name: AlertName, description = "first"): Alert {
+  const beganAt = now();
+  return {
+    ...idleAlert({ name, peers: [] }, beganAt),
+    phase: { kind: "firing" },
+    beganAt,
+    openedAtMs: beganAt.realtimeMs,
+    text: {
+      labels: {
+        alertname: name,
+        cluster_name: "prod",
+        node_name: 'a "quoted" näme \\',
+        severity: "critical",
+      },
+      annotations: { summary: "A summary.", description },
+    },
+    isForAlertmanagers: true,
+    isForWebhooks: true,
+  };
+}
+
+export function resolved(alert: Alert, endsAtMs: number): Alert {
+  return { ...alert, phase: { kind: "resolved", endsAtMs } };
+}

@@ -1,0 +1,195 @@
+// When webhooks and heartbeats are sent and retried, in simulated time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { endpointUrl } from "../../../src/config/receivers/webhook-config.ts";
+import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
+import { emptyOutbox, enqueue } from "../../../src/alerting/delivery/outbox.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { at, healthy } from "../../state/quorum/events.ts";
+import { realDeps } from "./receivers.ts";
+import { respond } from "./simulation.ts";
+import { SimulatedCluster } from "./simulated-cluster.ts";
+
+const FIRING = "node1: firing CorosyncQuorumLost";
+
+/** Three nodes, and an exporter on the first only. */
+async function startOne(): Promise<SimulatedCluster> {
+  const cluster = await SimulatedCluster.start({ nodes: 3 });
+  await cluster.play("crash 2 3");
+  cluster.heartbeats.length = 0;
+  return cluster;
+}
+
+function secondsBetween(times: readonly number[]): readonly number[] {
+  return times.slice(1).map((ms, index) => (ms - (times[index] ?? 0)) / 1_000);
+}
+
+for (const answer of [
+  "refuse",
+  { status: 503 },
+  { status: 429 },
+  { status: 408 },
+] as const) {
+  test(`${JSON.stringify(answer)} is retried with backoff until the message is accepted`, async () => {
+    using cluster = await startOne();
+    cluster.answer = answer;
+    await cluster.play("cut 1", "wait 100");
+    assert.deepEqual(
+      secondsBetween(cluster.attempts),
+      [1, 1, 1, 2, 4, 8, 16, 30, 30],
+    );
+    await cluster.play("receiver up", "wait 300");
+    assert.deepEqual(cluster.lines, [FIRING]);
+  });
+}
+
+for (const [retryAfterMs, seconds] of [
+  [90_000, 90],
+  [1e15, 120],
+] as const) {
+  test(`Retry-After of ${retryAfterMs} ms delays the next request by ${seconds} s`, async () => {
+    using cluster = await startOne();
+    cluster.answer = { status: 429, retryAfterMs };
+    await cluster.play("cut 1", "wait 1", "receiver up", `wait ${seconds + 5}`);
+    assert.deepEqual(secondsBetween(cluster.attempts), [seconds]);
+  });
+}
+
+test("another 4xx is reported and retried once a minute, so that the page is not lost", async () => {
+  using cluster = await startOne();
+  const status = () =>
+    cluster
+      .pager(1)
+      .receivers()
+      .find(({ kind }) => kind === "webhook");
+  cluster.answer = { status: 403 };
+  await cluster.play("cut 1", "wait 100");
+  assert.deepEqual(secondsBetween(cluster.attempts), [60]);
+  assert.match(status()?.error ?? "", /403 Forbidden/);
+  await cluster.play("receiver up", "wait 60");
+  assert.deepEqual(cluster.lines, [FIRING]);
+  assert.deepEqual(status(), {
+    kind: "webhook",
+    name: "http://receiver",
+    error: null,
+    pending: 0,
+    sent: 1,
+    failed: 2,
+  });
+});
+
+test("a page does not wait for a hanging request about another alert", async () => {
+  using cluster = await startOne();
+  cluster.answer = "hang";
+  await cluster.play("off 3", "wait 2", "receiver up", "off 2", "wait 1");
+  assert.deepEqual(cluster.lines, [FIRING]);
+});
+
+test("SIGTERM does not drop a message that is about to be sent", async () => {
+  using cluster = await startOne();
+  await cluster.play("cut 1");
+  await cluster.pager(1).close();
+  assert.deepEqual(cluster.lines, [FIRING]);
+});
+
+test("the ends of earlier incidents do not resolve the one that is firing when the receiver is back", async () => {
+  using cluster = await startOne();
+  const incident = ["cut 1", "wait 5", "heal 1", "wait 40"];
+  await cluster.play(
+    "receiver down",
+    ...incident,
+    ...incident,
+    "cut 1",
+    "receiver up",
+    "wait 100",
+  );
+  assert.deepEqual(cluster.lines, [FIRING]);
+});
+
+test("the queue keeps the latest 32 messages", () => {
+  const annotations = { summary: "", description: "" };
+  const messages = Array.from({ length: 100 }, (_, index) => ({
+    key: String(index),
+    labels: {},
+    annotations,
+    startsAtMs: 0,
+    endsAtMs: 1,
+  }));
+  assert.deepEqual(
+    messages.reduce(enqueue, emptyOutbox).resolved,
+    messages.slice(-32),
+  );
+});
+
+for (const step of ["wait 1", "restart 1"]) {
+  test(`a critical test alert reaches every receiver, and resolves after "${step}"`, async () => {
+    using cluster = await startOne();
+    const results = await cluster.pager(1).test("critical");
+    assert.deepEqual(
+      results.map(({ kind, error }) => error ?? kind),
+      ["alertmanager", "webhook", "heartbeat"],
+    );
+    assert.equal(cluster.heartbeats.length, 1);
+    await cluster.play(step, "wait 60");
+    assert.deepEqual(
+      cluster.messages.map(
+        ({ status, alerts }) => `${status} ${alerts[0]?.labels["severity"]}`,
+      ),
+      ["firing critical", "resolved critical"],
+    );
+    const [{ startsAt, endsAt } = assert.fail()] = cluster.alertmanagerPosts;
+    assert.equal(Date.parse(endsAt) - Date.parse(startsAt), 60_000);
+  });
+}
+
+for (const [fault, repair] of [
+  ["cut 1", "heal 1"],
+  ["stop 1", "start 1"],
+  ["block", "unblock"],
+] as const) {
+  test(`the heartbeat comes once a minute, and not even as a test between "${fault}" and "${repair}"`, async () => {
+    using cluster = await startOne();
+    await cluster.play("wait 200", fault, "wait 200");
+    const results = await cluster.pager(1).test("info");
+    assert.match(results.at(-1)?.error ?? "", /^not sent, because/);
+    assert.deepEqual(secondsBetween(cluster.heartbeats), [60, 60]);
+    await cluster.play(repair, "wait 20");
+    assert.equal(cluster.heartbeats.length, 4);
+  });
+}
+
+test("no heartbeat is sent while the token is lost, although corosync still reports quorum", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const quorate = current(healthy, at(1_000)) ?? assert.fail();
+  const requests = (["circulating", "lost"] as const).map((state) => {
+    const send = t.mock.fn(() => respond());
+    const heartbeat = startHeartbeat(
+      endpointUrl.parse("http://receiver") ?? assert.fail(),
+      {
+        ...realDeps,
+        createClient: () => send,
+        quorum: () => ({
+          ...quorate,
+          token: { state, ageSeconds: 5, timeoutSeconds: 3 },
+        }),
+      },
+    );
+    t.mock.timers.tick(1_000);
+    void heartbeat.close();
+    return send.mock;
+  });
+  await settled();
+  assert.deepEqual(
+    requests.map((each) => each.callCount()),
+    [1, 0],
+  );
+});
+
+test("a failed heartbeat is retried, but not once quorum is lost", async () => {
+  using cluster = await startOne();
+  await cluster.play("receiver down", "wait 70");
+  assert.deepEqual(secondsBetween(cluster.heartbeats), [1, 1, 1, 2, 4]);
+  await cluster.play("cut 1", "receiver up", "wait 200");
+  assert.equal(cluster.heartbeats.length, 6);
+});

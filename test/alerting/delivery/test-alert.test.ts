@@ -1,0 +1,80 @@
+// The command `test-alert` and its route.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { command } from "../../../src/commands/test-alert.ts";
+import { readCommandLine } from "../../../src/config/flags/command-line.ts";
+import { startServer } from "../../../src/service/http/server.ts";
+import { addTestAlert } from "../../../src/service/http/test-alert.ts";
+import type { TestResult } from "../../../src/api/test-alert.ts";
+import { assertExample } from "../../docs/example.ts";
+import { folderOf } from "../../service/http/serve.ts";
+import { realDeps } from "./receivers.ts";
+
+/** Runs the command beside an exporter with these results. */
+async function run(
+  t: TestContext,
+  results: (severity: string) => readonly Partial<TestResult>[],
+  ...argv: readonly string[]
+) {
+  const folder = folderOf(t);
+  const server = await startServer(
+    {
+      listen: [{ kind: "tcp", host: "127.0.0.1", port: 0 }],
+      controlSocket: join(folder, "control.sock"),
+    },
+    {
+      addRoutes: (app, options) =>
+        addTestAlert(app, options, (severity) =>
+          Promise.resolve(results(severity) as TestResult[]),
+        ),
+      log: realDeps.log,
+    },
+  );
+  t.after(() => server.close());
+  const lines: string[] = [];
+  const exitCode = await command.run(readCommandLine(argv, command.flags), {
+    env: { RUNTIME_DIRECTORY: folder },
+    addonDirectory: "",
+    build: { version: "", revision: "" },
+    print: (line) => lines.push(line),
+  });
+  return {
+    exitCode,
+    text: lines.join("\n"),
+    port: server.listeners()[0]?.port,
+  };
+}
+
+const good = { url: "http://am1:9093" };
+
+test("test-alert succeeds only if every receiver accepted the alert", async (t) => {
+  const bad = { url: "http://am2:9093", error: "connection refused" };
+  const { exitCode, text } = await run(t, () => [good, bad]);
+  assert.equal(exitCode, 1);
+  assert.match(text, /http:\/\/am2:9093: connection refused/);
+  assert.equal((await run(t, () => [good])).exitCode, 0);
+  assert.equal((await run(t, () => [])).exitCode, 1);
+});
+
+test("--severity reaches the exporter, and fails if an old one ignores it", async (t) => {
+  const results = (severity: string) => [
+    { kind: "webhook", url: "https://hooks.example.com", severity },
+    { kind: "heartbeat", url: "https://hc-ping.com", severity },
+  ];
+  assertExample(
+    "test-alert",
+    (await run(t, results, "--severity=critical")).text,
+  );
+  const old = await run(t, () => [good], "--severity=critical");
+  assert.equal(old.exitCode, 1);
+  assert.match(old.text, /got severity info/);
+});
+
+test("nobody can send a test alert over the network", async (t) => {
+  const { port } = await run(t, () => [good]);
+  const response = await fetch(`http://127.0.0.1:${port}/-/test-alert`, {
+    method: "POST",
+  });
+  assert.ok([404, 405].includes(response.status), String(response.status));
+});

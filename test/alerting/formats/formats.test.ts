@@ -1,0 +1,117 @@
+// Each format against the fields, limits and markup that its service documents.
+import assert from "node:assert/strict";
+import { validateHeaderValue } from "node:http";
+import { test } from "node:test";
+import fc from "fast-check";
+import { discord } from "../../../src/alerting/formats/discord.ts";
+import { gotify } from "../../../src/alerting/formats/gotify.ts";
+import type { Message } from "../../../src/alerting/formats/message.ts";
+import { ntfy } from "../../../src/alerting/formats/ntfy.ts";
+import type { Post } from "../../../src/alerting/formats/post.ts";
+import { slack } from "../../../src/alerting/formats/slack.ts";
+import { telegram } from "../../../src/alerting/formats/telegram.ts";
+
+const url = "https://push.example/path";
+const message: Message = {
+  title: "shop",
+  body: "one\ntwo",
+  priority: "urgent",
+};
+
+function field({ body }: Post, name: string): unknown {
+  return (JSON.parse(body) as Record<string, unknown>)[name];
+}
+
+test("priority follows severity where the service has one", () => {
+  const rows = (["urgent", "normal", "quiet"] as const).map((priority) => {
+    const each = { ...message, priority };
+    return [
+      ntfy(each, url).headers?.["Priority"],
+      field(gotify(each, url), "priority"),
+      field(discord(each, url), "flags"),
+      field(telegram(each, url), "disable_notification"),
+    ];
+  });
+  assert.deepEqual(rows, [
+    ["5", 8, 4, false],
+    ["3", 5, 4, false],
+    ["2", 2, 4_100, true],
+  ]);
+});
+
+test("a pasted URL leads to the service's API", () => {
+  assert.equal(ntfy(message, `${url}/?template=alertmanager`).url, url);
+  assert.equal(
+    discord(message, `${url}?thread_id=1`).url,
+    `${url}?thread_id=1&wait=true`,
+  );
+  for (const end of ["", "/", "/message"])
+    assert.equal(
+      gotify(message, `${url}${end}?token=A`).url,
+      `${url}/message?token=A`,
+    );
+  for (const end of ["", "/sendMessage"]) {
+    const post = telegram(
+      message,
+      `${url}${end}?chat_id=-1&message_thread_id=7&text=hi`,
+    );
+    assert.deepEqual(
+      [post.url, field(post, "chat_id"), field(post, "message_thread_id")],
+      [`${url}/sendMessage`, "-1", 7],
+    );
+  }
+});
+
+test("a name is neither a mention nor markup", () => {
+  const named = { ...message, body: "@everyone <!channel> a_b_ & ü" };
+  assert.equal(
+    field(slack(named, url), "text"),
+    "shop\n@\u200beveryone &lt;!channel&gt; a_b_ &amp; ü",
+  );
+  assert.equal(field(slack(named, url), "mrkdwn"), false);
+  assert.equal(
+    field(discord(named, url), "content"),
+    "**shop**\n@everyone \\<!channel\\> a\\_b\\_ & ü",
+  );
+  assert.deepEqual(field(discord(named, url), "allowed_mentions"), {
+    parse: [],
+  });
+  assert.equal(
+    field(telegram(named, url), "text"),
+    "shop\n@\u200beveryone <!channel> a_b_ & ü",
+  );
+  assert.equal(field(telegram(named, url), "parse_mode"), undefined);
+});
+
+test("ntfy gets a title that is not ASCII as in the example of its manual", () => {
+  assert.equal(
+    ntfy({ ...message, title: "🇩🇪" }, url).headers?.["Title"],
+    "=?UTF-8?B?8J+HqfCfh6o=?=",
+  );
+});
+
+test("any text fits each service's limit and a header, and no character is split", () => {
+  const text = fc
+    .tuple(
+      fc.string({
+        unit: fc.constantFrom("a", "&", "*", "@", "\r", "\n", "ü", "😀"),
+      }),
+      fc.nat(1_500),
+    )
+    .map(([part, count]) => part.repeat(count));
+  const fits = fc.property(text, text, (title, body) => {
+    const long = { ...message, title, body, link: url };
+    validateHeaderValue("Title", ntfy(long, url).headers?.["Title"] ?? "");
+    assert.ok(Buffer.byteLength(ntfy(long, url).body) < 4_096);
+    assert.doesNotMatch(String(field(gotify(long, url), "title")), /[\r\n]/);
+    for (const [sent, limit] of [
+      [field(slack(long, url), "text"), 40_000],
+      [field(discord(long, url), "content"), 2_000],
+      [field(telegram(long, url), "text"), 4_096],
+    ] as const) {
+      assert.ok(String(sent).length <= limit);
+      assert.doesNotMatch(String(sent), /\p{Cs}/u);
+    }
+  });
+  fc.assert(fits, { seed: 1, numRuns: 50 });
+});

@@ -1,0 +1,111 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { MessageLog, Topic } from "../../../src/api/messages.ts";
+import { dueMessage } from "../../../src/alerting/messages/due.ts";
+import {
+  emptyLog,
+  recordSent,
+  updateLog,
+} from "../../../src/alerting/messages/log.ts";
+import { restoreLog, saveLog } from "../../../src/alerting/messages/saved.ts";
+import type { View } from "../../../src/alerting/messages/view.ts";
+import type { Warning } from "../../../src/alerting/messages/warnings.ts";
+import { at } from "../../state/quorum/events.ts";
+
+const MINUTE = 60_000;
+const DAY = 24 * 60 * MINUTE;
+
+const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
+const healthy: View = {
+  clusterName: "shop",
+  self,
+  nodes: [self],
+  quorum: undefined,
+  isWorking: true,
+  isSteady: true,
+  sightings: [],
+};
+const crashed: View = {
+  ...healthy,
+  isWorking: false,
+  isSteady: false,
+  sightings: [{ ...self, kind: "not-answering", firingSinceMs: 0 }],
+};
+const deadLink: Warning = {
+  subject: "warning/link-down",
+  finding: {
+    code: "link-down",
+    severity: "warning",
+    message: "Link 1 to node3 is down.",
+    nextSteps: [],
+  },
+  sinceMs: 0,
+};
+
+/** Delivers what is due. */
+function step(before: MessageLog, topic: Topic, view: View, nowMs: number) {
+  const log = updateLog(before, view, nowMs);
+  const message = dueMessage(topic, {
+    view,
+    log,
+    warnings: [deadLink],
+    peerProblems: [],
+    nowMs,
+  });
+  return {
+    text: message?.text,
+    log: recordSent(log, message?.entries ?? [], nowMs),
+  };
+}
+
+function restart(log: MessageLog, savedMs: number, nowMs: number): MessageLog {
+  const json = JSON.stringify({
+    messages: { phone: saveLog(log, at(savedMs)) },
+  });
+  return restoreLog(JSON.parse(json), "phone", at(nowMs));
+}
+
+test("an early warning is sent after 10 minutes, and then once a day, however often the exporter restarts", () => {
+  const times: number[] = [];
+  let log = emptyLog;
+  for (let ms = 0; ms < 2 * DAY; ms += 5 * MINUTE) {
+    const next = step(log, "warning", healthy, ms);
+    if (next.text) times.push(ms);
+    log = restart(next.log, ms, ms + 5 * MINUTE);
+  }
+  assert.deepEqual(times, [10 * MINUTE, DAY + 10 * MINUTE]);
+});
+
+test("an outage is announced again after a gap in which another node may have sent the all-clear", () => {
+  const { log } = step(emptyLog, "outage", crashed, 0);
+  const isRepeatedAt = (ms: number) =>
+    step(restart(log, 0, ms), "outage", crashed, ms).text !== undefined;
+  assert.deepEqual([20_000, 2 * MINUTE, -MINUTE].map(isRepeatedAt), [
+    false,
+    true,
+    true,
+  ]);
+});
+
+test("a journal without messages, or with damaged ones, starts an empty log", () => {
+  const damaged = { problems: [{ subject: 1 }], sent: [], savedAtMs: 0 };
+  for (const saved of [
+    undefined,
+    {},
+    { messages: 1 },
+    { messages: { phone: damaged } },
+  ])
+    assert.deepEqual(restoreLog(saved, "phone", at(0)), emptyLog);
+});
+
+test("a line break in a name does not start a line", () => {
+  const view = {
+    ...crashed,
+    clusterName: "büro\nAll clear",
+    self: { ...self, name: "a\nAll clear" },
+  };
+  const { title, body } =
+    step(emptyLog, "outage", view, 0).text ?? assert.fail();
+  assert.match(title, /^büro.*All clear: /);
+  assert.doesNotMatch(body, /^All clear/m);
+});

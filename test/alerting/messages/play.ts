@@ -1,0 +1,95 @@
+// Sets up a real cluster and a real ntfy for a row, and judges what ntfy has stored.
+import { type Cluster, startCluster } from "../../../lab/cluster.ts";
+import { type Exporter, startExporter } from "../../../lab/exporter.ts";
+import { startNtfy } from "../../../lab/ntfy.ts";
+import type { StatusDocument } from "../../../src/api/status.ts";
+import type { Outcome } from "../../incidents/judge.ts";
+import { playSteps } from "../../incidents/steps.ts";
+import { buildRelease } from "../../packaging/release.ts";
+import type { MessageIncident } from "./rows.ts";
+import { secure, SECURED_FLAG } from "./secure.ts";
+
+/** 0.2.0 */
+const RELEASE = "5f84993";
+const URGENT_WITHIN_MS = 2_000;
+
+export async function playWithNtfy(
+  incident: MessageIncident,
+): Promise<Outcome> {
+  const { nodes, twoRings = false, steps, story, lastBody } = incident;
+  await using cluster = await startCluster({
+    nodes,
+    twoRings,
+    timers: "default",
+    clusterName: "shop",
+    resolveNames: true,
+  });
+  const ntfy = await startNtfy(cluster);
+  const exporters = await startVariant(cluster, incident, ntfy.url);
+  let urgentMs = Infinity;
+  // It fails when a step stops ntfy.
+  ntfy.nextUrgent().then(
+    () => (urgentMs = Date.now()),
+    () => undefined,
+  );
+  const stage = {
+    cluster,
+    exporters,
+    monitoring: undefined,
+    receiver: ntfy.service,
+  };
+  await playSteps(stage, ["wait 15"]);
+  const { startMs, lossesMs } = await playSteps(stage, steps);
+
+  const messages = await ntfy.messages();
+  const titles = messages.map(
+    ({ priority, title }) => `${priority} ${title}\n`,
+  );
+  // On a busy host, corosync-quorumtool shows a loss much later than corosync's callback.
+  const response = await exporters.at(-1)?.get("/api/v1/status");
+  const { counters } = (await response?.json()) as StatusDocument;
+  const calledBackMs = Date.parse(counters?.lastQuorumLoss ?? "") || Infinity;
+  const delaysMs = lossesMs.map(
+    (lossMs) => urgentMs - Math.min(lossMs, calledBackMs),
+  );
+  const hasLastBody = lastBody?.test(messages.at(-1)?.message ?? "") ?? true;
+  return {
+    wrong: [
+      ...(story.test(titles.join("")) ? [] : [`expected ${story}`]),
+      ...(hasLastBody ? [] : [`expected ${lastBody} at the end`]),
+      ...(delaysMs.some((ms) => ms > URGENT_WITHIN_MS) ? ["too late"] : []),
+    ],
+    summary: [
+      `${messages.length} messages`,
+      ...delaysMs.map((ms) => `urgent after ${ms} ms`),
+    ].join(", "),
+    notifications: messages.flatMap(({ time, priority, title, message }) => [
+      `  after ${Math.round(time - startMs / 1_000)} s, priority ${priority}: ${title}`,
+      ...message.split("\n").map((line) => `      ${line}`),
+    ]),
+  };
+}
+
+async function startVariant(
+  cluster: Cluster,
+  { variant }: MessageIncident,
+  url: string,
+): Promise<readonly Exporter[]> {
+  const isSecured = variant === "secured";
+  const options = isSecured ? await secure(cluster) : {};
+  const flags = [
+    `--notify.url=ntfy+${url}`,
+    ...(isSecured ? [SECURED_FLAG] : []),
+  ];
+  const exporters: Exporter[] = [];
+  for (const node of cluster.nodes) {
+    exporters.push(
+      variant === "mixed" && exporters.length === 0
+        ? await startExporter(node, [], {
+            launcher: await buildRelease(RELEASE),
+          })
+        : await startExporter(node, flags, options),
+    );
+  }
+  return exporters;
+}

@@ -1,0 +1,151 @@
+// Alerts in the journal: what earlier versions saved is restored, and damage raises nothing.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import type { Alert } from "../../../src/alerting/rules/alert.ts";
+import {
+  type Paging,
+  updatePaging,
+} from "../../../src/alerting/rules/paging.ts";
+import { savePaging } from "../../../src/alerting/rules/saved.ts";
+import { restorePager } from "../../../src/alerting/delivery/saved.ts";
+import {
+  at,
+  cmap,
+  healthy,
+  membership,
+  run,
+} from "../../state/quorum/events.ts";
+
+const NOW_MS = 10_000;
+const startsAtMs = at(2_000).realtimeMs;
+
+function labelsOf(alertname: string) {
+  return { alertname, cluster_name: "before-renaming", node_name: "node1" };
+}
+
+/** With the fields of the second release. */
+function released(alertname: string, fields: object) {
+  const annotations = { summary: "", description: "" };
+  return {
+    [alertname]: {
+      labels: labelsOf(alertname),
+      annotations,
+      startsAtMs,
+      isLasting: false,
+      ...fields,
+    },
+  };
+}
+
+function restore(saved: unknown): Paging {
+  return restorePager(saved, { isStale: false }, at(NOW_MS)).paging;
+}
+
+function evaluate(
+  paging: Paging,
+  members: readonly number[],
+  ms = NOW_MS,
+): Paging {
+  const { state } = run([...membership(ms, members), cmap(ms)], healthy);
+  return updatePaging(paging, {
+    changes: [],
+    state,
+    now: at(ms),
+    history: [],
+    externalLabels: {},
+    hasAlertmanagers: true,
+  }).paging;
+}
+
+function firing({ alerts }: Paging): readonly Alert[] {
+  return alerts.filter(({ phase }) => phase.kind === "firing");
+}
+
+const openLoss = {
+  startsAtMs,
+  life: "boot/1",
+  acceptedLabels: labelsOf("CorosyncQuorumLost"),
+  isLasting: true,
+};
+
+for (const [release, saved] of Object.entries({
+  first: { loss: { ...openLoss, lostAt: at(2_000) }, missed: 3 },
+  second: {
+    alerts: released("CorosyncQuorumLost", { ...openLoss, beganAt: at(2_000) }),
+    missed: 3,
+  },
+})) {
+  test(`an open loss of the ${release} release keeps its start, its labels and the count of missed ones`, () => {
+    const paging = evaluate(restore(saved), [1]);
+    assert.deepEqual(
+      firing(paging).map(({ text, beganAt }) => [
+        text?.labels,
+        beganAt.realtimeMs,
+      ]),
+      [[openLoss.acceptedLabels, startsAtMs]],
+    );
+    assert.equal(paging.missed, 3);
+  });
+}
+
+test("a reset keeps its text and a recent resolution its labels, beside a damaged and an unknown alert", () => {
+  const acceptedLabels = labelsOf("CorosyncMembershipStuck");
+  const alerts = {
+    CorosyncQuorumLost: null,
+    ...released("CorosyncMembershipStuck", {
+      endsAtMs: startsAtMs,
+      acceptedLabels,
+    }),
+    ...released("CorosyncNodeReset", { details: "was reset at noon." }),
+    ...released("CorosyncOfTheFuture", { life: "boot/1" }),
+  };
+  const paging = evaluate(restore({ alerts, missed: "many" }), [1, 2, 3]);
+  assert.deepEqual(
+    firing(paging).map(({ text }) => text?.annotations.description),
+    ["Node node1 of cluster prod was reset at noon."],
+  );
+  assert.deepEqual(
+    paging.alerts.map((alert) => alert.acceptedLabels).filter(Boolean),
+    [acceptedLabels],
+  );
+  assert.equal(paging.missed, 0);
+});
+
+test("no damage to a healthy node's journal raises an alert or counts a missed one", () => {
+  const names = [
+    "CorosyncQuorumLost",
+    "CorosyncMembershipStuck",
+    "CorosyncNodeReset",
+    "CorosyncPeerVanished",
+  ];
+  const fields = [
+    "startsAtMs",
+    "endsAtMs",
+    "labels",
+    "acceptedLabels",
+    "life",
+    "details",
+    "peers",
+    "isPending",
+  ];
+  const junk = fc.oneof(
+    fc.jsonValue({ maxDepth: 3 }),
+    fc.constantFrom(undefined, null, 1e300, -1),
+  );
+  const damaged = fc
+    .tuple(fc.constantFrom(...names), fc.constantFrom(...fields), junk)
+    .map(([name, field, value]) => ({
+      alerts: released(name, { endsAtMs: startsAtMs, [field]: value }),
+    }));
+  const foreign = fc.record({ alerts: junk, loss: junk, webhooks: junk });
+  fc.assert(
+    fc.property(fc.oneof(junk, damaged, foreign), (saved) => {
+      const first = evaluate(restore(saved), [1, 2, 3]);
+      assert.deepEqual(firing(first), []);
+      const later = evaluate(first, [1, 2, 3], NOW_MS + 60_000);
+      assert.deepEqual(savePaging(later), { alerts: {}, missed: 0 });
+    }),
+    { seed: 1, numRuns: 2_000 },
+  );
+});

@@ -1,0 +1,218 @@
+// The rules that need no cluster. test/e2e/all/ok-to-stop.test.ts compares answers with what real clusters do.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { namedNodes } from "../../../src/api/node-names.ts";
+import {
+  okToStop,
+  stopAnswers,
+} from "../../../src/commands/cluster/ok-to-stop.ts";
+import { statusIn } from "../../state/health/situations.ts";
+import { type Seen, statusOf } from "./statuses.ts";
+
+const noCorosync: Seen = {
+  status: { up: false, quorum: null, summary: "corosync is not running" },
+};
+
+/**
+ * @param common what all nodes report
+ * @param others by node ID, what differs; null for no answer
+ */
+function ask(
+  asked: string,
+  common: Seen,
+  others: Readonly<Record<number, Seen | null>> = {},
+): string {
+  const reports = namedNodes(statusOf(1, common)).map((node) => {
+    const own = others[node.nodeId];
+    return {
+      ...node,
+      status:
+        own === null ? null : statusOf(node.nodeId, { ...common, ...own }),
+    };
+  });
+  const { code, reason, advice = "" } = okToStop(reports, asked.split(" "));
+  return `${stopAnswers[code]}: ${reason} ${advice}`;
+}
+
+test("a member whose exporter does not answer may have failed, so its vote does not count for a yes", () => {
+  assert.match(ask("1", { size: 5 }, { 2: null }), /^yes:/);
+  assert.match(
+    ask("1", { size: 5 }, { 2: null, 3: noCorosync }),
+    /^unknown: .*2 to 4 of 5 votes would remain, and 3 are needed.* #2 and #3 .*#3 reports: corosync is not running/,
+  );
+});
+
+test("older exporters, which do not report the settings of quorum, are no reason for a yes", () => {
+  const old = { config: { quorum: {} } };
+  assert.match(ask("1", {}, { 1: old, 2: old }), /^yes:/);
+  assert.match(ask("1", old), /^unknown:/);
+});
+
+test("a node that may be joining gets no yes, so that a script does not go on; one that is cut off does", () => {
+  const answer = (seen: Seen) =>
+    ask("3", { members: [1, 2] }, { 3: { members: [3], ...seen } });
+  const joining = /^unknown: #3 may be joining/;
+  const cutOff = /^yes: the cluster runs without #3 already.* cut off/;
+  const linksUp = { links: statusOf(3).links };
+  const udpu = { links: [] };
+  const quorum = { observedSeconds: 8 };
+  assert.match(answer(noCorosync), /^yes:/);
+  assert.match(answer({ quorum: { observedSeconds: 6 } }), joining);
+  assert.match(answer({ quorum, status: linksUp }), joining);
+  assert.match(answer({ quorum }), cutOff);
+  assert.match(answer({ quorum, status: udpu }), cutOff);
+  assert.match(
+    answer({ quorum: { ...quorum, blockedSince: statusOf(3).time } }),
+    cutOff,
+  );
+  // Version 0.1.0
+  assert.match(answer({}), cutOff);
+  assert.match(answer({ status: linksUp }), joining);
+  assert.match(answer({ status: udpu }), joining);
+});
+
+test("while the cluster is split or its members change, the answer is not yes", () => {
+  const answer = (seen: Seen) => ask("1", { size: 5 }, { 5: seen });
+  assert.match(answer({}), /^yes:/);
+  assert.match(
+    answer({ quorum: { ringRepresentative: "#5" } }),
+    /^no: .*split/,
+  );
+  assert.match(
+    answer({ members: [2, 3, 4, 5] }),
+    /^unknown: .*joining or leaving/,
+  );
+  assert.match(answer({ quorum: { syncInProgress: true } }), /^unknown:/);
+  assert.match(
+    answer({ quorum: { blockedSince: statusOf(5).time } }),
+    /^unknown: .*stuck/,
+  );
+  const alone = { size: 2, members: [1], quorum: { quorate: true } };
+  assert.match(ask("1", alone, { 2: { members: [2] } }), /^no: .*split/);
+});
+
+test("a member whose links are all down rules out a yes, whichever node sees it; one of two links does not", () => {
+  const down = statusOf(2, { members: [1, 2] }).links;
+  const second = statusOf(2).links.map((link) => ({ ...link, link: 1 }));
+  assert.match(
+    ask("1", {}, { 2: { status: { links: down } } }),
+    /^unknown: all links from #2 to #3 are down/,
+  );
+  assert.match(
+    ask("1", {}, { 2: { status: { links: [...down, ...second] } } }),
+    /^yes:/,
+  );
+});
+
+test("an overdue token on any node rules out a yes, and leaves a no", () => {
+  for (const state of ["overdue", "lost"] as const) {
+    const late = {
+      2: { quorum: { token: { state, ageSeconds: 2, timeoutSeconds: 3 } } },
+    };
+    assert.match(ask("1", {}, late), /^unknown: the token is overdue on #2/);
+    assert.match(
+      ask("3", { members: [1, 2] }, { ...late, 3: null }),
+      /^unknown: the token/,
+    );
+    assert.match(ask("1", { size: 2 }, late), /^no:/);
+  }
+});
+
+test("messages that never get through rule out a yes; some loss does not", () => {
+  const answer = (resentShare: number) => {
+    const { findings } = statusIn({
+      totem: (seconds) => ({
+        retransmits: resentShare * 100 * seconds,
+        messagesReceived: 100 * seconds,
+      }),
+    });
+    return ask("1", {}, { 2: { status: { findings } } });
+  };
+  assert.match(answer(0.9), /^unknown: messages are not getting through.* #2/);
+  assert.match(answer(0.1), /^yes:/);
+});
+
+test("a critical finding of a newer version rules out a yes", () => {
+  const findings = [
+    { code: "new", severity: "critical", message: "It is new.", nextSteps: [] },
+  ] as const;
+  assert.match(
+    ask("1", {}, { 2: { status: { findings } } }),
+    /^unknown: .*It is new/,
+  );
+});
+
+test("what this node alone knows to be a no is a no, whoever is unreachable", () => {
+  const device = (voting: boolean) => ({
+    size: 2,
+    quorum: { qdevice: { votes: 1, voting } },
+  });
+  assert.match(
+    ask("1", device(false), { 2: null }),
+    /^no: .*does not vote on #1/,
+  );
+  assert.match(ask("1", device(true), { 2: null }), /^unknown:/);
+  assert.match(ask("1", device(false), { 2: device(true) }), /^yes:/);
+  assert.match(ask("1", { members: [1, 2] }, { 2: null, 3: null }), /^no:/);
+  const syncing = { size: 2, quorum: { syncInProgress: true } };
+  assert.match(ask("1", syncing, { 2: null }), /^no: .*at most 1 of 2 votes/);
+  // Without quorum here, it depends on whether the others can have it.
+  assert.match(ask("1", { size: 2, members: [1] }, { 2: null }), /^no:/);
+  assert.match(
+    ask("1", { size: 4, members: [1, 2] }, { 2: null, 3: null, 4: null }),
+    /^no:/,
+  );
+  assert.match(ask("2", { members: [1] }, { 2: null, 3: null }), /^no:/);
+  assert.match(ask("1", { members: [1] }, { 2: null, 3: null }), /^unknown:/);
+});
+
+test("a quorum device that may only be holding its last vote supports no yes", () => {
+  const answer = (algorithm: string, flags: readonly string[]) =>
+    ask("1", {
+      size: 2,
+      quorum: { flags, qdevice: { votes: 1, voting: true } },
+      config: { quorum: { "quorum.device.net.algorithm": algorithm } },
+    });
+  assert.match(answer("lms", ["wait_for_all"]), /^unknown: .*last vote/);
+  assert.match(answer("lms", []), /^yes:/);
+  assert.match(answer("ffsplit", ["wait_for_all"]), /^yes:/);
+});
+
+test("a quorum device without an algorithm is ffsplit, which does not vote for one node of four", () => {
+  const quorum = { qdevice: { votes: 3, voting: true } };
+  assert.match(ask("1 2 3", { size: 4, quorum }), /^no:/);
+});
+
+test("the list of auto_tie_breaker_node decides a tie only until corosync reloads", () => {
+  const seen = (type: number, reloaded: boolean): Seen => ({
+    size: 4,
+    config: {
+      reloaded,
+      quorum: {
+        "runtime.votequorum.atb_type": type,
+        "quorum.auto_tie_breaker_node": "3 2",
+      },
+    },
+  });
+  assert.match(ask("1 2", seen(3, false)), /^yes:/);
+  assert.match(ask("3 4", seen(3, false)), /^no:/);
+  assert.match(ask("1 2", seen(3, true)), /^unknown: .*auto_tie_breaker_node/);
+  assert.match(ask("3 4", seen(3, true)), /^unknown:/);
+  assert.match(ask("1", seen(3, true)), /^yes:/);
+  // Started with `lowest`.
+  assert.match(ask("3 4", seen(1, true)), /^yes:/);
+});
+
+test("two_node counts only on the node that remains", () => {
+  const twoNode = { 1: { quorum: { flags: ["two_node"], quorumVotes: 1 } } };
+  assert.match(ask("1", { size: 2 }, twoNode), /^no:/);
+  assert.match(ask("2", { size: 2 }, twoNode), /^yes:/);
+});
+
+test("the manual lists every code with its answer", () => {
+  const manual = readFileSync("docs/maintenance.md", "utf8");
+  for (const [code, answer] of Object.entries(stopAnswers)) {
+    assert.match(manual, new RegExp(`^\\| \`${answer}\` .*\`${code}\``, "m"));
+  }
+});

@@ -1,0 +1,80 @@
+// The statuses of a cluster whose nodes are at 127.0.0.ID. Their names are no host names, so none is looked up.
+import type {
+  StatusConfig,
+  StatusDocument,
+  StatusQuorum,
+} from "../../../src/api/status.ts";
+import { quorate } from "../../api/statuses.ts";
+
+export interface Seen {
+  /** Default: 3 */
+  readonly size?: number;
+  /** Default: all. Links to the others are down. */
+  readonly members?: readonly number[];
+  readonly quorum?: Partial<StatusQuorum>;
+  readonly config?: Partial<StatusConfig>;
+  readonly status?: Partial<StatusDocument>;
+}
+
+export function statusOf(ownId: number, seen: Seen = {}): StatusDocument {
+  const { size = 3 } = seen;
+  const nodes = Array.from({ length: size }, (_, index) => ({
+    nodeId: index + 1,
+    name: `#${index + 1}`,
+  }));
+  const { members = nodes.map(({ nodeId }) => nodeId) } = seen;
+  const expectedVotes = size + (seen.quorum?.qdevice?.votes ?? 0);
+  const quorumVotes = Math.floor(expectedVotes / 2) + 1;
+  return {
+    ...quorate,
+    time: new Date().toISOString(),
+    nodeId: ownId,
+    nodeName: `#${ownId}`,
+    quorum: {
+      quorate: members.length >= quorumVotes,
+      expectedVotes,
+      totalVotes: members.length,
+      quorumVotes,
+      nodeFailuresTolerated: 0,
+      missing: [],
+      causes: [],
+      flags: [],
+      qdevice: null,
+      ringRepresentative: `#${members[0]}`,
+      syncInProgress: false,
+      blockedSince: null,
+      nodes: nodes.map((node) => ({
+        ...node,
+        state: members.includes(node.nodeId) ? "member" : "dead",
+        votes: 1,
+        expectedVotes,
+      })),
+      ...seen.quorum,
+    },
+    config: {
+      version: 1,
+      nodes: nodes.map((node) => ({
+        ...node,
+        addresses: [`127.0.0.${node.nodeId}`],
+      })),
+      quorum: { "quorum.provider": "corosync_votequorum" },
+      totem: {
+        tokenTimeoutSeconds: 3,
+        consensusTimeoutSeconds: 4,
+        transport: "knet",
+        links: [0],
+      },
+      ...seen.config,
+    },
+    links: nodes
+      .filter(({ nodeId }) => nodeId !== ownId)
+      .map(({ nodeId, name }) => ({
+        nodeId,
+        nodeName: name,
+        link: 0,
+        connected: members.includes(nodeId),
+        latencySeconds: null,
+      })),
+    ...seen.status,
+  };
+}

@@ -1,0 +1,351 @@
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import type { ReceiverStatus } from "../../../src/api/status.ts";
+import type { Check } from "../../../src/commands/doctor/check.ts";
+import { COROSYNC_CONF } from "../../../src/commands/doctor/corosync-conf.ts";
+import {
+  checkCorosyncStart,
+  checkNodeList,
+} from "../../../src/commands/doctor/corosync.ts";
+import { checkDesign } from "../../../src/commands/doctor/design.ts";
+import {
+  checkQuorum,
+  checkReceivers,
+} from "../../../src/commands/doctor/exporter.ts";
+import { type Host, thisHost } from "../../../src/commands/doctor/host.ts";
+import { checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
+import {
+  checkServiceFiles,
+  checkServiceStart,
+} from "../../../src/commands/doctor/service.ts";
+import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
+import { RELOAD_REFUSED } from "../../../src/state/health/quorum-findings.ts";
+import { folderOf } from "../../service/http/serve.ts";
+import {
+  clusterOf,
+  nodeList,
+  seenBy,
+  TOTEM,
+  withConfig,
+  withQuorum,
+} from "./views.ts";
+
+type Texts = Readonly<Record<string, string>>;
+
+/** pve1, with only these files and host names. */
+function hostWith(files: Texts, names: Texts = {}): Host {
+  return {
+    env: {},
+    name: "pve1.example.org",
+    read(path) {
+      const text = files[path];
+      return Promise.resolve(
+        text === undefined
+          ? { state: "missing", text: "" }
+          : { state: "read", text },
+      );
+    },
+    run: () => Promise.resolve({ state: "not-run", error: "not installed" }),
+    freeBytes: () => Promise.resolve(undefined),
+    resolve: (name) => Promise.resolve([names[name] ?? name]),
+    addresses: () => ["127.0.0.1", "10.0.0.1", "fd00::1"],
+  };
+}
+
+/** Really runs them. @param tools shell scripts by name */
+function withTools(t: TestContext, host: Host, tools: Texts): Host {
+  const folder = folderOf(t);
+  for (const [name, script] of Object.entries(tools)) {
+    writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, {
+      mode: 0o755,
+    });
+  }
+  return { ...host, run: thisHost({ PATH: folder }).run };
+}
+
+function textOf(checks: readonly Check[]): string {
+  return checks.map(({ outcome, text }) => `${outcome}: ${text}`).join("\n");
+}
+
+function confWith(...nodes: readonly string[]): Texts {
+  const sections = nodes.map((keys) => `  node {\n${keys}\n  }\n`).join("");
+  return {
+    [COROSYNC_CONF]: `totem {\n  cluster_name: shop\n  nodeid: 1234\n}\nnodelist {\n${sections}}\n`,
+  };
+}
+
+test("what can cause trouble later is only a warning, because a cluster can be like that on purpose", () => {
+  const nodes = ["db", "db", "app", "web"].map((name, index) => ({
+    nodeId: index + 1,
+    name,
+    addresses: [`10.0.0.${index}`],
+  }));
+  const status = withQuorum(
+    withConfig({ ...seenBy(1), clusterName: "hacluster" }, { nodes }),
+    {
+      nodes: seenBy(1).quorum?.nodes.slice(0, 4) ?? [],
+      causes: ["corosync.conf lists 4 votes, but sets expected_votes: 2."],
+    },
+  );
+  const lines = textOf([...checkQuorum(status), ...checkDesign(status)]).split(
+    "\n",
+  );
+  const expected = [
+    /^passed/,
+    /^warning.*expected_votes: 2/,
+    /^warning.*called db/,
+    /^warning.*hacluster.* default/,
+    /^warning.*only one link/,
+    /^warning.*4 votes split evenly/,
+  ];
+  assert.equal(lines.length, expected.length);
+  for (const [index, pattern] of expected.entries())
+    assert.match(lines[index] ?? "", pattern);
+});
+
+test("a refused reload fails, also as an exporter of version 0.1.0 reports it", () => {
+  const status = withQuorum(seenBy(1), { causes: [RELOAD_REFUSED] });
+  assert.match(
+    textOf(checkQuorum(status)),
+    /^failed: .*refused the last reload/m,
+  );
+});
+
+test("each receiver's health is shown, and a node that can notify nobody is warned", () => {
+  const checked = (...receivers: ReceiverStatus[]) =>
+    textOf(checkReceivers({ ...seenBy(1), receivers }));
+  const webhook = {
+    kind: "webhook",
+    name: "ntfy",
+    pending: 0,
+    error: null,
+    sent: 1,
+    failed: 0,
+  };
+  assert.match(checked(), /^warning: This node can notify nobody.*$/);
+  assert.equal(checked(webhook), "passed: Webhook ntfy");
+  assert.match(
+    checked({ ...webhook, sent: 0 }),
+    /^warning: .*not tested .*test-alert/,
+  );
+  assert.equal(
+    checked({ ...webhook, error: "HTTP 403" }),
+    "failed: Webhook ntfy: HTTP 403",
+  );
+  assert.match(
+    checked({ ...webhook, kind: "heartbeat" }),
+    /^passed: Heartbeat ntfy\nwarning: /,
+  );
+});
+
+test("token + consensus is checked against the watchdog on Proxmox VE only", async () => {
+  async function checked(files: Texts, token: number) {
+    const totem = {
+      ...TOTEM,
+      tokenTimeoutSeconds: token,
+      consensusTimeoutSeconds: 1.2 * token,
+    };
+    return textOf(
+      await checkWatchdogs(hostWith(files), withConfig(seenBy(1), { totem })),
+    );
+  }
+  const proxmox = { "/etc/pve": "" };
+  // corosync's defaults for 18 and 19 nodes.
+  assert.match(await checked(proxmox, 13.4), /^passed: .* 29.5 s/);
+  assert.match(
+    await checked(proxmox, 14.05),
+    /^warning: .* 30.9 s, more than half .*token_coefficient.*config_version.*restart corosync/,
+  );
+  assert.match(await checked(proxmox, 21), /^warning: .* 46.2 s, too long/);
+  assert.equal(await checked({}, 30), "");
+});
+
+test("diskless SBD must wait longer than the quorum device", async () => {
+  const status = withQuorum(seenBy(1), { qdevice: { votes: 1, voting: true } });
+  const checked = async (settings: string) =>
+    textOf(
+      await checkWatchdogs(
+        hostWith({ "/run/sbd.pid": "7", "/etc/default/sbd": settings }),
+        status,
+      ),
+    );
+  assert.match(
+    await checked(""),
+    /^warning: .*\(5 s\).*\(30 s\).*First raise .*stonith-watchdog-timeout to 70 s.*Then set SBD_WATCHDOG_TIMEOUT=35 /,
+  );
+  assert.equal(await checked("SBD_WATCHDOG_TIMEOUT='35'"), "");
+  assert.equal(await checked('SBD_DEVICE="/dev/sdb"'), "");
+});
+
+test("a wrong ring address fails on a node that is alone, and is a warning on one that has joined", async () => {
+  async function checked(own: string, members = [1]) {
+    const status = withConfig(seenBy(1, members), {
+      nodes: nodeList((id) => (id === 1 ? own : `10.0.0.${id}`)),
+    });
+    return textOf(
+      await checkRingAddresses(hostWith({}, { pve1: "127.0.1.1" }), status, []),
+    );
+  }
+  assert.equal(await checked("10.0.0.1"), "");
+  assert.equal(await checked("FD00:0:0::0001"), "");
+  assert.match(
+    await checked("10.0.0.77"),
+    /^failed: .*10.0.0.77 is not on this host/,
+  );
+  assert.match(
+    await checked("pve1"),
+    /^failed: .*127.0.1.1.* loopback .*\/etc\/hosts/,
+  );
+  assert.match(await checked("pve1", [1, 2, 3]), /^warning: .* loopback/);
+});
+
+test("a name that resolves to another address than its node uses is reported", async () => {
+  const statusOf = (id: number) =>
+    withConfig(seenBy(id), {
+      nodes: nodeList((peer) => (peer === 2 ? "ring2" : `10.0.0.${peer}`)),
+      boundAddresses: [`10.0.0.${id}`],
+    });
+  const checked = async (ring2: string) =>
+    textOf(
+      await checkRingAddresses(
+        hostWith({}, { ring2 }),
+        statusOf(1),
+        clusterOf(statusOf),
+      ),
+    );
+  assert.equal(await checked("10.0.0.2"), "");
+  assert.match(
+    await checked("10.0.0.22"),
+    /ring2 resolves to 10.0.0.22 on this host, but pve2 uses 10.0.0.2\./,
+  );
+});
+
+test("without a running corosync, the ring addresses are taken from its file", async () => {
+  const checked = async (...nodes: string[]) =>
+    textOf(
+      await checkRingAddresses(hostWith(confWith(...nodes)), undefined, []),
+    );
+  const peer = "ring0_addr: 10.0.0.2";
+  assert.equal(await checked("ring0_addr: 10.0.0.1", peer), "");
+  // As Debian installs it.
+  assert.equal(await checked("ring0_addr: 127.0.0.1"), "");
+  assert.match(
+    await checked(
+      "name: pve1\nring0_addr: 10.0.0.1\nring1_addr: 10.0.1.1",
+      peer,
+    ),
+    /^failed: .*10.0.1.1 is not on this host.*$/,
+  );
+  assert.match(
+    await checked("ring0_addr: 10.0.0.77", peer),
+    /^failed: No node in /,
+  );
+});
+
+test("doctor explains why no exporter runs", async (t) => {
+  const tools = {
+    systemctl:
+      "echo LoadState=loaded; echo ActiveState=failed; echo ExecMainStatus=2",
+    journalctl: "echo Unknown flag --web.port",
+    id: "echo 998",
+  };
+  const checked = async (runuser: string) =>
+    textOf(
+      await checkServiceStart(
+        withTools(t, hostWith({}), { ...tools, runuser }),
+        "/nowhere",
+      ),
+    );
+  const refused = await checked("echo Error CS_ERR_ACCESS >&2; exit 1");
+  assert.match(
+    refused,
+    /^failed: .*failed: invalid flag or file, see \/etc\/default/m,
+  );
+  assert.match(refused, /^failed: .*addon cannot be loaded/m);
+  assert.match(refused, /^failed: corosync refuses user ID 998/m);
+  assert.match(refused, /--web.port/);
+  assert.match(
+    await checked("echo totem.version = 2"),
+    /^passed: corosync accepts the service$/m,
+  );
+});
+
+test("doctor notices that corosync runs with other nodes than its file lists", async () => {
+  async function checked(files: Texts, ...nodeIds: number[]) {
+    const nodes = nodeIds.map((nodeId) => ({
+      nodeId,
+      name: "",
+      addresses: [],
+    }));
+    return textOf(
+      await checkNodeList(hostWith(files), withConfig(seenBy(1), { nodes })),
+    );
+  }
+  const listed = confWith("nodeid: 1", "name: b\n# nodeid: 2\nnodeid: 5");
+  assert.equal(await checked(listed, 1, 5), "");
+  // With udpu, corosync makes the IDs from the addresses.
+  assert.equal(await checked(confWith("ring0_addr: 10.0.0.1"), 167772161), "");
+  assert.match(
+    await checked(listed, 1, 2),
+    /^failed: .*not running with the node IDs/,
+  );
+});
+
+test("doctor names a line with flags that systemd ignores, and shows no flag", async () => {
+  async function checked(file: string) {
+    const text = textOf(
+      await checkServiceFiles(
+        hostWith({ "/etc/default/votequorum-exporter": file }),
+      ),
+    );
+    assert.doesNotMatch(text, /secret/);
+    return text;
+  }
+  assert.deepEqual(await checkServiceFiles(hostWith({})), []);
+  assert.equal(
+    await checked('# ARGS="--secret"\nARGS="--secret \\\n--other=ARGS"\n'),
+    "",
+  );
+  assert.match(
+    await checked('export ARGS="--secret"\n'),
+    /^failed: systemd ignores a line/,
+  );
+  assert.match(
+    await checked('\ufeffARGS="--secret"\n'),
+    /^failed: systemd ignores a line/,
+  );
+  assert.match(
+    await checked('ARGS="--secret"\nARGS="--secret"\n'),
+    /^failed: .* 2 times: only the last/,
+  );
+});
+
+test("doctor says why corosync does not start: no configuration, or one that it refuses", async (t) => {
+  const corosync = `echo 'Dec 22 23:20:16 warning [MAIN  ] Please migrate config file to nodelist.' >&2
+echo 'Dec 22 23:20:16 error   [MAIN  ] parse error in config: No node list' >&2
+echo 'Dec 22 23:20:16 error   [MAIN  ] Corosync Cluster Engine exiting' >&2
+exit 8`;
+  const checked = async (files: Texts, tools: Texts = { corosync }) =>
+    textOf(await checkCorosyncStart(withTools(t, hostWith(files), tools)));
+  assert.match(await checked({}), /^failed: .* not part of a cluster\.$/);
+  assert.match(
+    await checked({ [COROSYNC_CONF]: "" }),
+    /^failed: .* removed from its cluster\.$/,
+  );
+  const files = {
+    [COROSYNC_CONF]:
+      "totem {\n}\nlogging {\n  logfile: /var/log/corosync/own.log\n}\n",
+  };
+  const refused = await checked(files);
+  assert.match(
+    refused,
+    /^failed: .* configuration: parse error in config: No node list$/m,
+  );
+  assert.match(refused, /\/var\/log\/corosync\/own\.log/);
+  assert.match(
+    await checked(files, {}),
+    /^warning: Cannot test .* not in the PATH/,
+  );
+});

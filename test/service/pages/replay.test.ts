@@ -1,0 +1,146 @@
+// The timeline shows what was observed, and nothing else. Times are in seconds before now.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type Period,
+  replayJournal,
+  type Subject,
+} from "../../../src/service/pages/replay.ts";
+import {
+  event,
+  NOW_MS,
+  observing,
+  returns,
+  scene,
+  type SceneOptions,
+  vanishes,
+} from "./scenes.ts";
+
+const corosyncLost = { kind: "corosync-lost", call: "", code: "" } as const;
+
+async function replay(options: SceneOptions) {
+  const { history, status } = scene(options);
+  const past = await replayJournal(history(), status(), {
+    startMs: NOW_MS - 1_000_000,
+    endMs: NOW_MS,
+  });
+  const ago = (ms: number) => (NOW_MS - ms) / 1000;
+  const text = (periods: readonly Period[]) =>
+    periods
+      .map(({ startMs, endMs }) => `${ago(startMs)}-${ago(endMs)}`)
+      .join(" ");
+  return {
+    up: (subject: Subject) => text(past.periodsOf(subject).up),
+    down: (subject: Subject) => text(past.periodsOf(subject).down),
+    unobserved: text(past.unobserved),
+    nearMisses: text(past.nearMisses),
+  };
+}
+
+test("outages of nodes and links have their times, even if they began before the window or still last", async () => {
+  const { up, down } = await replay({
+    missing: [3],
+    events: [
+      observing(5000),
+      ...vanishes(2000, 2),
+      ...returns(800, 2),
+      ...vanishes(60, 3),
+    ],
+  });
+  assert.equal(down("node 2"), "2000-800");
+  assert.equal(up("node 2"), "800-0");
+  assert.equal(down("node 3"), "60-0");
+  assert.equal(down("link 1 to 3"), "63-0");
+  assert.equal(up("quorum"), "5000-0");
+});
+
+test("a new node is not missing before it was added, unlike one that had left", async () => {
+  const { up, down } = await replay({
+    missing: [3],
+    events: [
+      observing(5000, 5000, 4),
+      ...vanishes(2000, 3),
+      event(300, { kind: "expected-votes-changed", from: 4, to: 5 }),
+      ...returns(280, 5),
+    ],
+  });
+  assert.equal(down("node 5"), "300-280");
+  assert.equal(up("node 5"), "280-0");
+  assert.equal(down("node 3"), "2000-0");
+});
+
+test("nothing is claimed from a reset of this host until corosync answers again", async () => {
+  const { up, down, unobserved } = await replay({
+    events: [
+      observing(900),
+      event(710, { kind: "quorum-lost" }),
+      event(600, { kind: "host-booted", wasStopped: false }, 700),
+      event(600, { kind: "exporter-started" }, 700),
+      event(500, { kind: "quorum-gained" }, 701),
+      observing(500, 701),
+    ],
+  });
+  assert.equal(up("quorum"), "900-710 500-0");
+  assert.equal(down("quorum"), "710-700");
+  assert.equal(up("node 2"), "900-700 500-0");
+  assert.equal(unobserved, "700-500");
+});
+
+test("nothing is claimed while the exporter was frozen, or since corosync stopped answering", async () => {
+  const { up, unobserved } = await replay({
+    status: { up: false, quorum: null },
+    events: [observing(900), observing(600, 700), event(100, corosyncLost)],
+  });
+  assert.equal(up("quorum"), "900-700 600-100");
+  assert.equal(unobserved, "700-600 100-0");
+});
+
+test("in a journal without first values, a state is inferred from its next change or from now, but never across a gap", async () => {
+  const { up, down } = await replay({
+    missing: [4],
+    events: [
+      event(900, { kind: "exporter-started" }),
+      ...returns(800, 2),
+      event(500, corosyncLost),
+      event(400, { kind: "corosync-back" }),
+    ],
+  });
+  assert.equal(down("node 2"), "900-800");
+  assert.equal(up("node 2"), "800-500 400-0");
+  assert.equal(down("node 4"), "400-0");
+  assert.equal(up("quorum"), "400-0");
+});
+
+test("a stall begins when the token was last seen, and is a near miss unless a node was dropped", async () => {
+  const { down, nearMisses, unobserved } = await replay({
+    events: [
+      observing(900),
+      event(
+        700,
+        { kind: "token-late", count: 2, gapSeconds: 2, tokenTimeoutSeconds: 3 },
+        750,
+      ),
+      event(500, { kind: "token-lost" }, 503),
+      event(490, { kind: "token-back", gapSeconds: 13 }),
+      ...vanishes(400, 4),
+      event(104, { kind: "token-lost" }, 108),
+      event(100, { kind: "token-back", gapSeconds: 8 }),
+      ...vanishes(100, 2),
+      ...vanishes(100, 3),
+    ],
+  });
+  assert.equal(down("token"), "503-490 108-100");
+  assert.equal(nearMisses, "750-700 503-490");
+  assert.equal(unobserved, "");
+});
+
+test("a quorum loss stays visible if the clock is set back during it", async () => {
+  const { down } = await replay({
+    events: [
+      observing(900),
+      event(300, { kind: "quorum-lost" }),
+      event(600, { kind: "quorum-gained" }),
+    ],
+  });
+  assert.equal(down("quorum"), "600-600");
+});

@@ -1,0 +1,148 @@
+// Clusters with a past, as the first node sees them.
+import type { StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
+import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
+import type { PageDeps } from "../../../src/service/http/pages.ts";
+import type {
+  ChangeFacts,
+  RecordedChange,
+  RecordedEvent,
+} from "../../../src/state/quorum/change.ts";
+import { quorate } from "../../api/statuses.ts";
+import { config, healthy } from "../../state/quorum/events.ts";
+
+export interface SceneOptions {
+  readonly size?: number;
+  readonly missing?: readonly number[];
+  readonly nameOf?: (nodeId: number) => string;
+  readonly events?: readonly RecordedEvent[];
+  readonly quorum?: Partial<StatusQuorum>;
+  readonly status?: Partial<StatusDocument>;
+}
+
+export type Scene = Pick<PageDeps, "status" | "state" | "history">;
+
+export const NOW_MS = Date.parse(quorate.time);
+
+const usualName = (nodeId: number) => `node${nodeId}`;
+
+export function scene(options: SceneOptions = {}): Scene {
+  const { size = 5, missing = [], nameOf = usualName, events = [] } = options;
+  const nodes = idsUpTo(size).map((nodeId) => ({
+    nodeId,
+    name: nameOf(nodeId),
+    votes: 1,
+    addresses: [`192.0.2.${nodeId}`, `2001:db8::${nodeId}`],
+  }));
+  const totalVotes = size - missing.length;
+  const quorumVotes = Math.floor(size / 2) + 1;
+  const status = upgradeStatus({
+    ...quorate,
+    nodeId: 1,
+    nodeName: nameOf(1),
+    config: { version: 1, nodes, quorum: {} },
+    quorum: quorate.quorum && {
+      ...quorate.quorum,
+      quorate: totalVotes >= quorumVotes,
+      expectedVotes: size,
+      totalVotes,
+      quorumVotes,
+      nodeFailuresTolerated: Math.max(0, totalVotes - quorumVotes),
+      missing: missing.map(nameOf),
+      ringRepresentative: nameOf(1),
+      nodes: nodes.map((node) => ({
+        ...node,
+        state: missing.includes(node.nodeId) ? "dead" : "member",
+        expectedVotes: size,
+      })),
+      ...options.quorum,
+    },
+    links: nodes.slice(1).flatMap(({ nodeId, name }) =>
+      [0, 1].map((link) => ({
+        nodeId,
+        nodeName: name,
+        link,
+        connected: !missing.includes(nodeId),
+        latencySeconds: 0.0004,
+        recentLatencySeconds: 0.0003,
+      })),
+    ),
+    listeners: [{ scheme: "http", host: null, port: 10064 }],
+    findings: [],
+    receivers: [],
+    ...options.status,
+  });
+  const state = { ...healthy, config: { ...config([]), nodes } };
+  const history = events.map((each, index) => ({ ...each, id: index + 1 }));
+  return { status: () => status, state: () => state, history: () => history };
+}
+
+/** Times are in seconds before now. */
+export function event(
+  ago: number,
+  facts: ChangeFacts,
+  sinceAgo?: number,
+): RecordedChange {
+  const time = (seconds: number) =>
+    new Date(NOW_MS - seconds * 1000).toISOString();
+  return {
+    id: 0,
+    time: time(ago),
+    ...(sinceAgo !== undefined && { since: time(sinceAgo) }),
+    ...facts,
+  };
+}
+
+/** With all nodes. */
+export function observing(
+  ago: number,
+  sinceAgo = ago,
+  size = 5,
+): RecordedChange {
+  return event(
+    ago,
+    { kind: "observation-started", quorate: true, members: idsUpTo(size) },
+    sinceAgo,
+  );
+}
+
+export function vanishes(
+  ago: number,
+  nodeId: number,
+  nodeName = usualName(nodeId),
+): readonly RecordedChange[] {
+  return [
+    ...[0, 1].map((link) =>
+      event(ago + 3, { kind: "link-down", nodeId, nodeName, link }),
+    ),
+    event(ago, { kind: "node-left", nodeId, nodeName }),
+  ];
+}
+
+export function returns(
+  ago: number,
+  nodeId: number,
+): readonly RecordedChange[] {
+  const peer = { nodeId, nodeName: usualName(nodeId) };
+  return [
+    ...[0, 1].map((link) => event(ago + 1, { kind: "link-up", ...peer, link })),
+    event(ago, { kind: "node-joined", ...peer }),
+  ];
+}
+
+/** 32 nodes that have failed in turn for a week, which fills the journal. */
+export function crowded(): Scene {
+  const events = idsUpTo(1667)
+    .reverse()
+    .flatMap((turn) => {
+      const nodeId = 2 + ((turn * 7) % 31);
+      return [
+        ...vanishes(turn * 360, nodeId),
+        ...returns(turn * 360 - 90, nodeId),
+      ];
+    });
+  return scene({ size: 32, events: events.slice(-10_000) });
+}
+
+function idsUpTo(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => index + 1);
+}

@@ -1,0 +1,208 @@
+// Texts name a cause only where the facts of this node decide it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { current } from "../../../src/state/quorum/current.ts";
+import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
+import type {
+  CmapStats,
+  KnetLink,
+} from "../../../src/state/cmap/cmap-stats.ts";
+import type {
+  CorosyncEvent,
+  NodeInfo,
+} from "../../../src/state/quorum/corosync-event.ts";
+import { causes, missing, summary } from "../../../src/state/health/explain.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import {
+  at,
+  cmap,
+  config,
+  healthy,
+  membership,
+  poll,
+  run,
+} from "../quorum/events.ts";
+
+interface Facts {
+  readonly members?: readonly number[];
+  readonly own?: Partial<NodeInfo>;
+  readonly config?: Partial<ClusterConfig>;
+  readonly options?: ClusterConfig["quorum"];
+  readonly link?: Partial<KnetLink>;
+  readonly totem?: Partial<CmapStats["totem"]>;
+  readonly pauseMs?: number;
+}
+
+const LOST_MS = 200_000;
+
+/** What node 1 of three says: the summary, the missing nodes, and what it knows. */
+function said(facts: Facts): string {
+  const { members = [1, 2, 3], pauseMs } = facts;
+  const read = cmap(LOST_MS + 1, facts.link);
+  const conf = { ...read.config, ...facts.config };
+  const pauses =
+    pauseMs === undefined
+      ? []
+      : [{ realtimeMs: at(pauseMs).realtimeMs, delaySeconds: 4 }];
+  const later: CorosyncEvent = {
+    ...read,
+    config: { ...conf, quorum: { ...conf.quorum, ...facts.options } },
+    stats: read.stats && {
+      ...read.stats,
+      pauses,
+      totem: { ...read.stats.totem, ...facts.totem },
+    },
+  };
+  const { state } = run(
+    [
+      cmap(LOST_MS - 1),
+      ...membership(LOST_MS, members),
+      poll(LOST_MS, members, facts.own),
+      later,
+    ],
+    healthy,
+  );
+  const shown = current(state, at(LOST_MS + 1));
+  assert.ok(shown !== undefined);
+  const absent = missing(shown).join(", ");
+  const known = causes(state, shown, at(LOST_MS + 1));
+  return [`${summary(shown)}.`, absent && `Missing: ${absent}.`, ...known]
+    .filter((text) => text !== "")
+    .join(" ");
+}
+
+test("a node says who left, and not why, because it cannot know that", () => {
+  const healthyText = "quorate, 3 of 3 votes, tolerates 1 failure.";
+  assert.equal(said({}), healthyText);
+  const text = "quorate, 2 of 3 votes, tolerates no failure. Missing: node2.";
+  assert.equal(said({ members: [1, 3] }), text);
+  const isDown = { connected: false };
+  assert.equal(said({ members: [1, 3], link: isDown }), text);
+});
+
+test("with wait_for_all, a node without quorum needs all votes", () => {
+  const own = { flags: flagBits.wait_for_all };
+  assert.match(said({ members: [1], own }), /1 of 3 votes, 3 needed.*for_all:/);
+  assert.match(said({ members: [1] }), /1 of 3 votes, 2 needed/);
+});
+
+test("a node that corosync.conf does not list says so, not that its network failed", () => {
+  const { nodes } = config([2, 3]);
+  const text = said({ members: [1], config: { nodes } });
+  assert.match(text, /does not list the node ID 1 of this node/);
+  assert.doesNotMatch(text, /Missing/);
+});
+
+test("nodes that never joined are told apart from those that left", () => {
+  const { nodes } = config([1, 2, 3, 4]);
+  const text = said({ config: { nodes } });
+  assert.match(text, /Missing: node4\. node4 never joined/);
+});
+
+test("two nodes of one name are told apart by their IDs", () => {
+  const nodes = config([1, 2, 3]).nodes.map((node) => {
+    return { ...node, name: "web" };
+  });
+  const text = said({ members: [1, 3], config: { nodes } });
+  assert.match(text, /Missing: web \(ID 2\)\./);
+});
+
+test("another node that expects more votes explains why more are needed", () => {
+  const [own, second, third] = poll(0, [1, 3]).nodes;
+  assert.ok(second !== undefined && third !== undefined);
+  const raised = { quorum: 3, highestExpected: 4, flags: 0 };
+  const { state } = run(
+    [
+      ...membership(2000, [1, 3]),
+      {
+        kind: "poll",
+        at: at(2000),
+        nodes: [{ ...own, ...raised }, second, { ...third, expectedVotes: 4 }],
+      },
+    ],
+    healthy,
+  );
+  const shown = current(state, at(2000));
+  assert.ok(shown !== undefined);
+  assert.match(summary(shown), /2 of 3 votes, 3 needed/);
+  assert.match(
+    causes(state, shown, at(2000)).join(),
+    /another node expected 4/,
+  );
+});
+
+test("expected votes that differ from the node list are reported, and whether they give quorum to both halves", () => {
+  const saidOf = (expected?: number, flags: number = flagBits.quorate) => {
+    const options = expected ? { "quorum.expected_votes": expected } : {};
+    return said({ options, own: { flags } });
+  };
+  const isRisk = (...given: Parameters<typeof saidOf>) =>
+    saidOf(...given).includes("two halves");
+  assert.match(saidOf(5), /lists 3 votes, but sets expected_votes: 5\.$/);
+  assert.doesNotMatch(saidOf(3), /expected_votes/);
+  assert.equal(isRisk(1), true);
+  assert.equal(isRisk(2), false);
+  assert.equal(isRisk(), false);
+  assert.equal(isRisk(1, flagBits.quorate | flagBits.two_node), false);
+});
+
+test("the quorum device is mentioned when it does not vote, or when quorum depends on it", () => {
+  const { quorate, qdevice_registered, qdevice_cast_vote } = flagBits;
+  const flags = quorate | qdevice_registered | qdevice_cast_vote;
+  const hasQdevice = { hasQdevice: true };
+  const lms = { flags, qdeviceVotes: 2, totalVotes: 4, quorum: 3 };
+  assert.match(
+    said({ members: [1, 3], own: lms, config: hasQdevice }),
+    /tolerates 1 failure\..*Without the quorum device/,
+  );
+  assert.match(said({ config: hasQdevice }), /does not vote/);
+});
+
+test("a long search for members, a refused reload and a pause at the time of the loss are reported", () => {
+  const totem = { firewallEnabledOrNicFailure: true };
+  assert.match(said({ totem }), /could not agree.*for a long time/);
+  assert.match(said({ config: { isReloadFailed: true } }), /refused the last/);
+  const members = [1];
+  assert.match(said({ members, pauseMs: LOST_MS - 1000 }), /for 4\.0 s/);
+  assert.doesNotMatch(said({ members, pauseMs: 10_000 }), /CPU time/);
+});
+
+test("two_node with more than two nodes is reported, because two partitions can have quorum", () => {
+  const own = { flags: flagBits.quorate | flagBits.two_node };
+  const isTold = (nodeIds: readonly number[]) =>
+    said({ own, config: config(nodeIds) }).includes("two partitions");
+  assert.equal(isTold([1, 2, 3]), true);
+  assert.equal(isTold([1, 2]), false);
+});
+
+test("corosync-qdevice that is not running is told apart from one that gets no vote", () => {
+  const facts = {
+    config: { hasQdevice: true },
+    options: { "quorum.device.net.host": "arbiter" },
+  };
+  assert.match(said(facts), /corosync-qdevice is not running/);
+  const flags = flagBits.quorate | flagBits.qdevice_registered;
+  assert.match(
+    said({ ...facts, own: { flags } }),
+    /not connected.*on arbiter, TCP port 5403/,
+  );
+});
+
+test("for a node that cannot join, the authkey and a loopback address are named where they apply", () => {
+  const unnamed = { nodeId: 4, name: "4", votes: 1, addresses: ["db4"] };
+  const nodes = [...config([1, 2, 3]).nodes, unnamed];
+  assert.doesNotMatch(
+    said({ config: { nodes, boundAddresses: ["10.0.0.1"] } }),
+    /authkey|loopback/,
+  );
+  assert.match(
+    said({ config: { nodes, isAuthenticated: true } }),
+    /db4 never joined.*authkey/,
+  );
+  const onLoopback = { boundAddresses: ["127.0.1.1"] };
+  assert.doesNotMatch(said({ config: onLoopback }), /loopback/);
+  assert.match(
+    said({ config: onLoopback, members: [1] }),
+    /loopback address 127\.0\.1\.1/,
+  );
+});

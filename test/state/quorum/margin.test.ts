@@ -1,0 +1,100 @@
+// The result must never be too high.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import {
+  DEAD,
+  MEMBER,
+  type NodeInfo,
+} from "../../../src/state/quorum/corosync-event.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import { nodeFailuresTolerated } from "../../../src/state/quorum/margin.ts";
+import { poll } from "./events.ts";
+
+interface Voters {
+  readonly votes: readonly number[];
+  readonly quorum: number;
+  readonly totalVotes?: number;
+  /** 0 if it does not vote. */
+  readonly qdeviceVotes?: number;
+}
+
+function tolerated({ votes, quorum, qdeviceVotes = 0, ...given }: Voters) {
+  const [template] = poll(0, [1]).nodes;
+  const { quorate, qdevice_registered, qdevice_cast_vote } = flagBits;
+  const node = (nodeVotes: number, nodeId: number): NodeInfo => ({
+    ...template,
+    nodeId,
+    votes: nodeVotes,
+    state: nodeVotes > 0 ? MEMBER : DEAD,
+    quorum,
+    qdeviceVotes: qdeviceVotes || 1,
+    totalVotes: given.totalVotes ?? sum(votes) + qdeviceVotes,
+    flags:
+      quorate | qdevice_registered | (qdeviceVotes > 0 ? qdevice_cast_vote : 0),
+  });
+  const [own = 0, ...others] = votes;
+  return nodeFailuresTolerated(
+    [node(own, 1), ...others.map((each, index) => node(each, index + 2))],
+    true,
+  );
+}
+
+test("node failures tolerated: examples", () => {
+  assert.equal(tolerated({ votes: [1, 1, 1], quorum: 2 }), 1);
+  assert.equal(tolerated({ votes: [1, 1, 1, 1, 1], quorum: 3 }), 2);
+  assert.equal(tolerated({ votes: [1, 1], quorum: 2 }), 0);
+  // two_node
+  assert.equal(tolerated({ votes: [1, 1], quorum: 1 }), 1);
+  assert.equal(tolerated({ votes: [1], quorum: 1 }), 0);
+  assert.equal(tolerated({ votes: [1, 1, 3], quorum: 3 }), 0);
+  assert.equal(tolerated({ votes: [1, 1], quorum: 2, qdeviceVotes: 1 }), 1);
+  // Algorithm lms: the device has the votes of all nodes but one, and is no node that may fail.
+  assert.equal(
+    tolerated({ votes: [1, 1, 1, 1], quorum: 5, qdeviceVotes: 4 }),
+    3,
+  );
+  // Votes of unknown origin can belong to one voter.
+  assert.equal(tolerated({ votes: [1, 1], quorum: 3, totalVotes: 5 }), 0);
+});
+
+test("without quorum no node may fail", () => {
+  assert.equal(nodeFailuresTolerated(poll(0, [1, 2, 3]).nodes, false), 0);
+});
+
+test("node failures tolerated equals the result of an exhaustive search", () => {
+  const voters = fc
+    .array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 7 })
+    .chain((votes) =>
+      fc.record({
+        votes: fc.constant(votes),
+        quorum: fc.integer({ min: 1, max: sum(votes) }),
+      }),
+    );
+  fc.assert(
+    fc.property(voters, ({ votes, quorum }) => {
+      const isKeptWithout = (failures: number) =>
+        subsets(votes, failures).every(
+          (failed) => sum(votes) - sum(failed) >= quorum,
+        );
+      const failures = tolerated({ votes, quorum });
+      assert.ok(isKeptWithout(failures));
+      assert.ok(!isKeptWithout(failures + 1));
+    }),
+    { seed: 1 },
+  );
+});
+
+function sum(votes: readonly number[]): number {
+  return votes.reduce((total, each) => total + each, 0);
+}
+
+function subsets(
+  votes: readonly number[],
+  size: number,
+): readonly (readonly number[])[] {
+  if (size === 0) return [[]];
+  return votes.flatMap((first, index) =>
+    subsets(votes.slice(index + 1), size - 1).map((rest) => [first, ...rest]),
+  );
+}

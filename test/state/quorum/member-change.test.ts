@@ -1,0 +1,182 @@
+// Membership that is stuck, while corosync reports quorum.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { current } from "../../../src/state/quorum/current.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { summary } from "../../../src/state/health/explain.ts";
+import type { State } from "../../../src/state/quorum/state.ts";
+import {
+  at,
+  cmap,
+  config,
+  healthy,
+  nodelist,
+  poll,
+  quorum,
+  run,
+} from "./events.ts";
+
+const members = [1, 2, 3];
+
+/** A read of cmap after totem has begun to gather members so often. */
+function gathered(ms: number, gathers: number, lagMs = 0): CorosyncEvent {
+  const read = cmap(ms);
+  const stats = read.stats && {
+    ...read.stats,
+    lagMs,
+    totem: { ...read.stats.totem, gathers },
+  };
+  return { ...read, stats };
+}
+
+/** Polls each second and reads cmap each 5 s, between `fromMs` and `toMs`. */
+function watched(
+  state: State,
+  [fromMs, toMs]: readonly [number, number],
+  eventsAt: (ms: number) => readonly CorosyncEvent[],
+): State {
+  let next = state;
+  for (let ms = fromMs; ms < toMs; ms += 1000) {
+    next = run([...eventsAt(ms), poll(ms, members)], next).state;
+  }
+  return next;
+}
+
+function blockedSinceMs(state: State, ms: number): number | undefined {
+  return current(state, at(ms))?.blockedSince?.monotonicMs;
+}
+
+test("a sync that does not end blocks services, although there is quorum", () => {
+  const begun = run([nodelist(2000, members)], healthy).state;
+  const short = watched(begun, [3000, 12_000], () => []);
+  assert.equal(blockedSinceMs(short, 12_000), undefined);
+  const running = watched(begun, [3000, 60_000], () => []);
+  const shown = current(running, at(60_000));
+  assert.equal(shown?.blockedSince?.monotonicMs, 2000);
+  assert.match(summary(shown), /^quorate, but services are blocked/);
+  const ended = run([quorum(60_000, true)], running).state;
+  const later = watched(ended, [60_000, 75_000], () => []);
+  assert.equal(blockedSinceMs(later, 75_000), undefined);
+});
+
+test("a node with too few votes in a running sync is not shown as working, although no loss is counted yet", () => {
+  const { state } = run([nodelist(2000, [1]), poll(2500, [1])], healthy);
+  const shown = current(state, at(2500)) ?? assert.fail();
+  assert.match(summary(shown), /^quorum is undecided and services are blocked/);
+  assert.equal(state.counters.quorumLost, 0);
+});
+
+test("a lost token stays lost while cmap does not answer", () => {
+  const token = { ...healthy.token, loss: { seenAt: at(1000), gapMs: 3000 } };
+  const timers = { tokenTimeoutSeconds: 3, consensusTimeoutSeconds: 3.6 };
+  const state = {
+    ...healthy,
+    token,
+    config: { ...config(members), ...timers },
+    isCmapSilent: true,
+  };
+  assert.equal(current(state, at(1500))?.token?.state, "lost");
+});
+
+test("memberships that form without end block services, although corosync calls nothing back", () => {
+  // Nodes 1 and 3 cannot reach each other, as measured: a change each 5 s, and once in a while a sync that ends.
+  const state = watched(
+    run([gathered(1500, 1)], healthy).state,
+    [2000, 50_000],
+    (ms) => [
+      ...(ms === 20_000 ? [quorum(ms - 1, true)] : []),
+      ...(ms % 5000 === 0 ? [gathered(ms, ms / 1000)] : []),
+    ],
+  );
+  assert.equal(blockedSinceMs(state, 50_000), 5000);
+});
+
+test("a corosync that answers votequorum, but not cmap, is in a sync", () => {
+  const silent = run([{ kind: "cmap-timeout", at: at(2000) }], healthy).state;
+  assert.equal(current(silent, at(2000))?.isSyncing, true);
+  const blocked = watched(silent, [2000, 40_000], () => []);
+  assert.equal(blockedSinceMs(blocked, 40_000), 2000);
+  const answered = watched(blocked, [40_000, 55_000], (ms) => [cmap(ms)]);
+  assert.equal(blockedSinceMs(answered, 55_000), undefined);
+});
+
+test("memberships that form without end are one change, even if cmap answers between them", () => {
+  const silent = { kind: "cmap-timeout" } as const;
+  // As measured: cmap answers at the end of a sync. The next read of it follows after 5 s, and fails after another 2 s.
+  const state = watched(healthy, [2000, 50_000], (ms) => [
+    ...(ms === 24_000 ? [quorum(ms - 2, true), cmap(ms - 1)] : []),
+    ...(ms === 4000 || ms === 31_000 ? [{ ...silent, at: at(ms) }] : []),
+  ]);
+  assert.equal(blockedSinceMs(state, 50_000), 4000);
+});
+
+test("a quorum device may hold a sync for its sync_timeout", () => {
+  const read = cmap(1500);
+  const withDevice = (timeout?: number): CorosyncEvent => ({
+    ...read,
+    config: {
+      ...config(members),
+      hasQdevice: true,
+      quorum: timeout ? { "quorum.device.sync_timeout": timeout } : {},
+    },
+  });
+  const after = (ms: number, event: CorosyncEvent) => {
+    const begun = [event, nodelist(2000, members)];
+    const state = run(begun, healthy).state;
+    return blockedSinceMs(
+      watched(state, [2000, ms], () => []),
+      ms,
+    );
+  };
+  assert.equal(after(34_000, withDevice()), undefined);
+  assert.equal(after(45_000, withDevice()), 2000);
+  assert.equal(after(45_000, withDevice(60_000)), undefined);
+});
+
+test("nodes that join or restart one after another do not block services", () => {
+  const state = watched(healthy, [2000, 120_000], (ms) =>
+    ms % 4000 === 0
+      ? [
+          nodelist(ms, members),
+          quorum(ms + 10, true),
+          gathered(ms + 20, ms / 1000),
+        ]
+      : [],
+  );
+  assert.equal(blockedSinceMs(state, 120_000), undefined);
+});
+
+test("cleared statistics are no membership change", () => {
+  const state = watched(healthy, [2000, 60_000], (ms) =>
+    ms % 5000 === 0 ? [gathered(ms, ms < 15_000 ? 7 : 0)] : [],
+  );
+  assert.equal(blockedSinceMs(state, 60_000), undefined);
+});
+
+test("a membership change that corosync 2 counts only after it has ended is not stuck", () => {
+  const ended = run(
+    [nodelist(1500, members), quorum(1510, true), gathered(1520, 1, 2000)],
+    healthy,
+  ).state;
+  const state = watched(ended, [2000, 60_000], (ms) =>
+    ms % 5000 === 0 ? [gathered(ms, 2, 2000)] : [],
+  );
+  assert.equal(blockedSinceMs(state, 60_000), undefined);
+});
+
+test("a late read of cmap does not end a change that a poll has shown", () => {
+  const { state } = run(
+    [
+      gathered(1500, 5),
+      nodelist(2000, members),
+      quorum(2000, true),
+      poll(2000, members),
+      poll(3000, members),
+      poll(4000, [1, 2]),
+      gathered(4500, 7),
+      poll(5000, [1, 2]),
+    ],
+    healthy,
+  );
+  assert.equal(current(state, at(5000))?.isSyncing, true);
+});

@@ -1,0 +1,200 @@
+// Loss, latency, MTU and retransmits, with a link that keeps its statistics as knet does.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseSamples } from "../../../lab/samples.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { ringFindings } from "../../../src/state/health/ring-findings.ts";
+import type { State } from "../../../src/state/quorum/state.ts";
+import { metricsOf } from "../../metrics/metrics-of.ts";
+import { at, cmap, healthy, run, tokenAway } from "../quorum/events.ts";
+import { type Phase, traceOf } from "./trace.ts";
+
+/** Long enough for knet's average to become as slow as it gets. */
+const WARM: Phase = { seconds: 2100 };
+const CUT = { losesEvery: 1 };
+
+function play(...phases: readonly Phase[]): State {
+  return run(traceOf(phases), healthy).state;
+}
+
+function said(state: State): string {
+  const quorum = current(state, state.countedUntil);
+  assert.ok(quorum !== undefined);
+  return ringFindings(state, quorum, state.countedUntil)
+    .map(({ message }) => message)
+    .join(" ");
+}
+
+async function linkMetric(
+  state: State,
+  name: string,
+): Promise<number | undefined> {
+  const text = await metricsOf(
+    () => state,
+    state.countedUntil.monotonicMs,
+  ).render();
+  return parseSamples(text).value(`corosync_knet_link_${name}`);
+}
+
+async function lostPings(state: State): Promise<number> {
+  const sent = await linkMetric(state, "pings_sent_total");
+  return Number(sent) - Number(await linkMetric(state, "pings_answered_total"));
+}
+
+/** The signs that are recorded if the token is lost now. */
+function signsAtLoss(state: State): readonly string[] {
+  const ms = state.countedUntil.monotonicMs;
+  const { changes } = run([tokenAway(ms + 1000, ms)], state);
+  assert.deepEqual(changes.at(-1), {
+    kind: "token-lost",
+    since: at(ms),
+    at: at(ms + 1000),
+  });
+  return changes.flatMap((change) =>
+    change.kind === "ring-degraded" ? change.signs : [],
+  );
+}
+
+test("lost pings are counted and named until five minutes after the repair", async () => {
+  const lossy = { seconds: 310, losesEvery: 10 };
+  assert.equal(await lostPings(play(lossy)), 30);
+  assert.equal(
+    said(play(lossy)),
+    "Link 0 to node2 lost 10% of its recent pings.",
+  );
+  assert.equal(
+    said(play({ seconds: 610, losesEvery: 50 })),
+    "Link 0 to node2 lost 2% of its recent pings.",
+  );
+  assert.equal(said(play(lossy, { seconds: 300 })), "");
+});
+
+test("a node that crashes and a link that is down for long lose no pings", async () => {
+  const crash = [
+    { ...CUT, seconds: 8 },
+    { ...CUT, seconds: 5, members: [1, 3] },
+  ];
+  for (const outage of [crash, [{ ...CUT, seconds: 303 }]]) {
+    assert.equal(
+      await lostPings(play({ seconds: 62 }, ...outage, { seconds: 60 })),
+      0,
+    );
+  }
+});
+
+test("one short outage is not called packet loss", () => {
+  assert.equal(
+    said(play({ seconds: 62 }, { ...CUT, seconds: 6 }, { seconds: 32 })),
+    "",
+  );
+});
+
+test("the recent latency is right to 2 ms after a minute, whether knet's average is young or old", async () => {
+  for (const before of [{ seconds: 60 }, WARM, { ...WARM, roundTripMs: 30 }]) {
+    for (const roundTripMs of [0.2, 10, 50]) {
+      const state = play(before, { seconds: 80, roundTripMs });
+      const ms =
+        1e3 * Number(await linkMetric(state, "recent_latency_seconds"));
+      assert.ok(Math.abs(ms - roundTripMs) <= 2.05, `${ms} for ${roundTripMs}`);
+    }
+  }
+});
+
+test("a link is slow only compared with its usual latency, and not for one late answer", () => {
+  assert.match(
+    said(play(WARM, { seconds: 80, roundTripMs: 20 })),
+    /^Link 0 to node2 has slowed to a round trip of 1[89] ms\.$/,
+  );
+  assert.equal(said(play({ ...WARM, roundTripMs: 20 })), "");
+  assert.equal(
+    said(play(WARM, { seconds: 1, roundTripMs: 1500 }, { seconds: 19 })),
+    "",
+  );
+  assert.equal(said(play(WARM, { seconds: 7 * 3600, roundTripMs: 20 })), "");
+});
+
+test("an MTU that shrinks is named, and becomes normal if all links have it", () => {
+  const after = (seconds: number) =>
+    said(play({ seconds: 60 }, { seconds, mtuBytes: 1146 }));
+  assert.equal(
+    after(60),
+    "Link 0 to node2 has an MTU of 1146 instead of 1446 bytes.",
+  );
+  assert.equal(after(700), "");
+});
+
+test("MTUs are compared among the links with the same number", () => {
+  const beside = (link: number) => {
+    const { stats, ...event } = cmap(1000);
+    assert.ok(stats !== undefined);
+    const other = stats.links.map((each) => ({
+      ...each,
+      nodeId: 3,
+      link,
+      mtuBytes: 8946,
+    }));
+    return said(
+      run(
+        [{ ...event, stats: { ...stats, links: [...stats.links, ...other] } }],
+        healthy,
+      ).state,
+    );
+  };
+  assert.equal(
+    beside(0),
+    "Link 0 to node2 has an MTU of 1446 instead of 8946 bytes.",
+  );
+  assert.equal(beside(1), "");
+});
+
+test("constant retransmits are named, a short burst is not", () => {
+  assert.match(
+    said(play({ seconds: 120, retransmitsPerSecond: 2 })),
+    /retransmitted 120 messages in the last minute/,
+  );
+  assert.equal(
+    said(play({ seconds: 60 }, { seconds: 5, retransmitsPerSecond: 8 })),
+    "",
+  );
+});
+
+test("cleared statistics give no loss, no latency and no retransmits", async () => {
+  const state = play(
+    { seconds: 600, losesEvery: 10, retransmitsPerSecond: 2 },
+    WARM,
+    { seconds: 20, isCleared: true },
+  );
+  assert.equal(await lostPings(state), 60);
+  assert.equal(await linkMetric(state, "recent_latency_seconds"), 0.0002);
+  assert.equal(said(state), "");
+});
+
+test("statistics that corosync lacks give no series", async () => {
+  const lacking = {
+    pings: undefined,
+    latencySamples: undefined,
+    mtuBytes: undefined,
+  };
+  const { state } = run([cmap(900, lacking), cmap(1000, lacking)], healthy);
+  assert.equal(await linkMetric(state, "connected"), 1);
+  for (const name of [
+    "pings_sent_total",
+    "recent_latency_seconds",
+    "mtu_bytes",
+  ]) {
+    assert.equal(await linkMetric(state, name), undefined, name);
+  }
+});
+
+test("the minute before a token loss tells congestion and a wrong MTU from a cut cable", () => {
+  const signs = (phase: Phase) => signsAtLoss(play({ seconds: 122 }, phase));
+  assert.deepEqual(signs({ ...CUT, seconds: 8 }), []);
+  assert.deepEqual(signs({ seconds: 63, losesEvery: 4, roundTripMs: 80 }), [
+    "loss",
+    "latency",
+  ]);
+  assert.deepEqual(
+    signs({ seconds: 8, mtuBytes: 1146, retransmitsPerSecond: 500 }),
+    ["mtu", "retransmits"],
+  );
+});

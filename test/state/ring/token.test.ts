@@ -1,0 +1,260 @@
+// The token, with a timeout of 1 s and a consensus timeout of 3.6 s.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Change } from "../../../src/state/quorum/change.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { findings, summary } from "../../../src/state/health/explain.ts";
+import type { State } from "../../../src/state/quorum/state.ts";
+import { longestGapMs } from "../../../src/state/ring/token-gaps.ts";
+import {
+  at,
+  cmap,
+  connected,
+  disconnected,
+  healthy,
+  kinds,
+  membership,
+  poll,
+  run,
+  tokenArrived,
+  tokenAway,
+} from "../quorum/events.ts";
+
+const ALL = [1, 2, 3];
+const HOUR_MS = 3_600_000;
+const sampled = run([cmap(1000), tokenArrived(1100, 1000)], healthy).state;
+const timedOut = { gathers: 2, timeouts: 1 };
+
+function stall(fromMs: number, gapMs: number): readonly CorosyncEvent[] {
+  return [
+    tokenAway(fromMs + gapMs, fromMs),
+    tokenArrived(fromMs + gapMs + 50, fromMs),
+  ];
+}
+
+/** Over 25%, 50%, 75% and 100% of the timeout. */
+function gapCounts({ tokenGaps }: State): readonly number[] {
+  return tokenGaps.counts.map(({ count }) => count);
+}
+
+function aboutToken(changes: readonly Change[]): readonly Change[] {
+  return changes.filter(({ kind }) => kind.startsWith("token-"));
+}
+
+/** The summary, and each finding with its severity. */
+function said(before: State, ms: number): string {
+  const { state } = run([poll(ms, ALL)], before);
+  const quorum = current(state, at(ms));
+  assert.ok(quorum !== undefined);
+  const found = findings(state, quorum, at(ms)).map(
+    ({ severity, message }) => `${severity}: ${message}`,
+  );
+  return [summary(quorum), ...found].join("\n");
+}
+
+test("each gap is counted by its share of the timeout, and the longest is shown for five minutes", () => {
+  const { state } = run(
+    [...stall(2000, 300), ...stall(3000, 800), ...stall(4000, 600)],
+    sampled,
+  );
+  assert.deepEqual(gapCounts(state), [3, 2, 1, 0]);
+  assert.equal(longestGapMs(state.tokenGaps, at(300_000)), 800);
+  assert.equal(longestGapMs(state.tokenGaps, at(310_000)), 0);
+});
+
+test("late tokens are named for an hour, and are a warning from the third on", () => {
+  const once = run(stall(2000, 600), sampled).state;
+  assert.match(
+    said(once, 3000),
+    /^info: The token was late once in the last hour: 0\.6 of 1\.0 s\.$/m,
+  );
+  const { state } = run([...stall(3000, 800), ...stall(4000, 700)], once);
+  assert.match(
+    said(state, 5000),
+    /^warning: The token was late 3 times in the last hour, at worst 0\.8 of 1\.0 s\.$/m,
+  );
+  assert.doesNotMatch(said(state, HOUR_MS + 5000), /token/);
+});
+
+test("a day of near misses takes few journal entries, and none is left out", () => {
+  const day = Array.from({ length: 1440 }, (_, minute) =>
+    stall(2000 + minute * 60_000, 600),
+  );
+  const { changes } = run([...day.flat(), poll(26 * HOUR_MS, ALL)], sampled);
+  const reports = changes.filter((change) => change.kind === "token-late");
+  assert.deepEqual(reports[0]?.at, at(2650));
+  assert.equal(reports.length, 30);
+  assert.equal(
+    reports.reduce((sum, { count }) => sum + count, 0),
+    1440,
+  );
+});
+
+test("near misses that were held back are reported before a loss", () => {
+  const { changes } = run(
+    [...stall(2000, 600), ...stall(3000, 700), tokenAway(5000, 4000)],
+    sampled,
+  );
+  assert.deepEqual(kinds(changes), ["token-late", "token-late", "token-lost"]);
+});
+
+test("the summary says when the token is overdue or lost, although corosync still reports quorum", () => {
+  const after = (awayMs: number) =>
+    said(run([tokenAway(2000 + awayMs, 2000)], sampled).state, 2000 + awayMs);
+  assert.equal(after(400), "quorate, 3 of 3 votes, tolerates 1 failure");
+  assert.match(after(600), /^quorate, but the token is overdue\nwarning:/);
+  assert.match(
+    after(1000),
+    /^quorate, but services are blocked: the token is lost\ncritical:/,
+  );
+});
+
+test("the summary says when all links to a member are down, but not those to a node that has just joined", () => {
+  const { state } = run([cmap(2000, { connected: false })], sampled);
+  assert.match(
+    said(state, 2000),
+    /^quorate, but all links to node2 are down\nwarning:/,
+  );
+  const joined = run(
+    [...membership(2100, [1, 3]), ...membership(2200, ALL)],
+    state,
+  );
+  assert.doesNotMatch(said(joined.state, 2200), /links/);
+});
+
+test("the failure of a node is dated by the last token, and is no near miss", () => {
+  const { state, changes } = run(
+    [
+      tokenAway(2950, 2000, timedOut),
+      poll(4000, ALL),
+      ...membership(6600, [1, 2]),
+      tokenArrived(6700, 2000, { ...timedOut, memberships: 2 }),
+      poll(7000, [1, 2]),
+    ],
+    sampled,
+  );
+  assert.deepEqual(kinds(changes), [
+    "token-lost",
+    "token-back",
+    "node-left",
+    "total-votes-changed",
+  ]);
+  assert.deepEqual(changes[0]?.since, at(1950));
+  assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
+});
+
+test("a node that only received resent tokens dates the loss one timeout before the gathering", () => {
+  const gathering = { gathers: 2 };
+  const { changes } = run(
+    [tokenArrived(3000, 2800, gathering), tokenAway(4000, 3000, gathering)],
+    sampled,
+  );
+  assert.deepEqual(changes, [
+    { kind: "token-lost", since: at(2000), at: at(4000) },
+  ]);
+});
+
+test("a loss after which the same members meet is counted once, whichever thread reports first", () => {
+  const back = tokenArrived(3200, 2000, { ...timedOut, memberships: 2 });
+  const met = membership(3150, ALL);
+  const lost = tokenAway(3000, 2000);
+  for (const events of [
+    [lost, ...met, back],
+    [lost, back, ...met],
+    [...met, back],
+    [back, ...met],
+  ]) {
+    const { state, changes } = run([...events, poll(4000, ALL)], sampled);
+    assert.deepEqual(kinds(changes), ["token-lost", "token-back"]);
+    assert.deepEqual(gapCounts(state), [1, 1, 1, 1]);
+    assert.match(
+      said(state, 4000),
+      /^warning: .* beyond its timeout of 1\.0 s, but the cluster recovered\.$/m,
+    );
+  }
+});
+
+test("a clean stop and a slow join are neither a loss nor a gap", () => {
+  const { state, changes } = run(
+    [
+      tokenArrived(2000, 1900, { gathers: 2 }),
+      ...membership(2050, [1, 2]),
+      tokenArrived(2100, 2000, { gathers: 2, memberships: 2 }),
+      tokenAway(3700, 3000, { gathers: 3, memberships: 2 }),
+      tokenArrived(3800, 3000, { gathers: 3, memberships: 3 }),
+      ...membership(3790, ALL),
+    ],
+    sampled,
+  );
+  assert.deepEqual(aboutToken(changes), []);
+  assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
+});
+
+test("cleared statistics, a restart of corosync and a paused exporter are no gap", () => {
+  const cleared = [
+    tokenArrived(2000, 1900, { gathers: 0, memberships: 0 }),
+    tokenArrived(9000, 8900, { gathers: 0, memberships: 0 }),
+  ];
+  const restarted = [
+    tokenAway(2600, 2000),
+    disconnected(2700),
+    connected(9000, "boot/2"),
+    tokenArrived(9100, 9100, timedOut),
+  ];
+  const paused = [tokenArrived(60_000, 1100)];
+  for (const events of [cleared, restarted, paused]) {
+    const { state, changes } = run([...events, poll(61_000, ALL)], sampled);
+    assert.deepEqual(aboutToken(changes), []);
+    assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
+  }
+});
+
+test("the state of the token is unknown without samples, and while cmap does not answer", () => {
+  const silent = run([{ kind: "cmap-timeout", at: at(2000) }], sampled).state;
+  const unsampled = run([cmap(1000)], healthy).state;
+  const states = [sampled, silent, unsampled].map(
+    (state) => current(state, at(2000))?.token?.state,
+  );
+  assert.deepEqual(states, ["circulating", undefined, undefined]);
+});
+
+test("with the lagging counters of corosync 2, the membership shows that a gathering waited for a failed node", () => {
+  const gathering = tokenArrived(3000, 1500, { gathers: 2, lagMs: 2000 });
+  const after = (...events: readonly CorosyncEvent[]) =>
+    kinds(
+      aboutToken(run([poll(3000, ALL), gathering, ...events], sampled).changes),
+    );
+  assert.deepEqual(after(...membership(5200, [1, 2])), [
+    "token-lost",
+    "token-back",
+  ]);
+  assert.deepEqual(after(...membership(3100, [1, 2])), []);
+  // The exporter was paused.
+  assert.deepEqual(after(...membership(60_000, [1, 2])), []);
+});
+
+test("a gathering that takes most of the consensus timeout is a loss, even if stray tokens arrive", () => {
+  const after = (ms: number) =>
+    kinds(
+      run(
+        [
+          tokenArrived(3000, 2800, { gathers: 2 }),
+          tokenArrived(ms, ms - 200, { gathers: 2 }),
+        ],
+        sampled,
+      ).changes,
+    );
+  assert.deepEqual(after(5600), []);
+  assert.deepEqual(after(5700), ["token-lost"]);
+});
+
+test("the failed attempts of a lone node to join the others are not recorded", () => {
+  const alone = run(membership(2000, [1]), sampled).state;
+  const { state, changes } = run(
+    [tokenAway(4000, 3000, timedOut), ...membership(4200, [1])],
+    alone,
+  );
+  assert.deepEqual(changes, []);
+  assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
+});
