@@ -1,79 +1,75 @@
 // Strict types, and the borders between the parts of src/.
 import { readdirSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
 import tseslint from "typescript-eslint";
+import { importBorders } from "./scripts/import-borders.js";
 import { noImportCycles } from "./scripts/no-import-cycles.js";
 
-/** A part imports only from the rows below its own, so there are no cycles. docs/architecture.md describes the parts. */
-const layers = [
+const root = fileURLToPath(new URL("src", import.meta.url));
+
+/** A role imports only from the rows below its own. docs/architecture.md describes the roles. */
+const roles = [
   ["main.ts"],
-  ["exporter-command.ts", "qnetd/"],
-  ["exporter.ts", "service.ts", "commands/"],
-  ["http/", "doctor/", "help/", "syslog/", "systemd.ts"],
-  ["notify/", "peers/", "web/", "metrics/", "status-document.ts"],
-  ["formats/"],
-  ["messages/"],
-  ["alerting/", "net/", "journal/", "corosync/", "store.ts"],
-  ["why/", "cluster/", "log.ts", "subprocess.ts"],
-  ["api/", "config/", "clock.ts"],
-  ["health/"],
-  ["quorum/"],
-  ["ring/"],
-  ["cmap/"],
-  ["groups.ts", "instant.ts", "text.ts", "background.ts"],
+  ["commands/", "qnetd/"],
+  ["service/"],
+  ["peers/"],
+  ["alerting/", "why/", "metrics/"],
+  ["corosync/", "journal/", "net/"],
+  ["runtime/"],
+  ["api/", "config/"],
+  ["state/"],
+  ["groups.ts", "instant.ts", "text.ts"],
+];
+
+/** The same holds for the folders within a role. */
+const stepsOfRoles = [
+  [["state/health/"], ["state/quorum/"], ["state/ring/"], ["state/cmap/"]],
+  [
+    ["alerting/delivery/"],
+    ["alerting/formats/"],
+    ["alerting/messages/"],
+    ["alerting/rules/"],
+  ],
+  [["why/text/"], ["why/causes/"], ["why/timeline/"], ["why/clocks/"]],
+  [["service/http/"], ["service/pages/"]],
+  [
+    ["commands/doctor/", "commands/help/", "commands/system-log/"],
+    ["commands/cluster/"],
+  ],
 ];
 
 /** Values in, values out: no files, no network, no timers. */
 const pureParts = [
-  "formats/",
-  "messages/",
-  "alerting/",
+  "state/",
+  "alerting/rules/",
+  "alerting/messages/",
+  "alerting/formats/",
   "why/",
-  "cluster/",
+  "commands/cluster/",
   "api/",
-  "health/",
-  "quorum/",
-  "ring/",
-  "cmap/",
-  "instant.ts",
   "groups.ts",
+  "instant.ts",
   "text.ts",
 ];
 
-for (const name of readdirSync(new URL("src", import.meta.url))) {
-  const part = name.endsWith(".ts") ? name : `${name}/`;
-  if (name !== "tsconfig.json" && !layers.flat().includes(part)) {
-    throw new Error(`Add src/${part} to the layers in eslint.config.js`);
+for (const name of readdirSync(root)) {
+  const role = name.endsWith(".ts") ? name : `${name}/`;
+  if (name !== "tsconfig.json" && !roles.flat().includes(role)) {
+    throw new Error(`Add src/${role} to the roles in eslint.config.js`);
   }
 }
 
-function borders(part, below) {
-  const isFolder = part.endsWith("/");
-  const isPure = pureParts.includes(part);
-  const allowed = below.filter((each) => !isPure || pureParts.includes(each));
-  const toOtherPart = isFolder ? "\\.\\./" : "\\./";
-  const upward = {
-    regex: `^${toOtherPart}(?!${[...allowed, "$"].join("|")})`,
-    message: `${part} may only import ${allowed.join(", ") || "libraries"}.`,
-  };
-  const impure = {
-    regex: "^(?!\\.|valibot$|node:util$)",
-    message: `${part} is pure.`,
-  };
-  return {
-    files: [isFolder ? `src/${part}*.ts` : `src/${part}`],
-    rules: {
-      "no-restricted-imports": [
-        "error",
-        { patterns: isPure ? [upward, impure] : [upward] },
-      ],
-      "no-restricted-globals": isPure
-        ? ["error", "process", "setTimeout", "setInterval", "fetch"]
-        : "off",
-    },
-  };
-}
+const projectRules = {
+  "no-import-cycles": noImportCycles,
+  "import-borders": importBorders({
+    root,
+    rankings: [roles, ...stepsOfRoles],
+    pureParts,
+    pureLibraries: ["valibot", "node:util"],
+  }),
+};
 
 export default defineConfig(
   { ignores: ["dist/", "**/build/", "src/**/*.js", "test/**/*.js", "*.js"] },
@@ -101,8 +97,9 @@ export default defineConfig(
   },
   {
     files: ["src/**/*.ts"],
-    plugins: { project: { rules: { "no-import-cycles": noImportCycles } } },
+    plugins: { project: { rules: projectRules } },
     rules: {
+      "project/import-borders": "error",
       "project/no-import-cycles": "error",
       "@typescript-eslint/explicit-module-boundary-types": "error",
       "no-restricted-syntax": [
@@ -124,9 +121,17 @@ export default defineConfig(
     files: ["demo/*.js", "scripts/*.js"],
     extends: [tseslint.configs.disableTypeChecked],
   },
-  layers.flatMap((parts, index) =>
-    parts.map((part) => borders(part, layers.slice(index + 1).flat())),
-  ),
+  {
+    files: pureParts.map((part) =>
+      part.endsWith("/") ? `src/${part}**/*.ts` : `src/${part}`,
+    ),
+    rules: {
+      "no-restricted-globals": [
+        "error",
+        ...["process", "setTimeout", "setInterval", "fetch"],
+      ],
+    },
+  },
   {
     // node:test's functions return promises that the runner awaits.
     files: ["test/**/*.ts"],
