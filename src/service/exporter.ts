@@ -24,6 +24,7 @@ import {
   type SavedState,
 } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
+import { explainMissing, explainReset } from "../why/alone.ts";
 
 /** State kept in the journal. */
 interface Saved {
@@ -83,6 +84,11 @@ export async function startExporter(
     generatorUrl: () =>
       config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
     onChange: saveNow,
+    explainer: {
+      whyMissing: (nodeIds, state) =>
+        explainMissing(nodeIds, state, journal.history()),
+      whyReset: (state) => explainReset(state, journal.history()),
+    },
     askPeer: deps.askPeer ?? peers?.peerReports({ status, log }),
   });
   const metrics = createMetrics({
@@ -98,7 +104,7 @@ export async function startExporter(
   store.subscribe((changes, state) => {
     // The event stream first: an alert leaves only when all of this has run.
     if (changes.length > 0) journal.write(changes, saved());
-    pager.update(changes, state, journal.history());
+    pager.update(changes, state);
     // Formatting the first lines takes longer than sending the alert.
     setTimeout(() => {
       for (const change of changes) logChange(log, change);

@@ -59,13 +59,16 @@ export function explainMissing(
 }
 
 /** What happened before the latest reset of this host. */
-export function explainReset(state: State, changes: Journal): string {
+export function explainReset(
+  state: State,
+  changes: Journal,
+): readonly string[] {
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
   // A journal has only the resets of its own host.
   const fault = faultsIn(cluster).findLast(({ outages }) =>
     outages.some(({ kind }) => kind === "reset"),
   );
-  return fault ? explainFault(fault, nameOf).message : "";
+  return fault ? [explainFault(fault, nameOf).message] : [];
 }
 
 /** The incidents in the newest of `changes`, oldest first. */

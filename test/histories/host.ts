@@ -92,7 +92,7 @@ export function simulateHost({
     exporter = { pid, store, pager, client: connect() };
     store.subscribe((changes, state) => {
       if (changes.length > 0) write();
-      pager.update(changes, state, []);
+      pager.update(changes, state);
     });
     pager.restore(saved.alert, options);
     store.restore(parseSavedState(saved.state, options));

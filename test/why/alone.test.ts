@@ -63,11 +63,13 @@ test("a reset after a loss of the network is a consequence, one of a healthy nod
     [150, "host-booted", { since: timeOf(110), wasStopped: false }],
   ];
   assert.match(
-    explainReset(state, recorded([...gone("node2", "node3"), ...boot])),
+    explainReset(state, recorded([...gone("node2", "node3"), ...boot])).join(
+      " ",
+    ),
     /^node1 lost contact with all other nodes.* Then node1 was reset: probably fenced/,
   );
   assert.match(
-    explainReset(state, recorded(boot)),
+    explainReset(state, recorded(boot)).join(" "),
     /^node1 went down without a clean shutdown: power failure, kernel crash or freeze, or a reset/,
   );
 });

@@ -1,6 +1,7 @@
 // Evaluates the alerts of this node, and hands them to every receiver.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
+import { type Explainer, failSafe } from "../rules/explainer.ts";
 import { markAccepted, noAlerts, updatePaging } from "../rules/paging.ts";
 import { savePaging } from "../rules/saved.ts";
 import { nodeLabels, testText } from "../rules/text.ts";
@@ -11,7 +12,7 @@ import type { ReceiversConfig } from "../../config/receivers/alertmanager-config
 import type { SavedMessages } from "../messages/saved.ts";
 import { viewOf } from "../messages/view.ts";
 import { followWarnings, noWarnings } from "../messages/warnings.ts";
-import type { Change, RecordedChange } from "../../state/quorum/change.ts";
+import type { Change } from "../../state/quorum/change.ts";
 import { current } from "../../state/quorum/current.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -28,18 +29,13 @@ export interface PagerDeps
   extends ReceiverDeps, Pick<MessengerDeps, "askPeer"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
+  /** It may throw. */
+  readonly explainer: Explainer;
 }
 
 export interface Pager {
-  /**
-   * Call after each batch of events. Requests to Alertmanagers start in the same tick.
-   * @param history the recorded changes, including these
-   */
-  readonly update: (
-    changes: readonly Change[],
-    state: State,
-    history: readonly RecordedChange[],
-  ) => void;
+  /** Call after each batch of events. Requests to Alertmanagers start in the same tick. */
+  readonly update: (changes: readonly Change[], state: State) => void;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager & SavedMessages;
   /** Call before the first `update`, with whatever the journal holds. */
@@ -67,6 +63,16 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   let paging = noAlerts;
   let warnings = noWarnings;
   let latestState: State | undefined;
+  let hasExplainerFailed = false;
+  const explainer = failSafe(deps.explainer, (error) => {
+    // Texts are renewed at each poll, so the same bug would be logged every second.
+    if (hasExplainerFailed) return;
+    hasExplainerFailed = true;
+    deps.log.error(
+      { error: errorText(error) },
+      "Cannot explain an alert, so it names no cause: please report this bug",
+    );
+  });
 
   const alertmanagers = config.alertmanagers.map((each) =>
     startAlertmanager(each, { ...deps, onAccepted }),
@@ -126,13 +132,13 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
   }
 
   return {
-    update(changes, state, history) {
+    update(changes, state) {
       latestState = state;
       const updated = updatePaging(paging, {
         changes,
         state,
         now: now(),
-        history,
+        explainer,
         externalLabels,
         exporterUrl: deps.generatorUrl(),
         hasAlertmanagers: alertmanagers.length > 0,

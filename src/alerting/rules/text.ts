@@ -1,5 +1,5 @@
 // Labels and annotations of the alerts.
-import type { Change, RecordedChange } from "../../state/quorum/change.ts";
+import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import type { Current } from "../../state/quorum/current.ts";
 import {
@@ -13,13 +13,13 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { identity } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { dateText } from "../../text.ts";
-import { explainMissing, explainReset } from "../../why/alone.ts";
 import {
   type Alert,
   type AlertName,
   awaitedPeers,
   type Labels,
 } from "./alert.ts";
+import type { Explainer } from "./explainer.ts";
 import { hasFailed } from "./outage.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 
@@ -29,8 +29,7 @@ export interface Facts {
   /** undefined while corosync does not answer. */
   readonly quorum: Current | undefined;
   readonly now: Instant;
-  /** The latest changes of this node, oldest first. */
-  readonly history: readonly RecordedChange[];
+  readonly explainer: Explainer;
   /** Added to each alert, unless it has such a label. */
   readonly externalLabels: Labels;
   /** Of the status page, with a slash at its end. "" if it has none. */
@@ -179,7 +178,7 @@ function listNodes(names: readonly string[], { config }: State): string {
 function describeLoss(
   { phase, beganAt }: Alert,
   { self }: Names,
-  { state, quorum, now, history }: Facts,
+  { state, quorum, now, explainer }: Facts,
 ): string {
   if (hasFailed(state)) {
     const failure =
@@ -201,7 +200,7 @@ function describeLoss(
     sentences.push(`Missing: ${listNodes(absent, state)}.`);
   return [
     ...sentences,
-    ...explainMissing(missingIds(quorum), state, history),
+    ...explainer.whyMissing(missingIds(quorum), state),
     ...causes(state, quorum, now),
   ].join(" ");
 }
@@ -227,14 +226,14 @@ function describeStuck(
 export function describeReset(
   boot: Change,
   lostAtMs: number | undefined,
-  { state, history }: Facts,
+  { state, explainer }: Facts,
 ): string {
   const lastSeen = dateText((boot.since ?? boot.at).realtimeMs);
   const sentences = [`was reset after ${lastSeen} UTC.`];
   if (lostAtMs !== undefined)
     sentences.push(`It had lost quorum at ${dateText(lostAtMs)} UTC.`);
-  const cause =
-    explainReset(state, history) || "It went down without a clean shutdown.";
+  const [cause = "It went down without a clean shutdown."] =
+    explainer.whyReset(state);
   return [...sentences, cause].join(" ");
 }
 

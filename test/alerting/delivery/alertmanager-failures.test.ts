@@ -56,7 +56,7 @@ async function page(
     now: () => at(2500),
   });
   t.after(() => pager.close());
-  pager.update(lost.changes, lost.state, []);
+  pager.update(lost.changes, lost.state);
   return { pager, log };
 }
 

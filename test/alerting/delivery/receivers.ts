@@ -7,6 +7,7 @@ import {
 } from "../../../src/alerting/rules/alert.ts";
 import { now } from "../../../src/runtime/clock.ts";
 import { createClient } from "../../../src/net/client.ts";
+import { knowsNoCause } from "../rules/explainers.ts";
 
 /** Real time and real requests, without a log or a journal. */
 export const realDeps = {
@@ -16,6 +17,7 @@ export const realDeps = {
   createClient,
   onAccepted: () => undefined,
   onChange: () => undefined,
+  explainer: knowsNoCause,
 };
 
 /** A page that has just begun. */

@@ -229,7 +229,7 @@ export class SimulatedCluster implements Disposable {
     };
     node.exporter = { store, pager };
     store.subscribe((changes, state) => {
-      pager.update(changes, state, []);
+      pager.update(changes, state);
       if (changes.length > 0) this.#write(node);
     });
     const options = { isStale: this.isJournalStale };

@@ -9,7 +9,10 @@ import {
   createPager,
   type Pager,
 } from "../../../src/alerting/delivery/pager.ts";
-import { record } from "../../../src/state/quorum/change.ts";
+import {
+  record,
+  type RecordedChange,
+} from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   SAVE_INTERVAL_MS,
@@ -17,6 +20,7 @@ import {
   type SavedState,
 } from "../../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
+import { explainMissing, explainReset } from "../../../src/why/alone.ts";
 import {
   at,
   cmap,
@@ -240,6 +244,7 @@ export class Simulation implements Disposable {
     );
     const log = (...line: readonly unknown[]) =>
       void this.log.push(JSON.stringify(line));
+    let history: readonly RecordedChange[] = [];
     const pager = createPager(
       {
         externalLabels: this.#externalLabels,
@@ -254,6 +259,11 @@ export class Simulation implements Disposable {
         log: { debug: log, info: log, warn: log, error: log },
         now: () => at(this.nowMs),
         onChange: () => this.#write(),
+        explainer: {
+          whyMissing: (nodeIds, state) =>
+            explainMissing(nodeIds, state, history),
+          whyReset: (state) => explainReset(state, history),
+        },
         generatorUrl: () => "http://node1:10064/",
         createClient: () => (request) =>
           (answers.get(new URL(request.url).origin) ?? assert.fail())(request),
@@ -262,7 +272,8 @@ export class Simulation implements Disposable {
     const store = createStore(started(this.nowMs, `boot${this.#boots}`));
     this.#exporter = { store, pager };
     store.subscribe((changes, state) => {
-      pager.update(changes, state, changes.map(record));
+      history = changes.map(record);
+      pager.update(changes, state);
       if (changes.length > 0) this.#write();
     });
     const saved = JSON.parse(

@@ -16,6 +16,7 @@ import {
   membership,
   run,
 } from "../../state/quorum/events.ts";
+import { knowsNoCause } from "./explainers.ts";
 
 const NOW_MS = 10_000;
 const startsAtMs = at(2_000).realtimeMs;
@@ -52,7 +53,7 @@ function evaluate(
     changes: [],
     state,
     now: at(ms),
-    history: [],
+    explainer: knowsNoCause,
     externalLabels: {},
     hasAlertmanagers: true,
   }).paging;

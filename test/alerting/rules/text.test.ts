@@ -11,6 +11,7 @@ import {
   membership,
   run,
 } from "../../state/quorum/events.ts";
+import { knowsNoCause } from "./explainers.ts";
 
 test("a missing node that has no name is listed with its addresses", () => {
   const read = cmap(1100);
@@ -25,7 +26,7 @@ test("a missing node that has no name is listed with its addresses", () => {
     state,
     quorum: current(state, now),
     now,
-    history: [],
+    explainer: knowsNoCause,
     externalLabels: {},
   };
   const alert = idleAlert({ name: "CorosyncQuorumLost", peers: [] }, now);

@@ -1,0 +1,33 @@
+// The causes that alerts name. They come from heuristics, which alerting is handed and does not rely on.
+import type { State } from "../../state/quorum/state.ts";
+
+/** Each function returns whole sentences, and none if the cause is unknown. */
+export interface Explainer {
+  /** Why these nodes are not members. */
+  readonly whyMissing: (
+    nodeIds: readonly number[],
+    state: State,
+  ) => readonly string[];
+  /** What happened before the latest reset of this host. */
+  readonly whyReset: (state: State) => readonly string[];
+}
+
+/** Explanations are computed during an incident, so a bug in them must cost only the explanation, and not the page. */
+export function failSafe(
+  explainer: Explainer,
+  onError: (error: unknown) => void,
+): Explainer {
+  function attempt(explain: () => readonly string[]): readonly string[] {
+    try {
+      return explain();
+    } catch (error) {
+      onError(error);
+      return [];
+    }
+  }
+  return {
+    whyMissing: (nodeIds, state) =>
+      attempt(() => explainer.whyMissing(nodeIds, state)),
+    whyReset: (state) => attempt(() => explainer.whyReset(state)),
+  };
+}
