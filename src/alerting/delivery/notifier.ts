@@ -25,9 +25,25 @@ import type { Receiver, ReceiverDeps } from "./receiver.ts";
 
 export interface Notifier
   extends Pick<Endpoint, "id" | "waitMs" | "status">, Pick<Receiver, "test"> {
-  /** Makes one attempt, and never rejects. @param onSent called once the message may arrive, even without an answer */
-  readonly send: (message: Message, onSent?: () => void) => Promise<Outcome>;
+  readonly endpoint: Endpoint<NotifyTarget>;
+  /** Makes one attempt, and never rejects. For mail, it can take minutes. */
+  readonly send: (
+    message: Message,
+    options?: SendOptions,
+  ) => Promise<SendOutcome>;
 }
+
+export interface SendOptions {
+  /** Called once the receiver has been reached, so that the message may arrive even if no answer does. */
+  readonly onSent?: (() => void) | undefined;
+  /** For mail: only to these, from `deferred` of an earlier attempt. */
+  readonly recipients?: readonly string[] | undefined;
+}
+
+export type SendOutcome = Outcome & {
+  /** The recipients of an accepted mail for whom the server has asked to try again later. */
+  readonly deferred?: readonly string[];
+};
 
 const formats: Readonly<
   Record<WebService, (message: Message, url: string) => Post>
@@ -41,7 +57,10 @@ export function connectNotifier(
   // Now, because the disk can be stuck during an incident. A failure is reported with the first mail.
   if (config.service === "mail") import("./smtp.ts").catch(() => undefined);
 
-  function send(message: Message, onSent?: () => void): Promise<Outcome> {
+  function send(
+    message: Message,
+    { onSent }: SendOptions = {},
+  ): Promise<SendOutcome> {
     return endpoint.deliver(async (target): Promise<Caveat> => {
       if (target.service === "mail") {
         const { sendMail } = await import("./smtp.ts");
@@ -57,6 +76,7 @@ export function connectNotifier(
   }
 
   return {
+    endpoint,
     id: endpoint.id,
     waitMs: endpoint.waitMs,
     status: endpoint.status,

@@ -6,6 +6,7 @@ import { endingWith, type Post } from "./post.ts";
 /** The Android app makes a sound from 4 on, and pops up from 8 on. */
 const priorities: Readonly<Record<Priority, number>> = {
   urgent: 8,
+  high: 7,
   normal: 5,
   quiet: 2,
 };

@@ -11,6 +11,7 @@ export interface Mail {
 
 const priorities: Readonly<Record<Priority, Mail["priority"]>> = {
   urgent: "high",
+  high: "high",
   normal: "normal",
   quiet: "low",
 };

@@ -8,6 +8,7 @@ const MAX_BYTES = 4_095;
 
 const priorities: Readonly<Record<Priority, string>> = {
   urgent: "5",
+  high: "4",
   normal: "3",
   quiet: "2",
 };

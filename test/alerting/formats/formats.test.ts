@@ -23,17 +23,20 @@ function field({ body }: Post, name: string): unknown {
 }
 
 test("priority follows severity where the service has one", () => {
-  const rows = (["urgent", "normal", "quiet"] as const).map((priority) => {
-    const each = { ...message, priority };
-    return [
-      ntfy(each, url).headers?.["Priority"],
-      field(gotify(each, url), "priority"),
-      field(discord(each, url), "flags"),
-      field(telegram(each, url), "disable_notification"),
-    ];
-  });
+  const rows = (["urgent", "high", "normal", "quiet"] as const).map(
+    (priority) => {
+      const each = { ...message, priority };
+      return [
+        ntfy(each, url).headers?.["Priority"],
+        field(gotify(each, url), "priority"),
+        field(discord(each, url), "flags"),
+        field(telegram(each, url), "disable_notification"),
+      ];
+    },
+  );
   assert.deepEqual(rows, [
     ["5", 8, 4, false],
+    ["4", 7, 4, false],
     ["3", 5, 4, false],
     ["2", 2, 4_100, true],
   ]);
