@@ -71,7 +71,22 @@ function countsAfter(before: Counters, change: Change): Partial<Counters> {
       const lastResetMs = change.since?.realtimeMs ?? realtimeMs;
       return change.wasStopped ? {} : { lastResetMs };
     }
-    default:
+    case "ring-renewed":
+    case "qdevice-vote-gained":
+    case "qdevice-vote-lost":
+    case "link-up":
+    case "link-down":
+    case "corosync-lost":
+    case "corosync-exited":
+    case "corosync-back":
+    case "corosync-paused":
+    case "exporter-started":
+    case "observation-started":
+    case "totem-configured":
+    case "token-late":
+    case "token-lost":
+    case "token-back":
+    case "ring-degraded":
       return {};
   }
 }
