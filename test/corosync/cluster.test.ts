@@ -65,7 +65,7 @@ test("all clients, also in a container, see the same life of corosync until its 
   await contained.next("cmap");
   await corosync.next("cmap");
   await node.corosync.kill();
-  assert.equal((await corosync.next("disconnected")).hasCrashed, true);
+  assert.equal((await corosync.next("disconnected")).hasPidFile, true);
   // Otherwise several MiB are lost with each crash of corosync.
   await until("libqb's folders are removed", () => {
     const entries = readdirSync(node.path("/dev/shm"), {
@@ -82,7 +82,7 @@ test("a corosync that was stopped has not crashed", async () => {
   const corosync = watch(node);
   await corosync.next("cmap");
   await node.corosync.stop();
-  await corosync.next("disconnected", ({ hasCrashed }) => hasCrashed === false);
+  await corosync.next("disconnected", ({ hasPidFile }) => hasPidFile === false);
   await node.corosync.start();
 });
 

@@ -98,8 +98,8 @@ function applyEvent(state: State, event: CorosyncEvent): State {
           kind: "disconnected",
           call,
           code: reason,
-          ...(event.hasCrashed === true &&
-            reason === code && { hasCrashed: true }),
+          ...(event.hasPidFile === true &&
+            reason === code && { hasPidFile: true }),
         },
         connectionErrors: { ...errors, [code]: (errors[code] ?? 0) + 1 },
       };

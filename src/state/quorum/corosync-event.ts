@@ -60,8 +60,8 @@ export type CorosyncEvent = { readonly at: Instant } &
     /** Connecting failed, or the connection has ended. */
     | ({
         readonly kind: "disconnected";
-        /** corosync is unreachable and has left its PID file behind. Also true for a moment while it starts or stops. */
-        readonly hasCrashed?: boolean;
+        /** Whether corosync's PID file exists: after a crash, but also for a moment while corosync starts or stops. */
+        readonly hasPidFile?: boolean;
       } & Failure)
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }

@@ -19,10 +19,7 @@ const LONGEST_STOP_MS = 10_000;
 
 export function followExit(
   exit: Exit | undefined,
-  {
-    at,
-    hasCrashed: hasPidFile,
-  }: Extract<CorosyncEvent, { kind: "disconnected" }>,
+  { at, hasPidFile }: Extract<CorosyncEvent, { kind: "disconnected" }>,
   { wasConnected, hadPidFile }: Before,
 ): Exit | undefined {
   if (wasConnected) {

@@ -16,7 +16,8 @@ export type Connection =
   | { readonly kind: "connecting" | "connected" | "answering" | "timeout" }
   | ({
       readonly kind: "disconnected";
-      readonly hasCrashed?: boolean;
+      /** Whether corosync's PID file exists although corosync is unreachable. */
+      readonly hasPidFile?: boolean;
     } & Failure);
 
 /** Values whose changes are reported. Missing until known since the start of corosync. */

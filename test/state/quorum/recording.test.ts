@@ -106,9 +106,9 @@ test("the PID file tells a crash from a clean stop, unless it proves neither", (
   function verdicts(
     ...pidFile: readonly boolean[]
   ): readonly (boolean | undefined)[] {
-    const attempts = pidFile.map((hasCrashed, index) => ({
+    const attempts = pidFile.map((hasPidFile, index) => ({
       ...disconnected(2000 + 4000 * index),
-      hasCrashed,
+      hasPidFile,
     }));
     return run(
       [...attempts, connected(60_000, "boot/2"), poll(60_000, [1])],
@@ -129,7 +129,7 @@ test("a PID file that is already gone at the exit shows a clean stop, if it was 
     run([
       { ...connected(0), hasPidFile },
       poll(0, [1]),
-      { ...disconnected(2000), hasCrashed: false },
+      { ...disconnected(2000), hasPidFile: false },
     ])
       .changes.filter((change) => change.kind === "corosync-exited")
       .map(({ hasCrashed }) => hasCrashed);
