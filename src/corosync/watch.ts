@@ -121,7 +121,7 @@ export function watchCorosync(
   function noticeStop(): void {
     if (!hadPidFile || existsSync(PID_FILE)) return;
     const failure = { call: "votequorum_getinfo", code: "CS_ERR_LIBRARY" };
-    apply([{ kind: "disconnected", at: now(), ...failure, hasCrashed: false }]);
+    apply([{ kind: "disconnected", at: now(), ...failure, hasPidFile: false }]);
   }
 
   return {
@@ -146,6 +146,6 @@ function withPidFile(event: CorosyncEvent): CorosyncEvent {
   if (event.kind === "connected")
     return { ...event, hasPidFile: existsSync(PID_FILE) };
   return event.kind === "disconnected" && event.code === "CS_ERR_LIBRARY"
-    ? { ...event, hasCrashed: existsSync(PID_FILE) }
+    ? { ...event, hasPidFile: existsSync(PID_FILE) }
     : event;
 }

@@ -97,6 +97,6 @@ function silence(
     kind: "disconnected",
     at,
     ...failure,
-    hasCrashed: process === "crashed",
+    hasPidFile: process === "crashed",
   };
 }

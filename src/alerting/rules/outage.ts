@@ -47,7 +47,7 @@ export function followOutage(
 export function hasFailed({ connection }: State): boolean {
   return (
     connection.kind === "timeout" ||
-    (connection.kind === "disconnected" && connection.hasCrashed === true)
+    (connection.kind === "disconnected" && connection.hasPidFile === true)
   );
 }
 

@@ -191,7 +191,7 @@ export class SimulatedCluster implements Disposable {
             ? this.#poll(node)
             : {
                 ...disconnected(this.nowMs),
-                ...(node.hasCrashed && { hasCrashed: true }),
+                ...(node.hasCrashed && { hasPidFile: true }),
               },
         ]);
       }
