@@ -54,7 +54,7 @@ export async function readLogFacts(
     })),
     affectedNodeIds: nodesOf(faults),
     wasReset: faults
-      .flatMap(({ outages }) => outages)
+      .flatMap(({ downtimes }) => downtimes)
       .some(({ kind, node }) => kind === "reset" && node === localNodeId),
   };
   const { evidence, notes } = await readEvidence(query, env);

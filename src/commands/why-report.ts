@@ -6,23 +6,25 @@ import { dateText, durationText, listText } from "../text.ts";
 import type { Incident } from "../why/causes/incidents.ts";
 import { recordedSince } from "../why/clocks/merge.ts";
 import type { NameOf } from "../why/records.ts";
-import { affectsQuorum, type Question } from "../why/causes/selection.ts";
+import { affectsQuorum, type IncidentQuery } from "../why/causes/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text/text.ts";
+import type { ClusterManager } from "../why/text/wording.ts";
 import type { LogFacts } from "./why-log.ts";
 
-export interface Report {
-  readonly question: Question;
+export interface WhyReport {
+  readonly question: IncidentQuery;
   readonly incidents: readonly Incident[];
   /** The one of them that is shown in full. */
   readonly main: Incident | undefined;
   readonly journals: Journals;
   readonly log: LogFacts;
+  readonly manager: ClusterManager;
   readonly nameOf: NameOf;
 }
 
 const MAX_OTHERS = 10;
 
-export function reportLines(report: Report): readonly string[] {
+export function reportLines(report: WhyReport): readonly string[] {
   const { main, journals, log } = report;
   return [
     ...(main ? inFull(main, report) : nothingRecorded(report)),
@@ -41,7 +43,7 @@ function nothingRecorded({
   question,
   journals,
   nameOf,
-}: Report): readonly string[] {
+}: WhyReport): readonly string[] {
   const { nodes } = question;
   const beganMs = recordedSince(journals.cluster);
   const since =
@@ -54,13 +56,12 @@ function nothingRecorded({
 
 function inFull(
   incident: Incident,
-  { nameOf, log }: Report,
+  { nameOf, log, manager }: WhyReport,
 ): readonly string[] {
-  const { startMs, headline, faults } = explainIncident(
-    incident,
-    nameOf,
-    log.facts,
-  );
+  const { startMs, headline, faults } = explainIncident(incident, nameOf, {
+    facts: log.facts,
+    manager,
+  });
   return [
     `${dateText(startMs)} UTC`,
     ...paragraph("  ", headline),
@@ -86,7 +87,7 @@ function backAt({ cause, startMs, endMs }: ExplainedFault): string {
   return ` Back at ${isSameDay ? timeOfDay(endMs) : dateText(endMs)}.`;
 }
 
-function nodeNotes({ journals, nameOf }: Report): readonly string[] {
+function nodeNotes({ journals, nameOf }: WhyReport): readonly string[] {
   const { cluster, damaged, sinceMs } = journals;
   const notes = damaged.map(
     (node) => `Invalid events from ${nameOf(node)} were skipped.`,
@@ -123,7 +124,7 @@ function unrecordedLosses({
   incidents,
   question,
   nameOf,
-}: Report): readonly string[] {
+}: WhyReport): readonly string[] {
   const explained = incidents
     .filter(({ endMs }) => endMs === Infinity)
     .flatMap(({ quorumLost, faults }) => [
@@ -145,7 +146,7 @@ function unrecordedLosses({
   ];
 }
 
-function timerNotes({ main, journals }: Report): readonly string[] {
+function timerNotes({ main, journals }: WhyReport): readonly string[] {
   if (!main || journals.cluster.totem) return [];
   return [
     "No exporter reports the token timeout, so corosync's default is assumed. One exporter of version 0.2.0 is enough.",
@@ -156,7 +157,7 @@ function otherIncidents({
   incidents,
   main,
   nameOf,
-}: Report): readonly string[] {
+}: WhyReport): readonly string[] {
   const others = incidents.filter((incident) => incident !== main);
   if (others.length === 0) return [];
   const shown = others.filter(

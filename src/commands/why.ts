@@ -16,9 +16,10 @@ import { UsageError } from "../config/usage-error.ts";
 import { printable } from "../text.ts";
 import { incidentDocument } from "../why/text/document.ts";
 import { findIncidents } from "../why/causes/incidents.ts";
-import { type NodeId, nodeNames } from "../why/records.ts";
+import { type NodeId, nodeLabels, nodeNames } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/causes/selection.ts";
 import type { Command } from "../runtime/command.ts";
+import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { reportLines } from "./why-report.ts";
 
@@ -51,17 +52,18 @@ export const command: Command = {
     }
     const question = { sinceMs, nodes };
     const incidents = selectIncidents(findIncidents(cluster), question);
+    const nameOf = nodeNames(answers, cluster);
 
     if (line.flags.has("json")) {
       const labels = answers.map(({ nodeId, label }) => ({
         nodeId,
         name: label,
       }));
-      const labelOf = nodeNames(labels, cluster);
+      const labelOf = nodeLabels(labels, cluster);
       print(
         printable(
           JSON.stringify(
-            incidents.map((each) => incidentDocument(each, labelOf)),
+            incidents.map((each) => incidentDocument(each, labelOf, nameOf)),
           ),
         ),
       );
@@ -75,10 +77,18 @@ export const command: Command = {
       main && localNodeId !== undefined
         ? await readLogFacts(main, { localNodeId, answers, cluster, env })
         : { facts: [], notes: [] };
-    const nameOf = nodeNames(answers, cluster);
-    reportLines({ question, incidents, main, journals, log, nameOf }).forEach(
-      print,
-    );
+    const manager = exporter.isLocal
+      ? await installedClusterManager()
+      : "unknown";
+    reportLines({
+      question,
+      incidents,
+      main,
+      journals,
+      log,
+      manager,
+      nameOf,
+    }).forEach(print);
     return 0;
   },
 };

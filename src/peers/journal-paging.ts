@@ -2,14 +2,14 @@
 import { eventListSchema, parseEvent } from "../api/events.ts";
 import { MAX_EVENTS } from "../journal/size.ts";
 import { isKnownChange, type RecordedEvent } from "../state/quorum/change.ts";
-import type { Journal } from "../why/records.ts";
+import type { NodeJournal } from "../why/records.ts";
 import { type Answer, ask } from "./ask.ts";
 import type { Exporter } from "./exporter.ts";
 import type { Failure } from "./failure.ts";
 import { failureAt } from "./target.ts";
 
 export interface PeerJournal {
-  readonly journal: Journal;
+  readonly journal: NodeJournal;
   /** Whether older events are missing, because the journal is full or was not read to its beginning. */
   readonly isTruncated: boolean;
   /** Whether invalid events were skipped. */
@@ -17,7 +17,7 @@ export interface PeerJournal {
 }
 
 /** Which events to ask for. The exporter returns the newest page of them. */
-interface Range {
+interface PageRange {
   readonly beforeId?: number;
   readonly sinceMs?: number;
   readonly untilMs?: number;
@@ -41,7 +41,7 @@ export async function readJournal(
   const pagesById = status.eventKinds !== undefined;
   const deadlineMs = performance.now() + TIMEOUT_MS;
   const events = new Map<number, RecordedEvent>();
-  const ranges: Range[] = [{}];
+  const ranges: PageRange[] = [{}];
   let isDamaged = false;
   let failure: Failure | undefined;
 
@@ -96,7 +96,7 @@ function validEvents(received: readonly unknown[]): readonly RecordedEvent[] {
 }
 
 function pathOf(
-  { beforeId, sinceMs, untilMs }: Range,
+  { beforeId, sinceMs, untilMs }: PageRange,
   hasNewKinds: boolean,
 ): string {
   const query = new URLSearchParams({ limit: String(PAGE_SIZE) });
@@ -109,7 +109,7 @@ function pathOf(
   return `/api/v1/events?${query.toString()}`;
 }
 
-function restById(page: readonly RecordedEvent[]): readonly Range[] {
+function restById(page: readonly RecordedEvent[]): readonly PageRange[] {
   return page.slice(-1).map(({ id }) => ({ beforeId: id }));
 }
 
@@ -119,9 +119,9 @@ function restById(page: readonly RecordedEvent[]): readonly Range[] {
  */
 function restByTime(
   page: readonly RecordedEvent[],
-  range: Range,
+  range: PageRange,
   neededSinceMs: number,
-): readonly Range[] {
+): readonly PageRange[] {
   const { sinceMs = -Infinity, untilMs = Infinity } = range;
   const times = page.map(({ time }) => Date.parse(time)).sort((a, b) => a - b);
   const nearOldestMs = times[Math.floor(times.length / 10)];

@@ -7,12 +7,13 @@ import type { State } from "../state/quorum/state.ts";
 import type { Fault } from "./causes/fault.ts";
 import { findFaults } from "./causes/faults.ts";
 import { findIncidents } from "./causes/incidents.ts";
+import { isUsed } from "./events.ts";
 import { sortByStart } from "./periods.ts";
 import {
   type ClusterRecords,
   type CurrentView,
   isTwoNode,
-  type Journal,
+  type NodeJournal,
   type NameOf,
   type NodeId,
   nodeNames,
@@ -36,12 +37,28 @@ const causesSeenFromOutside: readonly Cause[] = [
   "link",
 ];
 
-/** Why these nodes are missing. */
+export interface MissingFault {
+  readonly cause: Cause;
+  /** With the cause `alone`, this node: it then explains all missing nodes. */
+  readonly nodeIds: readonly NodeId[];
+  readonly message: string;
+}
+
+/** Why these nodes are missing, in words. */
 export function explainMissing(
   missing: readonly NodeId[],
   state: State,
-  changes: Journal,
+  changes: NodeJournal,
 ): readonly string[] {
+  return missingFaults(missing, state, changes).map(({ message }) => message);
+}
+
+/** Why these nodes are missing. */
+export function missingFaults(
+  missing: readonly NodeId[],
+  state: State,
+  changes: NodeJournal,
+): readonly MissingFault[] {
   if (missing.length === 0 || !areLinksRead(state, changes)) return [];
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
   const isRelevant = ({ cause, nodes }: Fault) =>
@@ -55,18 +72,22 @@ export function explainMissing(
         fault.doubt === undefined &&
         isRelevant(fault),
     )
-    .map((fault) => explainFault(fault, nameOf).message);
+    .map((fault) => ({
+      cause: fault.cause,
+      nodeIds: fault.nodes,
+      message: explainFault(fault, nameOf).message,
+    }));
 }
 
 /** What happened before the latest reset of this host. */
 export function explainReset(
   state: State,
-  changes: Journal,
+  changes: NodeJournal,
 ): readonly string[] {
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
   // A journal has only the resets of its own host.
-  const fault = faultsIn(cluster).findLast(({ outages }) =>
-    outages.some(({ kind }) => kind === "reset"),
+  const fault = faultsIn(cluster).findLast(({ downtimes }) =>
+    downtimes.some(({ kind }) => kind === "reset"),
   );
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
@@ -74,7 +95,7 @@ export function explainReset(
 /** The incidents in the newest of `changes`, oldest first. */
 export function ownIncidents(
   state: State,
-  changes: Journal,
+  changes: NodeJournal,
 ): readonly ExplainedIncident[] {
   const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_PAGE);
   return findIncidents(cluster).map((incident) =>
@@ -83,7 +104,7 @@ export function ownIncidents(
 }
 
 /** The links are read just after a node has left. An alert does not wait for that. */
-function areLinksRead({ statsAt }: State, changes: Journal): boolean {
+function areLinksRead({ statsAt }: State, changes: NodeJournal): boolean {
   const left = changes.findLast(({ kind }) => kind === "node-left");
   return (
     left !== undefined &&
@@ -103,7 +124,11 @@ interface OwnRecords {
   readonly nameOf: NameOf;
 }
 
-function ownRecords(state: State, changes: Journal, limit: number): OwnRecords {
+function ownRecords(
+  state: State,
+  changes: NodeJournal,
+  limit: number,
+): OwnRecords {
   const { config, infos } = state;
   const nodes = config?.nodes ?? [];
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId ?? 0;
@@ -112,9 +137,10 @@ function ownRecords(state: State, changes: Journal, limit: number): OwnRecords {
     countedUntil.monotonicMs > connectedAt.monotonicMs
       ? countedUntil
       : connectedAt;
+  const used = changes.filter(isUsed);
   const record = {
-    journal: changes.slice(-limit),
-    isTruncated: changes.length > limit,
+    journal: used.slice(-limit),
+    isTruncated: used.length > limit,
     clockOffsetMs: 0,
     monotonicZeroMs: now.realtimeMs - now.monotonicMs,
     view: currentView(state),

@@ -5,11 +5,12 @@ import type {
 } from "../state/cmap/cluster-config.ts";
 import type { RecordedChange } from "../state/quorum/change.ts";
 import { displayName } from "../state/quorum/names.ts";
+import { isUsed } from "./events.ts";
 
 export type NodeId = number;
 
 /** In the order in which it was recorded. */
-export type Journal = readonly RecordedChange[];
+export type NodeJournal = readonly RecordedChange[];
 
 export interface ClusterRecords {
   /** All configured nodes. */
@@ -26,7 +27,7 @@ export interface ClusterRecords {
 }
 
 export interface NodeRecord {
-  readonly journal: Journal;
+  readonly journal: NodeJournal;
   /** Whether older events are missing. */
   readonly isTruncated: boolean;
   /** How far its clock is ahead of the cluster's. */
@@ -53,19 +54,37 @@ interface CurrentLink {
 
 export type NameOf = (nodeId: NodeId) => string;
 
-/** A node that is no longer configured keeps the name that it has in the journals. */
-export function nodeNames(
-  configured: readonly { readonly nodeId: NodeId; readonly name: string }[],
+interface NodeWithName {
+  readonly nodeId: NodeId;
+  readonly name: string;
+}
+
+/** As in metrics and alerts. A node that is no longer configured keeps the label that it has in the journals. */
+export function nodeLabels(
+  configured: readonly NodeWithName[],
   { records }: ClusterRecords,
 ): NameOf {
-  const names = new Map<NodeId, string>();
+  const labels = new Map<NodeId, string>();
   for (const { journal } of records.values()) {
     for (const change of journal) {
-      if ("nodeName" in change) names.set(change.nodeId, change.nodeName);
+      if ("nodeName" in change && isUsed(change))
+        labels.set(change.nodeId, change.nodeName);
     }
   }
-  for (const { nodeId, name } of configured) names.set(nodeId, name);
-  return (nodeId) => names.get(nodeId) ?? displayName(undefined, nodeId);
+  for (const { nodeId, name } of configured) labels.set(nodeId, name);
+  return (nodeId) => labels.get(nodeId) ?? displayName(undefined, nodeId);
+}
+
+/** For people. The label of a node without a name is its bare ID, which would read like a count. */
+export function nodeNames(
+  configured: readonly NodeWithName[],
+  cluster: ClusterRecords,
+): NameOf {
+  const labelOf = nodeLabels(configured, cluster);
+  return (nodeId) => {
+    const label = labelOf(nodeId);
+    return label === String(nodeId) ? displayName(undefined, nodeId) : label;
+  };
 }
 
 /** @param quorum votequorum's keys in cmap. corosync ignores the option with a third node or a quorum device. */

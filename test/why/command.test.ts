@@ -1,8 +1,11 @@
 // The command `why`: it reads all that the exporters have, and says what it could not read.
 import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { test } from "node:test";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
+import { installedClusterManager } from "../../src/commands/why-cluster-manager.ts";
 import { type StandIn, why } from "./exporters.ts";
 import {
   absence,
@@ -248,4 +251,24 @@ test("nothing is claimed about the time before the first exporter started", asyn
     prose,
     /^No incidents are recorded since 2026-01-31 13:59:00 UTC, when the journals begin/,
   );
+});
+
+test('a removed node without a name is "node 4" in sentences, and keeps its label in JSON', async () => {
+  const nodes = [current(before(150, absence(100, "4", "up")))];
+  const options = { nowSeconds: 200 };
+  assert.match((await why(nodes, options)).prose, / node 4 left .* on node 4,/);
+  const { text } = await why(nodes, { ...options, args: ["--json"] });
+  const fault = parse(text)[0]?.faults[0];
+  assert.deepEqual(fault?.nodes, ["4"]);
+  assert.match(fault.message ?? "", /^node 4 left/);
+});
+
+test("Proxmox VE is recognized even if Pacemaker's tools are installed too", async (t) => {
+  const root = await mkdtemp(`${tmpdir()}/host-`);
+  t.after(() => rm(root, { recursive: true }));
+  assert.equal(await installedClusterManager(root), "unknown");
+  await mkdir(`${root}/usr/sbin/stonith_admin`, { recursive: true });
+  assert.equal(await installedClusterManager(root), "pacemaker");
+  await mkdir(`${root}/etc/pve`, { recursive: true });
+  assert.equal(await installedClusterManager(root), "proxmox");
 });

@@ -569,8 +569,8 @@ test("a node that joined before its host booted was not reset before that", () =
       { since: 90, wasStopped: false, monotonicSeconds: 20 },
     ],
   ];
-  const reset = faultsOf({ n1: left, n2: left, n3 }).find(({ outages }) =>
-    outages.some(({ kind }) => kind === "reset"),
+  const reset = faultsOf({ n1: left, n2: left, n3 }).find(({ downtimes }) =>
+    downtimes.some(({ kind }) => kind === "reset"),
   );
   assert.equal(reset?.startMs, START_MS + 160_000);
 });

@@ -10,7 +10,7 @@ import { bootedAfter } from "../../src/why/causes/fault.ts";
 import type { Incident } from "../../src/why/causes/incidents.ts";
 import type {
   ClusterRecords,
-  Journal,
+  NodeJournal,
   NameOf,
   NodeRecord,
 } from "../../src/why/records.ts";
@@ -30,7 +30,7 @@ export const START_MS = Date.parse("2026-01-31T12:00:00Z");
 export const ended = { call: "votequorum_dispatch", code: "CS_ERR_LIBRARY" };
 export const hung = { call: "votequorum_getinfo", code: "TIMEOUT" };
 
-export function recorded(lines: Lines): Journal {
+export function recorded(lines: Lines): NodeJournal {
   return lines.map(([seconds, kind, fields = {}], index) => {
     const { since, nodeName } = fields;
     const parsed = parseEvent({

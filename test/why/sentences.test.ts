@@ -5,7 +5,7 @@ import { type Cause, causes } from "../../src/api/incidents.ts";
 import { createFault, type Fault } from "../../src/why/causes/fault.ts";
 import { headline } from "../../src/why/text/headline.ts";
 import type { Impact, Incident } from "../../src/why/causes/incidents.ts";
-import type { Outage } from "../../src/why/timeline/observations.ts";
+import type { Downtime } from "../../src/why/timeline/observations.ts";
 import { explainFault } from "../../src/why/text/text.ts";
 import { shortName } from "./journals.ts";
 
@@ -79,24 +79,24 @@ test("a doubt is said", () => {
     assert.match(message(cause, { doubt }), expected);
 });
 
-test("an outage of unknown time is told without one", () => {
-  const hang: Outage = { ...period, node: 3, kind: "hung", isUndated: true };
+test("a downtime of unknown time is told without one", () => {
+  const hang: Downtime = { ...period, node: 3, kind: "hung", isUndated: true };
   assert.match(
-    message("vanished", { doubt: "stood-still", outages: [hang] }),
+    message("vanished", { doubt: "stood-still", downtimes: [hang] }),
     / At some point in that time, corosync on n3 hung\.$/,
   );
 });
 
 test('"again" is said only of what has been told of the same node', () => {
-  const stop: Outage = {
+  const stop: Downtime = {
     ...period,
     node: 3,
     kind: "ended",
     hasCrashed: false,
     isUndated: true,
   };
-  const after = (first: Partial<Outage>) =>
-    message("vanished", { outages: [{ ...stop, ...first }, stop] });
+  const after = (first: Partial<Downtime>) =>
+    message("vanished", { downtimes: [{ ...stop, ...first }, stop] });
   assert.match(after({}), /stopped cleanly\. .* stopped cleanly again\.$/);
   assert.match(after({ isUndated: false }), /stopped cleanly again\.$/);
   assert.doesNotMatch(after({ isUndated: false, node: 2 }), /again/);
@@ -104,7 +104,7 @@ test('"again" is said only of what has been told of the same node', () => {
 });
 
 test("a later boot says no more than is known about it", () => {
-  const after = (cause: Cause, kind: Outage["kind"]) =>
+  const after = (cause: Cause, kind: Downtime["kind"]) =>
     message(cause, { boots: [{ ...period, node: 3, kind }] });
   assert.match(
     after("isolated", "reset"),

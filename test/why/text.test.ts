@@ -7,6 +7,7 @@ import {
   explainIncident,
   type LogFact,
 } from "../../src/why/text/text.ts";
+import type { ClusterManager } from "../../src/why/text/wording.ts";
 import {
   absence,
   before,
@@ -34,7 +35,10 @@ function faultOf(n3: Lines, ...facts: readonly LogFact[]): ExplainedFault {
   const [incident = assert.fail()] = findIncidents(
     clusterOf({ n1: left, n2: left, n3 }, totemOf(3)),
   );
-  return explainIncident(incident, shortName, facts).faults[0] ?? assert.fail();
+  return (
+    explainIncident(incident, shortName, { facts, manager: "pacemaker" })
+      .faults[0] ?? assert.fail()
+  );
 }
 
 const gone = (peer: string) => before(150, absence(100, peer));
@@ -200,9 +204,10 @@ test("fencing is found even if it was logged long after the host was back", () =
   const [incident = assert.fail()] = findIncidents(
     clusterOf({ n1: stall(100, 160), n3 }, totemOf(30)),
   );
-  const { faults } = explainIncident(incident, shortName, [
-    { ...fenced, timeMs: START_MS + 161_000 },
-  ]);
+  const { faults } = explainIncident(incident, shortName, {
+    facts: [{ ...fenced, timeMs: START_MS + 161_000 }],
+    manager: "pacemaker",
+  });
   assert.equal(
     faults[0]?.message,
     "n3 went down without a clean shutdown. n3 was fenced by n1.",
@@ -231,4 +236,39 @@ test("the wait for the quorum device is as long as it is configured", () => {
     );
   assert.deepEqual(impacts(60_000), ["quorum-lost"]);
   assert.equal(impacts(30_000)[0], "split-brain");
+});
+
+test("lowering expected votes is named if it restored quorum, also long after the fault began", () => {
+  const messages = (...later: Lines) =>
+    findIncidents(
+      clusterOf(
+        { n1: merged(gone("n2"), [[100, "quorum-lost"]], later), n2: null },
+        totemOf(3),
+      ),
+    ).flatMap((incident) =>
+      explainIncident(incident, shortName).faults.map(({ message }) => message),
+    );
+  const lowered = [900, "expected-votes-changed", { from: 2, to: 1 }] as const;
+  assert.match(
+    messages(lowered, [900, "quorum-gained"]).join("\n"),
+    /^Contact with n2 .* Quorum was restored on n1 by lowering expected votes from 2 to 1\.$/,
+  );
+  assert.doesNotMatch(messages(lowered).join(), /restored/);
+  assert.doesNotMatch(
+    messages(lowered, [2000, "quorum-gained"]).join(),
+    /restored/,
+  );
+});
+
+test("the advice after a reset fits the cluster manager", () => {
+  const [incident = assert.fail()] = findIncidents(
+    clusterOf({ n1: absence(100, "n3"), n3: reset(94) }, totemOf(3)),
+  );
+  const advice = (manager: ClusterManager) =>
+    explainIncident(incident, shortName, { facts: [], manager })
+      .faults.flatMap(({ nextSteps }) => nextSteps)
+      .join();
+  assert.match(advice("pacemaker"), /stonith_admin/);
+  assert.match(advice("proxmox"), /watchdog-mux/);
+  assert.doesNotMatch(advice("proxmox") + advice("unknown"), /stonith_admin/);
 });

@@ -5,7 +5,7 @@ import { dateText, printable } from "../../text.ts";
 const MAX_MESSAGE_LENGTH = 500;
 
 /** Its text is safe to print, and so is every part of it. */
-export interface Entry {
+export interface LogEntry {
   readonly timeMs: number;
   /** Since the boot in which it was written. */
   readonly uptimeMs: number;
@@ -42,7 +42,7 @@ const lineSchema = v.pipe(
 );
 
 /** Parses the output of `journalctl --output=json`, and skips damaged lines. */
-export function parseEntries(text: string): readonly Entry[] {
+export function parseEntries(text: string): readonly LogEntry[] {
   return text.split("\n").flatMap((line) => {
     const { success, output } = v.safeParse(lineSchema, line);
     if (!success) return [];
@@ -61,13 +61,13 @@ export interface EntryKind {
   readonly pattern: RegExp;
 }
 
-export interface Match extends Entry {
+export interface Match extends LogEntry {
   /** The named groups of the pattern. */
   readonly fields: Readonly<Record<string, string | undefined>>;
 }
 
 export function findAll(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   { identifier, pattern }: EntryKind,
 ): readonly Match[] {
   return entries.flatMap((entry) => {
@@ -78,7 +78,7 @@ export function findAll(
 }
 
 /** "12:00:00 sbd: …", in UTC. */
-export function quote({ timeMs, identifier, message }: Entry): string {
+export function quote({ timeMs, identifier, message }: LogEntry): string {
   const time = dateText(timeMs).slice("YYYY-MM-DD ".length);
   return `${time} ${identifier}: ${message}`;
 }

@@ -1,6 +1,6 @@
 // Reads the entries that can be trusted. Any user can log under any identifier, but fields that start with an
 // underscore are set by journald.
-import { type Entry, parseEntries } from "./entry.ts";
+import { type LogEntry, parseEntries } from "./entry.ts";
 import type { RunTool, ToolFailure } from "../subprocess.ts";
 import type { TimeRange } from "./types.ts";
 
@@ -17,7 +17,7 @@ const PACEMAKER_USER = "hacluster";
 
 export interface SystemLog {
   /** Each program's entries are in the order in which they were written. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
   /** As on a host without journald. */
   readonly isEmpty: boolean;
   /** Whether the log has anything from before the range. */

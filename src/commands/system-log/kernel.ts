@@ -1,6 +1,6 @@
 // What the kernel of this node logged about corosync and its network.
 import {
-  type Entry,
+  type LogEntry,
   type EntryKind,
   findAll,
   type Match,
@@ -38,7 +38,7 @@ const BURST_GAP_MS = 30_000;
 const MAX_BURSTS = 5;
 
 export function oomKills(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
   return findAll(entries, COROSYNC_OOM_KILLED).map((entry) => ({
@@ -52,7 +52,7 @@ export function oomKills(
 }
 
 export function interfaceFailures(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   local: LogNode,
   ringInterfaces: readonly string[],
 ): readonly Evidence[] {
@@ -95,7 +95,7 @@ function fromDriver(text: RegExp): EntryKind {
 }
 
 /** A bad cable can cause thousands of entries. */
-function firstOfEachBurst(entries: readonly Entry[]): readonly Entry[] {
+function firstOfEachBurst(entries: readonly LogEntry[]): readonly LogEntry[] {
   return entries
     .filter(
       ({ timeMs }, index) =>

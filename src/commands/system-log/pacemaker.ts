@@ -1,6 +1,6 @@
 // Who fenced a node, and why. Every survivor logs the result, but only the DC logs the reason.
 import {
-  type Entry,
+  type LogEntry,
   type EntryKind,
   findAll,
   type Match,
@@ -40,11 +40,11 @@ interface Reason {
   /** Continues "node2 was fenced by node1". */
   readonly clause: string;
   readonly isCause: boolean;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LogEntry[];
 }
 
 export function pacemakerFencing(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   victim: LogNode,
   local: LogNode,
 ): readonly Evidence[] {
@@ -61,7 +61,7 @@ export function pacemakerFencing(
 
   return results.map((result, index) => {
     const previousMs = results[index - 1]?.timeMs ?? -Infinity;
-    const ledToIt = ({ timeMs }: Entry) =>
+    const ledToIt = ({ timeMs }: LogEntry) =>
       timeMs > previousMs && timeMs <= result.timeMs;
     const { client = "", origin = "", executor } = result.fields;
     const reason =
@@ -146,7 +146,7 @@ function clientReason(client: string, origin: string): Reason {
 }
 
 function fencedButRunning(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
   return findAll(entries, FENCED_BUT_RUNNING).map((entry) => {

@@ -1,5 +1,5 @@
 // A node that reset itself, through SBD or the watchdog of Proxmox VE.
-import { type Entry, type EntryKind, findAll, quote } from "./entry.ts";
+import { type LogEntry, type EntryKind, findAll, quote } from "./entry.ts";
 import { isNameOf } from "./node-name.ts";
 import type { Evidence, EvidenceQuery, LogNode } from "./types.ts";
 
@@ -30,11 +30,11 @@ const PROXMOX_FENCING_ACKNOWLEDGED: EntryKind = {
 };
 
 /** Matches a warning about a `subject`, or with `recovered` its end. */
-interface Warning extends EntryKind {
+interface WatchdogWarning extends EntryKind {
   readonly text: string;
 }
 
-const WARNINGS: readonly Warning[] = [
+const WARNINGS: readonly WatchdogWarning[] = [
   {
     identifier: "sbd",
     pattern:
@@ -54,7 +54,7 @@ const SBD_OBEYS_WITHIN_MS = 10_000;
 
 /** Only the node itself logs this. */
 export function ownFencing(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   local: LogNode,
   { wasReset, fromMs }: EvidenceQuery,
 ): readonly Evidence[] {
@@ -74,7 +74,7 @@ export function ownFencing(
 
 /** Only the HA master logs this, once the lock of the node has expired. It does not know what happened to the node. */
 export function proxmoxAcknowledgements(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   victim: LogNode,
 ): readonly Evidence[] {
   return findAll(entries, PROXMOX_FENCING_ACKNOWLEDGED)
@@ -90,8 +90,8 @@ export function proxmoxAcknowledgements(
 }
 
 function standingWarning(
-  entries: readonly Entry[],
-  warning: Warning,
+  entries: readonly LogEntry[],
+  warning: WatchdogWarning,
   local: LogNode,
 ): readonly Evidence[] {
   const latest = new Map(
@@ -110,7 +110,7 @@ function standingWarning(
 }
 
 function sbdFencing(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
   const commands = findAll(entries, SBD_COMMAND)
@@ -135,7 +135,7 @@ function sbdFencing(
 }
 
 function proxmoxFencing(
-  entries: readonly Entry[],
+  entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
   return [
@@ -152,14 +152,14 @@ function proxmoxFencing(
   ];
 }
 
-function follows(entry: Entry, command: Entry | undefined): boolean {
+function follows(entry: LogEntry, command: LogEntry | undefined): boolean {
   return (
     command !== undefined &&
     Math.abs(entry.timeMs - command.timeMs) <= SBD_OBEYS_WITHIN_MS
   );
 }
 
-function selfFencing(entry: Entry, local: LogNode, how: string): Evidence {
+function selfFencing(entry: LogEntry, local: LogNode, how: string): Evidence {
   return {
     kind: "watchdog",
     nodeId: local.nodeId,

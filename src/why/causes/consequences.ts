@@ -1,6 +1,6 @@
 // Which fault explains an observation. What a fault explains is not reported as a fault of its own.
 import type { Fault } from "./fault.ts";
-import type { Outage, Stall, VotesChange } from "../timeline/observations.ts";
+import type { Downtime, Stall, VotesChange } from "../timeline/observations.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import {
   linkDelayMs,
@@ -15,15 +15,15 @@ export interface Known {
   readonly timeline: Timeline;
 }
 
-/** The fault that tells of an outage. */
-export function faultBehindOutage(
-  { node, startMs, endMs }: Outage,
+/** The fault that tells of a downtime. */
+export function faultBehindDowntime(
+  { node, startMs, endMs }: Downtime,
   { faults }: Known,
 ): Fault | undefined {
   return faults
     .of(node, startMs - LAST_SIGN_MS, endMs + LAST_SIGN_MS)
-    .find(({ outages }) =>
-      outages.some((each) => each.node === node && each.startMs === startMs),
+    .find(({ downtimes }) =>
+      downtimes.some((each) => each.node === node && each.startMs === startMs),
     );
 }
 
@@ -39,7 +39,7 @@ export function faultBehindStall(
       (fault) =>
         startMs < fault.lastNoticedMs + slackMs ||
         (endMs > fault.endMs - TOLERANCE_MS && fault.endMs < Infinity) ||
-        fault.outages.some(
+        fault.downtimes.some(
           (each) => Math.abs(each.endMs - startMs) < slackMs,
         ) ||
         keepsRingUnstable(fault) ||

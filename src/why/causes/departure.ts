@@ -5,7 +5,7 @@ import {
   tokenBefore,
   type TokenBefore,
 } from "../timeline/losses.ts";
-import type { Outage } from "../timeline/observations.ts";
+import type { Downtime } from "../timeline/observations.ts";
 import {
   concerns,
   concernsAll,
@@ -14,7 +14,7 @@ import {
   nodesOf,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import type { Entry } from "../clocks/stretches.ts";
+import type { JournalEntry } from "../clocks/stretches.ts";
 import {
   isDated,
   isFreeze,
@@ -26,7 +26,7 @@ import {
   JITTER_MS,
   LAST_SIGN_MS,
   pauseExcessMs,
-  type Timers,
+  type TotemTimers,
   TOLERANCE_MS,
 } from "../clocks/timers.ts";
 
@@ -37,7 +37,7 @@ export interface Departure {
   readonly node: NodeId;
   /** When it was first dropped. */
   readonly droppedMs: number;
-  readonly timers: Timers;
+  readonly timers: TotemTimers;
   /** The separations that only the others recorded. */
   readonly drops: readonly Separation[];
   /** Whether nobody else was separated at that time. */
@@ -46,7 +46,7 @@ export interface Departure {
   /** Whether a link to it failed while the token was away. It may be up again when the node is dropped. */
   readonly hasLinkFailed: boolean;
   /** What it recorded about itself, if that explains why it was dropped. */
-  readonly outage: Outage | undefined;
+  readonly downtime: Downtime | undefined;
   readonly doubt: Doubt | undefined;
 }
 
@@ -82,13 +82,13 @@ export function findDeparture(
     isOnlyOne: drops.length === separations.length,
     token: tokenBefore(drops),
     hasLinkFailed: hasLinkFailed(node, drops, timeline),
-    outage: undefined,
+    downtime: undefined,
     doubt: undefined,
   };
   if (hasStoodStill) return { ...seen, doubt: "stood-still" };
-  const outage = decidingOutage(seen, first, timeline);
-  if (sawFailure(seen, outage, timeline)) return undefined;
-  if (outage) return { ...seen, outage };
+  const downtime = decidingDowntime(seen, first, timeline);
+  if (sawFailure(seen, downtime, timeline)) return undefined;
+  if (downtime) return { ...seen, downtime };
   if (wasStillSeen(seen, separations, timeline)) return undefined;
   return shouldHaveNoticed(seen, timeline)
     ? { ...seen, doubt: "not-noticed" }
@@ -109,27 +109,30 @@ function hasLinkFailed(
   );
 }
 
-/** The outages of a node that can have made the others drop it at that time. */
-export function outagesAround(
+/** The downtimes of a node that can have made the others drop it at that time. */
+export function downtimesAround(
   node: NodeId,
   atMs: number,
   timeline: Timeline,
   firstSignMs = atMs,
-): readonly Outage[] {
+): readonly Downtime[] {
   const fromMs = earliestFailure(firstSignMs, timeline.timersAt(atMs));
-  return timeline.outages.of(node, fromMs, atMs + 2 * TOLERANCE_MS);
+  return timeline.downtimes.of(node, fromMs, atMs + 2 * TOLERANCE_MS);
 }
 
-function earliestFailure(droppedMs: number, { detectionMs }: Timers): number {
+function earliestFailure(
+  droppedMs: number,
+  { detectionMs }: TotemTimers,
+): number {
   return droppedMs - detectionMs - TOLERANCE_MS;
 }
 
 /** The first that can explain the drop. */
-function decidingOutage(
+function decidingDowntime(
   departure: Departure,
   drop: Separation,
   timeline: Timeline,
-): Outage | undefined {
+): Downtime | undefined {
   const { node, drops, token } = departure;
   const { startMs, links } = drop;
   // The timeouts may be longer than assumed. Then the links, which fail sooner, tell how far to look back.
@@ -139,26 +142,26 @@ function decidingOutage(
       : startMs;
   const lastTokenMs =
     token === "kept" ? startMs : lastTokenBefore(drops, timeline);
-  return outagesAround(
+  return downtimesAround(
     node,
     startMs,
     timeline,
     Math.min(firstSignMs, lastTokenMs ?? Infinity),
   ).find(
-    (outage) =>
-      isDated(outage) &&
-      outage.endMs >
-        (lastTokenMs ?? 0) - (isFreeze(outage) ? 0 : TOLERANCE_MS) &&
-      !hasRejoined(outage, drop, lastTokenMs, timeline) &&
-      wasEndSeen(outage, departure, lastTokenMs) &&
-      !isUnannouncedShutdown(outage, departure, timeline) &&
-      canExplain(outage, drop, timeline),
+    (downtime) =>
+      isDated(downtime) &&
+      downtime.endMs >
+        (lastTokenMs ?? 0) - (isFreeze(downtime) ? 0 : TOLERANCE_MS) &&
+      !hasRejoined(downtime, drop, lastTokenMs, timeline) &&
+      wasEndSeen(downtime, departure, lastTokenMs) &&
+      !isUnannouncedShutdown(downtime, departure, timeline) &&
+      canExplain(downtime, drop, timeline),
   );
 }
 
-/** Whether the two nodes met after the outage, while the token still circulated. Nobody need have seen them part. */
+/** Whether the two nodes met after the downtime, while the token still circulated. Nobody need have seen them part. */
 function hasRejoined(
-  { node, endMs }: Outage,
+  { node, endMs }: Downtime,
   drop: Separation,
   lastTokenMs: number | undefined,
   { contactLosses }: Timeline,
@@ -172,7 +175,7 @@ function hasRejoined(
 
 /** If the exporter had ended before, a boot does not show what happened to the node first. */
 function wasEndSeen(
-  { kind, startMs }: Outage,
+  { kind, startMs }: Downtime,
   { droppedMs, timers, token }: Departure,
   lastTokenMs: number | undefined,
 ): boolean {
@@ -186,17 +189,20 @@ function wasEndSeen(
 
 /** A clean shutdown does not cost the token, so something else had struck the node before. */
 function isUnannouncedShutdown(
-  outage: Outage,
+  downtime: Downtime,
   { token, isOnlyOne }: Departure,
   timeline: Timeline,
 ): boolean {
-  return token === "lost" && isOnlyOne && isPartOfShutdown(outage, timeline);
+  return token === "lost" && isOnlyOne && isPartOfShutdown(downtime, timeline);
 }
 
-export function isPartOfShutdown(outage: Outage, timeline: Timeline): boolean {
-  const { kind, hasCrashed, startMs } = outage;
+export function isPartOfShutdown(
+  downtime: Downtime,
+  timeline: Timeline,
+): boolean {
+  const { kind, hasCrashed, startMs } = downtime;
   if (kind !== "ended") return kind === "shut-down";
-  const shutdown = shutdownAfter(outage, timeline);
+  const shutdown = shutdownAfter(downtime, timeline);
   if (shutdown === undefined) return false;
   // systemd stops the exporter right after corosync. If it ran on, it would have seen a clean stop end.
   return hasCrashed === undefined
@@ -206,60 +212,64 @@ export function isPartOfShutdown(outage: Outage, timeline: Timeline): boolean {
 
 /** Stopping corosync is the first step of a shutdown. */
 export function shutdownAfter(
-  { node, startMs, endMs }: Outage,
-  { outages }: Timeline,
-): Outage | undefined {
-  return outages
+  { node, startMs, endMs }: Downtime,
+  { downtimes }: Timeline,
+): Downtime | undefined {
+  return downtimes
     .of(node, startMs, Math.min(endMs, startMs + TOLERANCE_MS))
     .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 
 function canExplain(
-  outage: Outage,
+  downtime: Downtime,
   drop: Separation,
   timeline: Timeline,
 ): boolean {
   const { tokenMs, detectionMs } = timeline.timersAt(drop.startMs);
-  if (outage.startMs >= drop.endMs) return false;
-  const wasOver = outage.endMs < drop.startMs;
-  if (wasOver && outage.startMs < drop.togetherSinceMs) return false;
-  if (wasOver && isFreeze(outage) && lengthOf(outage) < tokenMs / 2 - JITTER_MS)
+  if (downtime.startMs >= drop.endMs) return false;
+  const wasOver = downtime.endMs < drop.startMs;
+  if (wasOver && downtime.startMs < drop.togetherSinceMs) return false;
+  if (
+    wasOver &&
+    isFreeze(downtime) &&
+    lengthOf(downtime) < tokenMs / 2 - JITTER_MS
+  )
     return false;
   // A pause that short cannot have cost the token if it began when the node was about to be dropped.
   return (
-    outage.kind !== "paused" ||
-    outage.startMs < drop.startMs - tokenMs / 2 ||
-    lengthOf(outage) > detectionMs
+    downtime.kind !== "paused" ||
+    downtime.startMs < drop.startMs - tokenMs / 2 ||
+    lengthOf(downtime) > detectionMs
   );
 }
 
 /** A node that is cut off can be stuck, reset or stopped before it has dropped anybody. But it sees the failure. */
 function sawFailure(
   { node, drops, isOnlyOne, droppedMs, timers, token }: Departure,
-  outage: Outage | undefined,
+  downtime: Downtime | undefined,
   timeline: Timeline,
 ): boolean {
-  if (outage && token === "kept") return false;
-  const atMs = outage?.startMs ?? droppedMs;
-  const excessMs = outage?.kind === "paused" ? pauseExcessMs(timers) : 0;
-  const ranUntilMs = atMs + (outage ? excessMs : TOLERANCE_MS);
-  // What it saw can also have been the outage of another node.
+  if (downtime && token === "kept") return false;
+  const atMs = downtime?.startMs ?? droppedMs;
+  const excessMs = downtime?.kind === "paused" ? pauseExcessMs(timers) : 0;
+  const ranUntilMs = atMs + (downtime ? excessMs : TOLERANCE_MS);
+  // What it saw can also have been the downtime of another node.
   const othersDownSince = (fromMs: number) =>
     [
-      ...timeline.outages.during(fromMs, atMs),
+      ...timeline.downtimes.during(fromMs, atMs),
       ...timeline.undatedPauses.during(fromMs, atMs),
-    ].filter((other) => other !== outage);
+    ].filter((other) => other !== downtime);
   const sawLinksFail = drops.every(({ links, nodes }) => {
     if (links.kind !== "down") return false;
     const { reports, startMs, endMs } = links.lastFailure;
     return (
-      (outage === undefined || endMs > atMs) &&
+      (downtime === undefined || endMs > atMs) &&
       reports.some((each) => each.by === node && each.atMs <= ranUntilMs) &&
       !nodesOf(othersDownSince(startMs)).some((each) => nodes.includes(each))
     );
   });
   if (sawLinksFail) return true;
-  if (outage && (isFreeze(outage) || !isOnlyOne)) return false;
+  if (downtime && (isFreeze(downtime) || !isOnlyOne)) return false;
   const haveOthersLostLinks = (fromMs: number) =>
     timeline.linkFailures
       .during(fromMs, droppedMs)
@@ -269,7 +279,7 @@ function sawFailure(
     .some(
       ({ isTokenLost, startMs }) =>
         isTokenLost &&
-        !(outage && haveOthersLostLinks(startMs)) &&
+        !(downtime && haveOthersLostLinks(startMs)) &&
         othersDownSince(startMs).every(
           (other) =>
             other.startMs < startMs - LAST_SIGN_MS || other.startMs >= atMs,
@@ -284,7 +294,7 @@ function wasStillSeen(
   timeline: Timeline,
 ): boolean {
   // The sides of a split can form their memberships at different times.
-  const hasKept = ({ by, atMs }: Entry) =>
+  const hasKept = ({ by, atMs }: JournalEntry) =>
     !timeline.contactLosses
       .of(by, atMs, atMs + JITTER_MS)
       .some(concernsAll([by, node]));
@@ -294,7 +304,7 @@ function wasStillSeen(
       separations.some(({ reports }) =>
         reports.some((each) => each.by === witness && hasKept(each)),
       ) &&
-      outagesAround(witness, droppedMs, timeline).length === 0,
+      downtimesAround(witness, droppedMs, timeline).length === 0,
   );
 }
 

@@ -2,7 +2,11 @@
 import type { Cause } from "../../api/incidents.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import type { Loss } from "../timeline/losses.ts";
-import type { Degradation, Outage } from "../timeline/observations.ts";
+import type {
+  Degradation,
+  Downtime,
+  VotesChange,
+} from "../timeline/observations.ts";
 import {
   commonNodes,
   firstStart,
@@ -19,7 +23,7 @@ import {
   linkFailedAt,
   pauseExcessMs,
   pingTimeoutMs,
-  type Timers,
+  type TotemTimers,
 } from "../clocks/timers.ts";
 
 /** It starts when it happened, which can be a minute before anybody noticed. */
@@ -35,21 +39,23 @@ export interface Fault extends Period {
   readonly blockedMs: number;
   /** If links failed: their numbers. */
   readonly links: readonly number[];
-  /** What it explains. Each outage belongs to exactly one fault. */
+  /** What it explains. Each downtime belongs to exactly one fault. */
   readonly separations: readonly Separation[];
-  readonly outages: readonly Outage[];
-  /** Those of the outages that are boots after the fault, while the node was still out. */
-  readonly boots: readonly Outage[];
+  readonly downtimes: readonly Downtime[];
+  /** Those of the downtimes that are boots after the fault, while the node was still out. */
+  readonly boots: readonly Downtime[];
   readonly doubt: Doubt | undefined;
   /** What the network was like in the minute before. */
   readonly degradations: readonly Degradation[];
+  /** The decreases of expected votes that restored quorum while it lasted. */
+  readonly forcedQuorum: readonly VotesChange[];
 }
 
 /** Why less can be said than the cause suggests. */
 export type Doubt =
   /** Others dropped a node whose own journal shows nothing. */
   | "not-noticed"
-  /** A node recorded an outage, and others went on with it as a member. */
+  /** A node recorded a downtime, and others went on with it as a member. */
   | "not-missed"
   /** A node was paused for an unknown part of its absence. */
   | "stood-still"
@@ -101,10 +107,11 @@ export function createFault(cause: Cause, periods: readonly Period[]): Fault {
     blockedMs: 0,
     links: [],
     separations: [],
-    outages: [],
+    downtimes: [],
     boots: [],
     doubt: undefined,
     degradations: [],
+    forcedQuorum: [],
   };
 }
 
@@ -179,10 +186,10 @@ export function lastTokenBefore(
 }
 
 /** The time that agrees with the node's own record and is closest to the others' estimate, if they have one. */
-export function dateOutage(
-  { kind, startMs }: Outage,
+export function dateDowntime(
+  { kind, startMs }: Downtime,
   estimateMs: number | undefined,
-  timers: Timers,
+  timers: TotemTimers,
 ): number {
   const within = (fromMs: number, untilMs: number) =>
     Math.round(Math.min(Math.max(estimateMs ?? startMs, fromMs), untilMs));
@@ -205,7 +212,7 @@ export function dateOutage(
 /** The nodes that booted in this way after a fault. */
 export function bootedAfter(
   { boots }: Pick<Fault, "boots">,
-  kind: Outage["kind"],
+  kind: Downtime["kind"],
 ): readonly NodeId[] {
   return nodesOf(boots.filter((boot) => boot.kind === kind));
 }

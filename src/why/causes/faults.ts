@@ -3,7 +3,7 @@
 import { groupBy } from "../../groups.ts";
 import { type Departure, findDeparture } from "./departure.ts";
 import type { Fault } from "./fault.ts";
-import { asShutdown, withOutages } from "./history.ts";
+import { asShutdown, withDowntimes } from "./history.ts";
 import { tokenBefore } from "../timeline/losses.ts";
 import { networkFaults } from "./network-rules.ts";
 import { departureFault } from "./node-rules.ts";
@@ -13,6 +13,7 @@ import {
   lostAllOthers,
   powerFailure,
   removedFromConfig,
+  withForcedQuorum,
 } from "./refining-rules.ts";
 import { remainingRules } from "./remaining-rules.ts";
 import { joinRepeated, joinSimultaneous } from "./repeats.ts";
@@ -26,7 +27,7 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   const dropped = joinSimultaneous(explainSeparations(timeline), timeline).map(
     (fault) => removedFromConfig(lostAllOthers(fault, timeline), timeline),
   );
-  const histories = withOutages(dropped, timeline);
+  const histories = withDowntimes(dropped, timeline);
   const dated = joinRepeated(joinSimultaneous(histories, timeline)).map(
     (fault) => untilBack(fault, timeline),
   );
@@ -34,7 +35,7 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   for (const rule of [stayedApart, ...remainingRules]) {
     faults = [...faults, ...rule({ faults: indexPeriods(faults), timeline })];
   }
-  return faults.map((fault) =>
+  return withForcedQuorum(faults, timeline).map((fault) =>
     degradedBefore(powerFailure(fault, timeline), timeline),
   );
 }
@@ -52,8 +53,8 @@ function explainSeparations(timeline: Timeline): readonly Fault[] {
     );
     return networkFaults(betweenRunning, timeline);
   });
-  // The sides of a split can drop a node at different times, for the same outage.
-  const distinct = groupBy(departures, (each) => each.outage ?? each);
+  // The sides of a split can drop a node at different times, for the same downtime.
+  const distinct = groupBy(departures, (each) => each.downtime ?? each);
   return [
     ...ofNetwork,
     ...[...distinct.values()].map(([first]) =>

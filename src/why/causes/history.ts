@@ -1,12 +1,12 @@
-// Completes the history of each node: every outage that it recorded is told exactly once, whether or not the others
+// Completes the history of each node: every downtime that it recorded is told exactly once, whether or not the others
 // dropped the node for it.
 import type { Cause } from "../../api/incidents.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import { outagesAround, shutdownAfter } from "./departure.ts";
-import { createFault, dateOutage, type Fault } from "./fault.ts";
+import { downtimesAround, shutdownAfter } from "./departure.ts";
+import { createFault, dateDowntime, type Fault } from "./fault.ts";
 import { tokenBefore } from "../timeline/losses.ts";
 import { causeOfExit } from "./node-rules.ts";
-import type { Outage, Stall } from "../timeline/observations.ts";
+import type { Downtime, Stall } from "../timeline/observations.ts";
 import {
   concerns,
   indexPeriods,
@@ -30,8 +30,8 @@ import {
   TOLERANCE_MS,
 } from "../clocks/timers.ts";
 
-/** Adds the outages for which nobody dropped the node: it was out already, or back in time. */
-export function withOutages(
+/** Adds the downtimes for which nobody dropped the node: it was out already, or back in time. */
+export function withDowntimes(
   dropped: readonly Fault[],
   timeline: Timeline,
 ): readonly Fault[] {
@@ -39,32 +39,33 @@ export function withOutages(
   const ofCorosync = untold(dropped, timeline)
     .filter(isDated)
     .filter(
-      (outage) => !isBoot(outage) && !isNegligible(outage, index, timeline),
+      (downtime) =>
+        !isBoot(downtime) && !isNegligible(downtime, index, timeline),
     )
-    .map((outage) => asShutdown(outageFault(outage, timeline), timeline));
+    .map((downtime) => asShutdown(downtimeFault(downtime, timeline), timeline));
   const ofHosts = untold([...dropped, ...ofCorosync], timeline)
     .filter(isDated)
     .filter(isBoot)
-    .map((boot) => outageFault(boot, timeline));
+    .map((boot) => downtimeFault(boot, timeline));
   return attachBoots([...dropped, ...ofCorosync, ...ofHosts]);
 }
 
 /** A corosync that starts, or cannot send, is often late by a second. That changes nothing for a node that is out. */
 function isNegligible(
-  outage: Outage,
+  downtime: Downtime,
   dropped: PeriodIndex<Fault>,
   { timersAt }: Timeline,
 ): boolean {
-  const { kind, node, startMs, endMs } = outage;
+  const { kind, node, startMs, endMs } = downtime;
   const isShort =
-    lengthOf(outage) <= Math.max(JITTER_MS, timersAt(startMs).tokenMs);
+    lengthOf(downtime) <= Math.max(JITTER_MS, timersAt(startMs).tokenMs);
   return (
     kind === "paused" && isShort && dropped.of(node, startMs, endMs).length > 0
   );
 }
 
 export function asShutdown(fault: Fault, timeline: Timeline): Fault {
-  const [exit] = fault.outages;
+  const [exit] = fault.downtimes;
   if (
     exit === undefined ||
     (fault.cause !== "stopped" && fault.cause !== "ended")
@@ -72,14 +73,14 @@ export function asShutdown(fault: Fault, timeline: Timeline): Fault {
     return fault;
   const shutdown = shutdownAfter(exit, timeline);
   return shutdown
-    ? { ...fault, cause: "shut-down", outages: [exit, shutdown] }
+    ? { ...fault, cause: "shut-down", downtimes: [exit, shutdown] }
     : fault;
 }
 
 /** The first boot of a node that is out belongs to the fault before it, like fencing. Any other is a fault of its own. */
 function attachBoots(faults: readonly Fault[]): readonly Fault[] {
-  const bootOf = ({ separations, outages }: Fault) =>
-    separations.length === 0 ? outages.find(isBoot) : undefined;
+  const bootOf = ({ separations, downtimes }: Fault) =>
+    separations.length === 0 ? downtimes.find(isBoot) : undefined;
   const index = indexPeriods(faults.filter((fault) => !bootOf(fault)));
   const told = new Map(faults.map((fault) => [fault, fault]));
   for (const own of sortByStart(faults)) {
@@ -87,7 +88,7 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
     const latest = boot && index.of(boot.node, boot.startMs, boot.endMs).at(-1);
     const fault = latest && told.get(latest);
     if (!boot || !latest || !fault || !wasOut(boot, fault)) continue;
-    if (fault.outages.some((each) => each.node === boot.node && isBoot(each)))
+    if (fault.downtimes.some((each) => each.node === boot.node && isBoot(each)))
       continue;
     // "Then" would put the boot before a fault that came in between.
     if (index.of(boot.node, latest.startMs, boot.endMs).at(-1) !== latest)
@@ -95,7 +96,7 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
     told.delete(own);
     told.set(latest, {
       ...fault,
-      outages: [...fault.outages, ...own.outages],
+      downtimes: [...fault.downtimes, ...own.downtimes],
       boots: [...fault.boots, boot],
     });
   }
@@ -104,69 +105,69 @@ function attachBoots(faults: readonly Fault[]): readonly Fault[] {
 
 export function untold(
   faults: readonly Fault[],
-  { outages }: Timeline,
-): readonly Outage[] {
-  const told = new Set(faults.flatMap((fault) => fault.outages));
-  return outages.all.filter((outage) => !told.has(outage));
+  { downtimes }: Timeline,
+): readonly Downtime[] {
+  const told = new Set(faults.flatMap((fault) => fault.downtimes));
+  return downtimes.all.filter((downtime) => !told.has(downtime));
 }
 
-function wasOut({ node, endMs }: Outage, { separations }: Fault): boolean {
+function wasOut({ node, endMs }: Downtime, { separations }: Fault): boolean {
   const own = separations.filter(concerns(node));
   return (
     own.length > 0 && own.every((each) => each.endMs > endMs - TOLERANCE_MS)
   );
 }
 
-export function outageFault(outage: Outage, timeline: Timeline): Fault {
-  const { kind, startMs } = outage;
+export function downtimeFault(downtime: Downtime, timeline: Timeline): Fault {
+  const { kind, startMs } = downtime;
   const timers = timeline.timersAt(startMs);
   // The others know better when the token stopped.
-  const stall = stallWith(outage, timeline);
+  const stall = stallWith(downtime, timeline);
   const fault = {
-    ...createFault(causeOfOutage(outage, stall, timeline), [outage]),
-    startMs: dateOutage(outage, stall?.startMs, timers),
-    outages: [outage],
+    ...createFault(causeOfDowntime(downtime, stall, timeline), [downtime]),
+    startMs: dateDowntime(downtime, stall?.startMs, timers),
+    downtimes: [downtime],
   };
-  if (isDenied(outage, timeline))
+  if (isDenied(downtime, timeline))
     return { ...fault, cause: "vanished", doubt: "not-missed" };
   if (
     kind !== "paused" ||
     !timers.areKnown ||
-    companions(outage, timeline).length === 0
+    companions(downtime, timeline).length === 0
   )
     return fault;
-  const certainMs = Math.max(0, lengthOf(outage) - pauseExcessMs(timers));
+  const certainMs = Math.max(0, lengthOf(downtime) - pauseExcessMs(timers));
   return { ...fault, blockedMs: Math.min(certainMs, timers.detectionMs) };
 }
 
-function causeOfOutage(
-  outage: Outage,
+function causeOfDowntime(
+  downtime: Downtime,
   stall: Stall | undefined,
   timeline: Timeline,
 ): Cause {
-  switch (outage.kind) {
+  switch (downtime.kind) {
     case "ended":
-      return outage.hasCrashed === undefined &&
-        wouldStopBeNoticed(outage, timeline)
+      return downtime.hasCrashed === undefined &&
+        wouldStopBeNoticed(downtime, timeline)
         ? "crashed"
-        : causeOfExit(outage);
+        : causeOfExit(downtime);
     case "rebooted":
-      return stall === undefined && !wereOthersReset(outage, timeline)
+      return stall === undefined && !wereOthersReset(downtime, timeline)
         ? "shut-down"
         : "vanished";
     case "shut-down":
     case "reset":
     case "hung":
     case "paused":
-      return outage.kind;
+      return downtime.kind;
   }
 }
 
 function wereOthersReset(
-  { startMs, endMs }: Outage,
-  { outages }: Timeline,
+  { startMs, endMs }: Downtime,
+  { downtimes }: Timeline,
 ): boolean {
-  return outages
+  return downtimes
     .during(startMs, endMs)
     .some(
       (each) =>
@@ -174,9 +175,9 @@ function wereOthersReset(
     );
 }
 
-/** The first stall of another node that began with the outage. */
+/** The first stall of another node that began with the downtime. */
 function stallWith(
-  { node, startMs, endMs }: Outage,
+  { node, startMs, endMs }: Downtime,
   { stalls, timersAt }: Timeline,
 ): Stall | undefined {
   const fromMs = startMs - tokenHoldMs(timersAt(startMs)) - JITTER_MS;
@@ -185,9 +186,9 @@ function stallWith(
     .find((stall) => stall.startMs > fromMs && !stall.nodes.includes(node));
 }
 
-/** The nodes that were in one partition with the node when its outage began. */
+/** The nodes that were in one partition with the node when its downtime began. */
 function companions(
-  { node, startMs }: Outage,
+  { node, startMs }: Downtime,
   { nodeIds, contactLosses }: Timeline,
 ): readonly NodeId[] {
   const apart = contactLosses.of(node, startMs - JITTER_MS, startMs);
@@ -197,7 +198,7 @@ function companions(
 }
 
 /** The announcement of a clean stop needs a working ring, and a node that records it. */
-function wouldStopBeNoticed(exit: Outage, timeline: Timeline): boolean {
+function wouldStopBeNoticed(exit: Downtime, timeline: Timeline): boolean {
   const { node, startMs } = exit;
   const { answering, gaps, stalls, separations, timersAt } = timeline;
   const timers = timersAt(startMs);
@@ -221,14 +222,14 @@ function wouldStopBeNoticed(exit: Outage, timeline: Timeline): boolean {
       (other) =>
         answering.includes(other) &&
         gaps.of(other, startMs, startMs).length === 0 &&
-        outagesAround(other, startMs, timeline).length === 0,
+        downtimesAround(other, startMs, timeline).length === 0,
     )
   );
 }
 
 /** Whether another node went on with this one as a member, for much longer than it takes to miss one. */
 function isDenied(
-  { node, startMs, endMs }: Outage,
+  { node, startMs, endMs }: Downtime,
   timeline: Timeline,
 ): boolean {
   const timers = timeline.timersAt(startMs);

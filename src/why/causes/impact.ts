@@ -1,7 +1,7 @@
 // What happened to the cluster as a whole, beyond single nodes losing quorum.
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { isReported, isReportedBy, type Loss } from "../timeline/losses.ts";
-import type { Outage } from "../timeline/observations.ts";
+import type { Downtime } from "../timeline/observations.ts";
 import {
   firstStart,
   lengthOf,
@@ -58,11 +58,11 @@ function whileBothQuorate(
   timeline: Timeline,
 ): readonly SplitBrain[] {
   const apartMs = maxOf(reports, ({ atMs }) => atMs);
-  const outages = nodes
-    .flatMap((node) => timeline.outages.of(node, apartMs, endMs))
+  const downtimes = nodes
+    .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
   // A corosync that starts anew may lack quorum without having lost it.
-  const untilMs = Math.max(apartMs, Math.min(endMs, firstStart(outages)));
+  const untilMs = Math.max(apartMs, Math.min(endMs, firstStart(downtimes)));
   const inquorate = sortByStart(
     nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)),
   );
@@ -75,7 +75,7 @@ function whileBothQuorate(
     startMs = Math.max(startMs, loss.endMs);
   }
   if (startMs > untilMs || startMs === Infinity) return found;
-  const resets = outages.filter(
+  const resets = downtimes.filter(
     (each) => each.kind === "reset" && each.startMs <= untilMs,
   );
   return [...found, { nodes, startMs, endMs: untilMs, reset: nodesOf(resets) }];
@@ -116,10 +116,10 @@ export function hadQuorum(
   untilMs: number,
   timeline: Timeline,
 ): boolean {
-  const { answering, outages, undatedPauses, gaps, quorumLosses } = timeline;
+  const { answering, downtimes, undatedPauses, gaps, quorumLosses } = timeline;
   return (
     answering.includes(node) &&
-    [outages, undatedPauses, gaps, quorumLosses].every(
+    [downtimes, undatedPauses, gaps, quorumLosses].every(
       (index) => index.of(node, fromMs, untilMs).length === 0,
     )
   );
@@ -131,8 +131,8 @@ export function hadSomebodyQuorum(
   untilMs: number,
   timeline: Timeline,
 ): boolean {
-  const { answering, outages, quorumLosses } = timeline;
-  return [outages, quorumLosses]
+  const { answering, downtimes, quorumLosses } = timeline;
+  return [downtimes, quorumLosses]
     .flatMap<Period>((index) => index.during(fromMs, untilMs))
     .filter(({ startMs }) => startMs > fromMs)
     .every(({ startMs }) =>
@@ -143,24 +143,25 @@ export function hadSomebodyQuorum(
 /** Whether the journal of each node shows that it was down or without quorum. */
 export function hadNobodyQuorum(
   atMs: number,
-  { nodeIds, outages, quorumLosses }: Timeline,
+  { nodeIds, downtimes, quorumLosses }: Timeline,
 ): boolean {
   const without = nodesOf([
     ...quorumLosses.during(atMs, atMs),
-    ...outages.during(atMs, atMs),
+    ...downtimes.during(atMs, atMs),
   ]);
   return nodeIds.every((node) => without.includes(node));
 }
 
-/** The times in which corosync ran on none of the nodes that answer. Each is the outage of the last one, cut short. */
+/** The times in which corosync ran on none of the nodes that answer. Each is the downtime of the last one, cut short. */
 export function findBlackouts({
-  outages,
+  downtimes,
   answering,
-}: Timeline): readonly Outage[] {
-  const isDown = (outage: Outage) => isDated(outage) && !isFreeze(outage);
-  return outages.all.filter(isDown).flatMap((outage) => {
-    const atMs = surelyDownMs(outage);
-    const down = outages
+}: Timeline): readonly Downtime[] {
+  const isDown = (downtime: Downtime) =>
+    isDated(downtime) && !isFreeze(downtime);
+  return downtimes.all.filter(isDown).flatMap((downtime) => {
+    const atMs = surelyDownMs(downtime);
+    const down = downtimes
       .during(atMs, atMs)
       .filter((each) => isDown(each) && surelyDownMs(each) <= atMs)
       // An exporter reconnects a moment after corosync has started.
@@ -168,12 +169,12 @@ export function findBlackouts({
         ({ kind, endMs }) => kind !== "ended" || endMs > atMs + JITTER_MS,
       );
     if (nodesOf(down).length < answering.length) return [];
-    return { ...outage, endMs: minOf(down, ({ endMs }) => endMs) };
+    return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };
   });
 }
 
 /** A host may have run for a while after its last sign of life. */
-function surelyDownMs({ kind, startMs, endMs }: Outage): number {
+function surelyDownMs({ kind, startMs, endMs }: Downtime): number {
   return kind === "reset"
     ? Math.min(startMs + SAVE_INTERVAL_MS, endMs)
     : startMs;

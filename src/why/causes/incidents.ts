@@ -1,7 +1,7 @@
 // Incidents: faults at about the same time, and what they did to the cluster. The entry point of this folder.
 import { type Group, groupBy } from "../../groups.ts";
 import {
-  faultBehindOutage,
+  faultBehindDowntime,
   faultBehindQuorumChange,
   faultBehindStall,
   type Known,
@@ -115,7 +115,11 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
     faultBehindQuorumChange,
     known,
   );
-  const blackouts = byFault(findBlackouts(timeline), faultBehindOutage, known);
+  const blackouts = byFault(
+    findBlackouts(timeline),
+    faultBehindDowntime,
+    known,
+  );
   const gapAt = (atMs: number) =>
     Math.max(
       INCIDENT_GAP_MS,
@@ -219,7 +223,7 @@ function wasQuorumKept(
   const untilMs = maxOf(quorumLosses, ({ startMs }) => startMs) + LAST_SIGN_MS;
   // A node that has just booted may not have joined yet.
   const hasJustBooted = (node: NodeId) =>
-    timeline.outages.of(node, fromMs - INCIDENT_GAP_MS, fromMs).some(isBoot);
+    timeline.downtimes.of(node, fromMs - INCIDENT_GAP_MS, fromMs).some(isBoot);
   // A node that all others dropped, and that noticed nothing, only holds on to its old state.
   const isLeftBehind = (node: NodeId) => {
     const unnoticed = timeline.separations

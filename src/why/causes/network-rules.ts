@@ -60,7 +60,7 @@ function linksShowOtherSides(breakup: Breakup): Verdict {
   const reached = timeline.nodeIds.filter(
     (node) =>
       !parted.includes(node) &&
-      timeline.outages.of(node, atMs, atMs).length === 0 &&
+      timeline.downtimes.of(node, atMs, atMs).length === 0 &&
       parted.some((other) => areLinked(node, other) && haveJoined(node, other)),
   );
   if (reached.length === 0 && !separations.some(hadLinkUp)) return undefined;

@@ -2,12 +2,12 @@
 import type { Cause } from "../../api/incidents.ts";
 import type { Departure } from "./departure.ts";
 import {
-  dateOutage,
+  dateDowntime,
   type Fault,
   separationFault,
   timeoutFault,
 } from "./fault.ts";
-import type { Outage } from "../timeline/observations.ts";
+import type { Downtime } from "../timeline/observations.ts";
 import { LINK_READ_MS, type Timeline } from "../timeline/timeline.ts";
 import { tokenHoldMs, TOLERANCE_MS } from "../clocks/timers.ts";
 
@@ -17,13 +17,13 @@ export function departureFault(
   departure: Departure,
   timeline: Timeline,
 ): Fault {
-  const { node, drops, outage, timers, doubt } = departure;
+  const { node, drops, downtime, timers, doubt } = departure;
   const cause = doubt === undefined ? causeOfDeparture(departure) : "vanished";
   const fault = hasTimedOut(cause, departure)
     ? timeoutFault(cause, drops, timeline)
     : separationFault(cause, drops);
-  const startMs = outage
-    ? dateOutage(outage, fault.startMs, timers)
+  const startMs = downtime
+    ? dateDowntime(downtime, fault.startMs, timers)
     : fault.startMs;
   const waitedMs = Math.min(fault.blockedMs, fault.noticedMs - startMs);
   // No timeout runs out faster, so a shorter time comes from differing clocks.
@@ -33,7 +33,7 @@ export function departureFault(
     nodes: [node],
     startMs,
     blockedMs,
-    outages: outage ? [outage] : [],
+    downtimes: downtime ? [downtime] : [],
     doubt,
   };
 }
@@ -41,10 +41,10 @@ export function departureFault(
 /** Whether the others are known to have waited for their timeouts. */
 function hasTimedOut(
   cause: Cause,
-  { outage, drops, token }: Departure,
+  { downtime, drops, token }: Departure,
 ): boolean {
   if (token !== "unknown") return token === "lost";
-  if (outage) return cause !== "stopped" && cause !== "shut-down";
+  if (downtime) return cause !== "stopped" && cause !== "shut-down";
   return drops.some(({ links }) => links.kind === "down");
 }
 
@@ -63,61 +63,61 @@ function causeOfDeparture(departure: Departure): Cause {
   );
 }
 
-function hostShutDown({ outage }: Departure): Verdict {
-  return outage?.kind === "shut-down" || outage?.kind === "rebooted"
+function hostShutDown({ downtime }: Departure): Verdict {
+  return downtime?.kind === "shut-down" || downtime?.kind === "rebooted"
     ? "shut-down"
     : undefined;
 }
 
-function hostReset({ outage }: Departure): Verdict {
-  return outage?.kind === "reset" ? "reset" : undefined;
+function hostReset({ downtime }: Departure): Verdict {
+  return downtime?.kind === "reset" ? "reset" : undefined;
 }
 
-function corosyncHung({ outage }: Departure): Verdict {
-  return outage?.kind === "hung" ? "hung" : undefined;
+function corosyncHung({ downtime }: Departure): Verdict {
+  return downtime?.kind === "hung" ? "hung" : undefined;
 }
 
-function nodePaused({ outage }: Departure): Verdict {
-  return outage?.kind === "paused" ? "paused" : undefined;
+function nodePaused({ downtime }: Departure): Verdict {
+  return downtime?.kind === "paused" ? "paused" : undefined;
 }
 
 /** corosync announces a clean stop, so the others drop it before any timeout has run out. */
 function corosyncStopped(departure: Departure): Verdict {
-  const { outage, token } = departure;
+  const { downtime, token } = departure;
   if (
-    outage?.kind !== "ended" ||
+    downtime?.kind !== "ended" ||
     token === "lost" ||
-    outage.hasCrashed === true
+    downtime.hasCrashed === true
   )
     return undefined;
-  const delay = dropDelay(departure, outage.startMs);
+  const delay = dropDelay(departure, downtime.startMs);
   const isClean =
     wereLinksUp(departure) ||
     (delay === "none" &&
-      (token === "kept" || !wereLinksDown(departure, outage.startMs)));
+      (token === "kept" || !wereLinksDown(departure, downtime.startMs)));
   return isClean ? "stopped" : undefined;
 }
 
 function corosyncCrashed(departure: Departure): Verdict {
-  const { outage, isOnlyOne, droppedMs, token } = departure;
+  const { downtime, isOnlyOne, droppedMs, token } = departure;
   // While the ring is broken for another reason, the announcement of a clean stop reaches nobody.
-  if (outage?.kind !== "ended" || !isOnlyOne || outage.hasCrashed === false)
+  if (downtime?.kind !== "ended" || !isOnlyOne || downtime.hasCrashed === false)
     return undefined;
-  if (token === "kept" || wasRingBrokenBefore(departure, outage.startMs))
+  if (token === "kept" || wasRingBrokenBefore(departure, downtime.startMs))
     return undefined;
   const isLate =
     token === "lost" ||
-    dropDelay(departure, outage.startMs) === "timeouts" ||
+    dropDelay(departure, downtime.startMs) === "timeouts" ||
     wereLinksDown(departure, droppedMs + LINK_READ_MS);
   return isLate ? "crashed" : undefined;
 }
 
-function corosyncExited({ outage }: Departure): Verdict {
-  return outage?.kind === "ended" ? causeOfExit(outage) : undefined;
+function corosyncExited({ downtime }: Departure): Verdict {
+  return downtime?.kind === "ended" ? causeOfExit(downtime) : undefined;
 }
 
 /** By the node's own record alone. */
-export function causeOfExit({ hasCrashed }: Outage): Cause {
+export function causeOfExit({ hasCrashed }: Downtime): Cause {
   if (hasCrashed === undefined) return "ended";
   return hasCrashed ? "crashed" : "stopped";
 }

@@ -2,7 +2,10 @@
 import type { Cause } from "../../api/incidents.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
 import { isReportedBy } from "../timeline/losses.ts";
-import { minOf, nodesOf, type Period } from "../periods.ts";
+import { groupBy } from "../../groups.ts";
+import { faultBehindExpectedVotes } from "./consequences.ts";
+import { indexPeriods, minOf, nodesOf, type Period } from "../periods.ts";
+import type { VotesChange } from "../timeline/observations.ts";
 import type { NodeId } from "../records.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "../clocks/timers.ts";
@@ -51,9 +54,9 @@ export function removedFromConfig(
 
 /** Unless the cluster was already blocked: then watchdogs reset several nodes at once too. */
 export function powerFailure(fault: Fault, { stalls }: Timeline): Fault {
-  const { cause, nodes, outages } = fault;
+  const { cause, nodes, downtimes } = fault;
   if (cause !== "reset" || nodes.length < 2) return fault;
-  const wereBlocked = outages.every(({ node, startMs }) =>
+  const wereBlocked = downtimes.every(({ node, startMs }) =>
     stalls
       .of(node, startMs - JITTER_MS, startMs)
       .some(({ isTokenLost }) => isTokenLost),
@@ -78,4 +81,35 @@ export function degradedBefore(fault: Fault, timeline: Timeline): Fault {
       ),
     }));
   return { ...fault, degradations };
+}
+
+/** An administrator can end a loss of quorum by lowering expected votes. The missing nodes are then still missing. */
+export function withForcedQuorum(
+  faults: readonly Fault[],
+  timeline: Timeline,
+): readonly Fault[] {
+  const known = { faults: indexPeriods(faults), timeline };
+  const forced = groupBy(
+    timeline.expectedVotes.all.filter((change) =>
+      hasRestoredQuorum(change, timeline),
+    ),
+    (change) => faultBehindExpectedVotes(change, known),
+  );
+  return faults.map((fault) => ({
+    ...fault,
+    forcedQuorum: forced.get(fault) ?? [],
+  }));
+}
+
+function hasRestoredQuorum(
+  { nodes, startMs, isDecrease }: VotesChange,
+  { quorumLosses }: Timeline,
+): boolean {
+  const [fromMs, untilMs] = [startMs - JITTER_MS, startMs + JITTER_MS];
+  return (
+    isDecrease &&
+    nodes
+      .flatMap((node) => quorumLosses.of(node, fromMs, startMs))
+      .some((loss) => loss.startMs < fromMs && loss.endMs < untilMs)
+  );
 }

@@ -52,7 +52,7 @@ function areSimultaneous(
   if (isOneSide || next.nodes.some((node) => first.nodes.includes(node)))
     return false;
   if (first.cause !== "reset") return next.startMs - first.startMs < JITTER_MS;
-  const lastSigns = [...first.outages, ...next.outages];
+  const lastSigns = [...first.downtimes, ...next.downtimes];
   const fromMs = firstStart(lastSigns);
   const untilMs = maxOf(lastSigns, ({ startMs }) => startMs);
   const both = nodesOf([first, next]);
@@ -70,7 +70,9 @@ function areSimultaneous(
 /** Hosts that went down together did so after the last sign of life of each. */
 function commonStart(group: Faults): number {
   const lastSigns =
-    group[0].cause === "reset" ? group.flatMap(({ outages }) => outages) : [];
+    group[0].cause === "reset"
+      ? group.flatMap(({ downtimes }) => downtimes)
+      : [];
   return Math.max(
     firstStart(group),
     maxOf(lastSigns, ({ startMs }) => startMs),
@@ -104,7 +106,7 @@ export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
 function countTimes(group: Faults): number {
   const alike = group.filter((each) => areAlike(group[0], each));
   const isStillOut = (fault: Fault, index: number) =>
-    fault.outages.length === 0 &&
+    fault.downtimes.length === 0 &&
     !keepsRingUnstable(fault) &&
     fault.noticedMs < (alike[index - 1]?.endMs ?? -Infinity);
   return alike.length - alike.filter(isStillOut).length;
@@ -112,13 +114,13 @@ function countTimes(group: Faults): number {
 
 function repeats(group: Faults, next: Fault): boolean {
   const last = group.at(-1) ?? group[0];
-  const endMs = minOf([last, ...last.outages], (each) => each.endMs);
-  if (next.noticedMs > endMs + FLAP_MS || last.outages.some(isBoot))
+  const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
+  if (next.noticedMs > endMs + FLAP_MS || last.downtimes.some(isBoot))
     return false;
   // The memberships of an unstable ring look like all kinds of faults.
   if (keepsRingUnstable(group[0]))
     return (
-      next.outages.length === 0 &&
+      next.downtimes.length === 0 &&
       next.separations.some(({ links }) => links.kind === "up")
     );
   return areAlike(last, next);
@@ -141,7 +143,7 @@ function join(group: Faults): Fault {
     lastNoticedMs: maxOf(group, ({ lastNoticedMs }) => lastNoticedMs),
     blockedMs: maxOf(group, ({ blockedMs }) => blockedMs),
     separations: group.flatMap(({ separations }) => separations),
-    outages: group.flatMap(({ outages }) => outages),
+    downtimes: group.flatMap(({ downtimes }) => downtimes),
     boots: group.flatMap(({ boots }) => boots),
   };
 }

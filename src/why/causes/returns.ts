@@ -24,7 +24,7 @@ export function untilBack(fault: Fault, timeline: Timeline): Fault {
 }
 
 function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
-  const outages = fault.outages.filter(concerns(node));
+  const downtimes = fault.downtimes.filter(concerns(node));
   const droppedMs = maxOf(
     fault.separations.filter(concerns(node)),
     ({ startMs }) => startMs,
@@ -32,12 +32,12 @@ function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
   const fromMs = Math.max(
     fault.startMs,
     droppedMs,
-    maxOf(outages, ({ startMs }) => startMs),
+    maxOf(downtimes, ({ startMs }) => startMs),
   );
-  const resumedMs = lastEnd(outages);
+  const resumedMs = lastEnd(downtimes);
   // A node that nobody has dropped has nobody to rejoin.
   const isDropped =
-    outages.length === 0 ||
+    downtimes.length === 0 ||
     droppedMs >= fromMs - TOLERANCE_MS ||
     isShutOut(node, resumedMs, timeline);
   let backMs = isDropped ? Infinity : quorateFrom(node, resumedMs, timeline);
@@ -64,9 +64,9 @@ function quorateTogetherFrom(
   const quorateMs = minOf(nodes, (each) => quorateFrom(each, endMs, timeline));
   const haveParted =
     quorateMs > endMs + JITTER_MS &&
-    (timeline.outages
+    (timeline.downtimes
       .of(node, quorateMs - JITTER_MS, quorateMs)
-      .some((outage) => outage.endMs > quorateMs) ||
+      .some((downtime) => downtime.endMs > quorateMs) ||
       timeline.contactLosses
         .of(node, quorateMs, quorateMs)
         .filter(concernsAll(nodes))

@@ -2,7 +2,7 @@
 import type { Incident } from "./incidents.ts";
 import type { NodeId } from "../records.ts";
 
-export interface Question {
+export interface IncidentQuery {
   readonly sinceMs: number;
   /** Empty for the whole cluster. */
   readonly nodes: readonly NodeId[];
@@ -11,7 +11,7 @@ export interface Question {
 /** Includes those that began earlier and lasted into that time. */
 export function selectIncidents(
   incidents: readonly Incident[],
-  { sinceMs, nodes }: Question,
+  { sinceMs, nodes }: IncidentQuery,
 ): readonly Incident[] {
   const involves = ({ faults, quorumLost }: Incident, node: NodeId) =>
     quorumLost.includes(node) ||
@@ -27,7 +27,7 @@ export function selectIncidents(
 /** The one to explain in full. What is not over comes first; then the latest of a node, or the latest that affected quorum. */
 export function mainIncident(
   selected: readonly Incident[],
-  { nodes }: Question,
+  { nodes }: IncidentQuery,
 ): Incident | undefined {
   const ongoing = selected.filter(({ endMs }) => endMs === Infinity);
   const candidates = ongoing.length > 0 ? ongoing : selected;

@@ -76,9 +76,9 @@ function whileBothRan(
   // That an exporter has started does not show that corosync has.
   const isRecorded = (node: NodeId) =>
     timeline.recordingStarts.has(node) ||
-    (timeline.recordingOutages.has(node) &&
+    (timeline.recordingDowntimes.has(node) &&
       timeline.gaps.of(node, fromMs, endMs).length === 0 &&
-      !timeline.outages.of(node, fromMs, endMs).some(isBoot));
+      !timeline.downtimes.of(node, fromMs, endMs).some(isBoot));
   const hasNoticed = (node: NodeId) =>
     isReportedBy(loss, node) || loss.foundBy?.includes(node) === true;
   if (!nodes.every((node) => hasNoticed(node) && isRecorded(node))) return [];

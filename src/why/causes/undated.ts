@@ -3,72 +3,75 @@ import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { isPartOfShutdown } from "./departure.ts";
 import type { Fault } from "./fault.ts";
-import { outageFault, untold } from "./history.ts";
+import { downtimeFault, untold } from "./history.ts";
 import { causeOfExit } from "./node-rules.ts";
-import type { Outage } from "../timeline/observations.ts";
+import type { Downtime } from "../timeline/observations.ts";
 import { indexPeriods, type PeriodIndex } from "../periods.ts";
 import { untilBack } from "./returns.ts";
 import { isBoot, isDated, type Timeline } from "../timeline/timeline.ts";
 import { JITTER_MS, TOLERANCE_MS } from "../clocks/timers.ts";
 
-/** An undated outage becomes part of the fault that kept its node out. Without such a fault, its time is guessed. */
+/** An undated downtime becomes part of the fault that kept its node out. Without such a fault, its time is guessed. */
 export function withUndated(
   faults: readonly Fault[],
   timeline: Timeline,
 ): readonly Fault[] {
   const index = indexPeriods(faults);
   const undated = groupBy(
-    [...undatedOutages(faults, timeline), ...pausesWhileOut(index, timeline)],
+    [...undatedDowntimes(faults, timeline), ...pausesWhileOut(index, timeline)],
     ({ node, startMs, endMs }) =>
       index.of(node, startMs, Math.min(startMs + JITTER_MS, endMs)).at(-1) ??
       index.of(node, startMs, endMs)[0],
   );
   const completed = faults.map((fault) => {
-    const outages = undated.get(fault);
-    if (outages === undefined) return fault;
+    const downtimes = undated.get(fault);
+    if (downtimes === undefined) return fault;
     return {
       ...fault,
-      outages: [...fault.outages, ...outages],
-      boots: [...fault.boots, ...outages.filter(isBoot)],
+      downtimes: [...fault.downtimes, ...downtimes],
+      boots: [...fault.boots, ...downtimes.filter(isBoot)],
     };
   });
-  const guessed = (undated.get(undefined) ?? []).map((outage) =>
-    untilBack({ ...outageFault(outage, timeline), doubt: "undated" }, timeline),
+  const guessed = (undated.get(undefined) ?? []).map((downtime) =>
+    untilBack(
+      { ...downtimeFault(downtime, timeline), doubt: "undated" },
+      timeline,
+    ),
   );
   return [...completed, ...guessed];
 }
 
-export interface UndatedPart extends Outage {
+export interface UndatedPart extends Downtime {
   /** Missing for a boot after an unknown end. */
   readonly cause: Cause | undefined;
 }
 
 /** What is told as a part of a fault, without a time. */
 export function undatedParts({
-  outages,
+  downtimes,
   doubt,
 }: Fault): readonly UndatedPart[] {
   if (doubt === "undated") return [];
-  return outages
-    .filter((outage) => !isDated(outage))
-    .map((outage) => ({ ...outage, cause: recordedCause(outage) }));
+  return downtimes
+    .filter((downtime) => !isDated(downtime))
+    .map((downtime) => ({ ...downtime, cause: recordedCause(downtime) }));
 }
 
-function recordedCause(outage: Outage): Cause | undefined {
-  const { kind } = outage;
+function recordedCause(downtime: Downtime): Cause | undefined {
+  const { kind } = downtime;
   if (kind === "rebooted") return undefined;
-  return kind === "ended" ? causeOfExit(outage) : kind;
+  return kind === "ended" ? causeOfExit(downtime) : kind;
 }
 
 /** A shutdown stands for the exit with which it began. */
-function undatedOutages(
+function undatedDowntimes(
   faults: readonly Fault[],
   timeline: Timeline,
-): readonly Outage[] {
+): readonly Downtime[] {
   return untold(faults, timeline).filter(
-    (outage) =>
-      !isDated(outage) &&
-      (isBoot(outage) || !isPartOfShutdown(outage, timeline)),
+    (downtime) =>
+      !isDated(downtime) &&
+      (isBoot(downtime) || !isPartOfShutdown(downtime, timeline)),
   );
 }
 
@@ -76,10 +79,10 @@ function undatedOutages(
 function pausesWhileOut(
   faults: PeriodIndex<Fault>,
   { undatedPauses }: Timeline,
-): readonly Outage[] {
+): readonly Downtime[] {
   return undatedPauses.all
     .filter(({ isProven }) => isProven)
-    .flatMap<Outage>(({ node, nodes, startMs, endMs }) => {
+    .flatMap<Downtime>(({ node, nodes, startMs, endMs }) => {
       const around = faults.of(node, startMs, endMs);
       const isTold = around.some(({ doubt }) => doubt === "stood-still");
       const isOut = around.some(

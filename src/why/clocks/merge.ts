@@ -7,7 +7,7 @@ import { alignByRings } from "./rings.ts";
 import { resolveSlips, type Standstill } from "./standstills.ts";
 import {
   type Draft,
-  type Entry,
+  type JournalEntry,
   findStretches,
   isBootEntry,
   isMonotonic,
@@ -20,7 +20,7 @@ import { readTimers, type TimersAt, TOLERANCE_MS } from "./timers.ts";
 
 export interface MergedJournals {
   /** Oldest first. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly JournalEntry[];
   readonly standstills: readonly Standstill[];
   readonly timersAt: TimersAt;
 }
@@ -39,7 +39,7 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
   const all = journals.flat();
   for (const stretches of journals) guessEarlierClocks(stretches, all);
   const slips = alignByRings(journals, nowMs);
-  const entries: Entry[] = [];
+  const entries: JournalEntry[] = [];
   for (const stretch of all) {
     for (const entry of stretch.entries) entries.push(entry);
   }
@@ -222,7 +222,7 @@ function untilWelcomed(
 ): number {
   const own = entries.find(isWithOthers);
   if (own === undefined) return Infinity;
-  const isWelcome = ({ change, atMs }: Entry) =>
+  const isWelcome = ({ change, atMs }: JournalEntry) =>
     change.kind === "node-joined" && change.nodeId === by && atMs >= own.atMs;
   return (
     minOf(all, (other) => other.entries.find(isWelcome)?.atMs ?? Infinity) -

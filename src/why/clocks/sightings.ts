@@ -1,14 +1,14 @@
 // When other nodes saw that a node was running. Whatever they did not see can hide a pause.
 import { type Period, type PeriodIndex, without } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import type { Entry, Stretch } from "./stretches.ts";
+import type { JournalEntry, Stretch } from "./stretches.ts";
 import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
 
 /**
  * A pause of the node has ended by `startMs`, or begins after `endMs`. The two are in reverse order if the node is only
  * known to have run at some moment between them.
  */
-type Sighting = Period;
+type SeenRunning = Period;
 
 /** What a node records about its own joining follows within this time. */
 const FOLLOW_UP_MS = 1000;
@@ -43,8 +43,8 @@ function sightingsIn(
   journal: readonly Stretch[],
   node: NodeId,
   timersAt: TimersAt,
-): readonly Sighting[] {
-  const sightings: Sighting[] = [];
+): readonly SeenRunning[] {
+  const sightings: SeenRunning[] = [];
   for (const stretch of journal) {
     const { entries, endMs } = stretch;
     for (const entry of entries) {
@@ -59,10 +59,10 @@ function sightingsIn(
 
 /** An event about the node shows that it ran at some moment before. */
 function glimpse(
-  { change, atMs, sinceMs = atMs }: Entry,
+  { change, atMs, sinceMs = atMs }: JournalEntry,
   node: NodeId,
   timersAt: TimersAt,
-): Sighting | undefined {
+): SeenRunning | undefined {
   if (!("nodeId" in change) || change.nodeId !== node) return undefined;
   const ranAfter = (endMs: number) => ({ nodes: [node], startMs: atMs, endMs });
   switch (change.kind) {
@@ -81,12 +81,12 @@ function glimpse(
 
 /** The times in which the node was a member, and the token circulated. */
 function timesInRing(
-  entries: readonly Entry[],
+  entries: readonly JournalEntry[],
   lastSignMs: number,
   node: NodeId,
   timersAt: TimersAt,
-): readonly Sighting[] {
-  const sightings: Sighting[] = [];
+): readonly SeenRunning[] {
+  const sightings: SeenRunning[] = [];
   let isMember = false;
   let startMs: number | undefined;
   function end(endMs: number): void {

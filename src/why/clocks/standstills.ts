@@ -27,7 +27,7 @@ import {
   JITTER_MS,
   pingTimeoutMs,
   rejoinMs,
-  type Timers,
+  type TotemTimers,
   type TimersAt,
   tokenHoldMs,
   TOLERANCE_MS,
@@ -45,7 +45,7 @@ export interface Standstill extends Period {
   readonly assumedAtMs: number;
 }
 
-type Finding = Omit<Standstill, "lostMs" | "assumedAtMs">;
+type StandstillEstimate = Omit<Standstill, "lostMs" | "assumedAtMs">;
 
 /** A clock that nobody disciplines is off by less than this share of the time. */
 const MAX_DRIFT = 0.0005;
@@ -114,8 +114,8 @@ function isCertain(slip: Slip): boolean {
 function findStandstill(
   slip: Slip,
   unseen: PeriodIndex<Period>,
-  timers: Timers,
-): Finding | undefined {
+  timers: TotemTimers,
+): StandstillEstimate | undefined {
   const { lostMs, assumes, stretch } = slip;
   const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
   const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
@@ -136,7 +136,7 @@ function findStandstill(
   const ofNode = { node: stretch.by, nodes: [stretch.by], isProven };
   const [only, another] =
     fitting.length > 1
-      ? fitting.filter((time) => hidesOwnOutages(time, slip, unseen))
+      ? fitting.filter((time) => hidesOwnDowntimes(time, slip, unseen))
       : fitting;
   if (only && !another) {
     const latestMs = Math.max(fromMs + 1, untilMs - lostMs - RESUME_MS);
@@ -191,7 +191,7 @@ function needsUnseenBoot(
 function wasSilentlyMissed(
   { startMs }: Period,
   slip: Slip,
-  { tokenMs }: Timers,
+  { tokenMs }: TotemTimers,
 ): boolean {
   const untilMs = startMs + slip.lostMs - JITTER_MS;
   // A node that runs records nothing either, until its token times out.
@@ -204,7 +204,7 @@ function wasSilentlyMissed(
 }
 
 /** Whether the lost time explains all of a time in which the node was not seen. */
-function isFilledBy(slip: Slip, time: Period, timers: Timers): boolean {
+function isFilledBy(slip: Slip, time: Period, timers: TotemTimers): boolean {
   const restMs = lengthOf(time) - slip.lostMs;
   // Joining can take much longer than the links do. But a node that saw a failure may have run in that time.
   const limitMs = isSilent(slip, time.endMs - restMs, time.endMs)
@@ -214,7 +214,7 @@ function isFilledBy(slip: Slip, time: Period, timers: Timers): boolean {
 }
 
 /** Whether the pause can lie in that time without the node having been seen while its corosync was down. */
-function hidesOwnOutages(
+function hidesOwnDowntimes(
   time: Period,
   { entries, lostMs, untilMs }: Slip,
   unseen: PeriodIndex<Period>,
@@ -226,7 +226,7 @@ function hidesOwnOutages(
     const back = entries
       .slice(index)
       .find((each) => each.change.kind === "corosync-back");
-    // The shortest that the outage can have been.
+    // The shortest that the downtime can have been.
     const downMs = dated(atMs, time.startMs) + JITTER_MS;
     const backMs =
       dated(back?.atMs ?? untilMs, time.endMs - lostMs) - JITTER_MS;
@@ -247,7 +247,7 @@ function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
 /** An assumption that no standstill bears out is dropped. */
 function beforeLoss(
   { entries, untilMs, lostMs, assumes }: Slip,
-  standstill: Finding | undefined,
+  standstill: StandstillEstimate | undefined,
 ): readonly Draft[] {
   if (!standstill && assumes !== "nothing")
     return assumes === "end" ? entries : [];

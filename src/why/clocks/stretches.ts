@@ -1,23 +1,21 @@
 // Cuts a journal into stretches in which the time between events is known: usually one for each boot.
 import { journalUpgrade } from "../../api/upgrade-journal.ts";
-import {
-  CLOCK_STEP_MS,
-  type RecordedChange,
-} from "../../state/quorum/change.ts";
+import { CLOCK_STEP_MS } from "../../state/quorum/change.ts";
+import { isUsed, type UsedChange } from "../events.ts";
 import type { NodeId, NodeRecord } from "../records.ts";
 
 /** An event, who recorded it, and when by the cluster's clock. */
-export interface Entry {
+export interface JournalEntry {
   readonly by: NodeId;
   readonly atMs: number;
   readonly sinceMs: number | undefined;
-  readonly change: RecordedChange;
+  readonly change: UsedChange;
   /** The clock was wrong by an unknown amount. Of a boot, this is about the end of the previous one. */
   readonly isUndated?: boolean;
 }
 
 /** An entry whose times are still being corrected. */
-export interface Draft extends Entry {
+export interface Draft extends JournalEntry {
   atMs: number;
   sinceMs: number | undefined;
   isUndated?: boolean;
@@ -46,7 +44,10 @@ export function findStretches(
   by: NodeId,
   record: NodeRecord,
 ): readonly Stretch[] {
-  const stretches = cutJournal(by, record.journal.map(journalUpgrade()));
+  const stretches = cutJournal(
+    by,
+    record.journal.map(journalUpgrade()).filter(isUsed),
+  );
   stretches.forEach((stretch, index) => {
     const next = stretches[index + 1]?.first;
     undoSteps(stretch, next ? previousZero(next) : record.monotonicZeroMs);
@@ -60,7 +61,7 @@ export function findStretches(
 
 function cutJournal(
   by: NodeId,
-  journal: readonly RecordedChange[],
+  journal: readonly UsedChange[],
 ): readonly Stretch[] {
   const stretches: Stretch[] = [];
   let stretch: Stretch | undefined;
@@ -142,17 +143,17 @@ export function undate(entries: readonly Draft[]): void {
   for (const entry of entries) entry.isUndated = true;
 }
 
-export function isBootEntry({ change }: Entry): boolean {
+export function isBootEntry({ change }: JournalEntry): boolean {
   return change.kind === "host-booted";
 }
 
-export function isWithOthers({ change }: Entry): boolean {
+export function isWithOthers({ change }: JournalEntry): boolean {
   return (
     change.kind === "node-joined" ||
     (change.kind === "observation-started" && change.members.length > 1)
   );
 }
 
-export function isMonotonic({ change }: Entry): boolean {
+export function isMonotonic({ change }: JournalEntry): boolean {
   return change.monotonicSeconds !== undefined;
 }

@@ -1,7 +1,7 @@
 // How long things take: by the cluster's own timers as they were at the time, and by how exporters observe.
 import type { TotemSettings } from "../../state/cmap/cluster-config.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import type { Entry } from "./stretches.ts";
+import type { JournalEntry } from "./stretches.ts";
 import { countStarted } from "../periods.ts";
 import type { ClusterRecords } from "../records.ts";
 
@@ -16,7 +16,7 @@ export const FLAP_MS = 20_000;
 /** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
 const SYNC_TIMEOUT_MS = 30_000;
 
-export interface Timers {
+export interface TotemTimers {
   /** False if no exporter reports them. Then these are corosync's defaults. */
   readonly areKnown: boolean;
   readonly tokenMs: number;
@@ -27,14 +27,14 @@ export interface Timers {
   readonly isMulticast: boolean;
 }
 
-export type TimersAt = (atMs: number) => Timers;
+export type TimersAt = (atMs: number) => TotemTimers;
 
 /** The oldest recorded settings also apply to the time before them. */
 export function readTimers(
-  entries: readonly Entry[],
+  entries: readonly JournalEntry[],
   cluster: ClusterRecords,
 ): TimersAt {
-  const recorded: { startMs: number; timers: Timers }[] = [];
+  const recorded: { startMs: number; timers: TotemTimers }[] = [];
   for (const { change, atMs } of entries) {
     if (change.kind !== "totem-configured") continue;
     recorded.push({ startMs: atMs, timers: timersOf(change) });
@@ -54,41 +54,41 @@ export function qdeviceWaitMs({
 }
 
 /** How long a working link can take to be read as up: knet waits for a few pings. */
-export function linkUpMs({ tokenMs }: Timers): number {
+export function linkUpMs({ tokenMs }: TotemTimers): number {
   return tokenMs + TOLERANCE_MS;
 }
 
 /** How long knet takes to use a working link: up to three pings, with corosync's default `knet_ping_interval`. */
-export function pingsToLinkUpMs({ tokenMs }: Timers): number {
+export function pingsToLinkUpMs({ tokenMs }: TotemTimers): number {
   return (3 * tokenMs) / 4;
 }
 
 /** How long a dead link is still read as up, with corosync's default `knet_ping_timeout`. */
-export function pingTimeoutMs({ tokenMs }: Timers): number {
+export function pingTimeoutMs({ tokenMs }: TotemTimers): number {
   return tokenMs / 2;
 }
 
 /** When a link has probably failed: in the middle of the ping timeout before it was last read as up. */
-export function linkFailedAt(lastUpMs: number, timers: Timers): number {
+export function linkFailedAt(lastUpMs: number, timers: TotemTimers): number {
   return Math.round(lastUpMs - pingTimeoutMs(timers) / 2);
 }
 
 /** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
-export function rejoinMs({ detectionMs }: Timers): number {
+export function rejoinMs({ detectionMs }: TotemTimers): number {
   return detectionMs + TOLERANCE_MS;
 }
 
 /** By how much corosync can overstate a pause: the period of the timer that measures it. */
-export function pauseExcessMs({ tokenMs }: Timers): number {
+export function pauseExcessMs({ tokenMs }: TotemTimers): number {
   return Math.round(tokenMs / 3);
 }
 
 /** How long an idle ring rests the token. It can have been last seen so long before a failure. */
-export function tokenHoldMs({ tokenMs }: Timers): number {
+export function tokenHoldMs({ tokenMs }: TotemTimers): number {
   return tokenMs / 5;
 }
 
-function timersOf(totem: TotemSettings): Timers {
+function timersOf(totem: TotemSettings): TotemTimers {
   const tokenMs = Math.round(totem.tokenTimeoutSeconds * 1000);
   return {
     areKnown: true,
@@ -101,9 +101,9 @@ function timersOf(totem: TotemSettings): Timers {
 
 /** As in corosync.conf(5), with the links that any node has seen. */
 function defaultTimers(
-  entries: readonly Entry[],
+  entries: readonly JournalEntry[],
   { nodeIds, records }: ClusterRecords,
-): Timers {
+): TotemTimers {
   const links = new Set<number>();
   for (const { change } of entries) {
     if ("link" in change) links.add(change.link);

@@ -7,14 +7,20 @@ import type { NameOf, NodeId } from "../records.ts";
 import { explainFault, linkName } from "./text.ts";
 import { undatedParts } from "../causes/undated.ts";
 
-/** @param labelOf the name of a node in metrics and alerts */
+/**
+ * @param labelOf the name of a node in metrics and alerts
+ * @param nameOf its name in sentences
+ */
 export function incidentDocument(
   incident: Incident,
   labelOf: NameOf,
+  nameOf = labelOf,
 ): IncidentDocument {
   return {
     startMs: incident.startMs,
-    faults: incident.faults.map((fault) => faultDocument(fault, labelOf)),
+    faults: incident.faults.map((fault) =>
+      faultDocument(fault, labelOf, nameOf),
+    ),
     quorumLost: labels(incident.quorumLost, labelOf),
     lostMs: finiteOrNull(incident.lostMs),
     ...(incident.maxLostMs > incident.lostMs && {
@@ -24,11 +30,15 @@ export function incidentDocument(
     impact: incident.impact.kind,
     blockedMs: finiteOrNull(incident.blockedMs),
     isOngoing: incident.endMs === Infinity,
-    headline: headline(incident, labelOf),
+    headline: headline(incident, nameOf),
   };
 }
 
-function faultDocument(fault: Fault, labelOf: NameOf): FaultDocument {
+function faultDocument(
+  fault: Fault,
+  labelOf: NameOf,
+  nameOf: NameOf,
+): FaultDocument {
   const undated = undatedParts(fault).flatMap(({ cause, node }) =>
     cause === undefined ? [] : { cause, node: labelOf(node) },
   );
@@ -42,7 +52,7 @@ function faultDocument(fault: Fault, labelOf: NameOf): FaultDocument {
     shutDown: labels(bootedAfter(fault, "shut-down"), labelOf),
     times: fault.times,
     nodeIds: fault.nodes,
-    message: explainFault(fault, labelOf).message,
+    message: explainFault(fault, nameOf).message,
     ...(undated.length > 0 && { undated }),
   };
 }

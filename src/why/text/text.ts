@@ -6,6 +6,7 @@ import { explainDegradation } from "./degradation-text.ts";
 import { bootedAfter, canBeNetwork, type Fault } from "../causes/fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "../causes/incidents.ts";
+import { nodesOf } from "../periods.ts";
 import type { NameOf, NodeId } from "../records.ts";
 import { affectsQuorum } from "../causes/selection.ts";
 import { isDated } from "../timeline/timeline.ts";
@@ -13,8 +14,9 @@ import { LAST_SIGN_MS } from "../clocks/timers.ts";
 import { undatedParts } from "../causes/undated.ts";
 import {
   doubtWordings,
-  FENCING_HISTORY,
-  type Subject,
+  type ClusterManager,
+  managerCommands,
+  type FaultSubject,
   wordings,
 } from "./wording.ts";
 
@@ -52,6 +54,17 @@ export interface LogFact {
   readonly quotes: readonly string[];
 }
 
+/** What the command learns on the host that it runs on, if that is a node of the cluster. */
+export interface LocalKnowledge {
+  readonly facts: readonly LogFact[];
+  readonly manager: ClusterManager;
+}
+
+export const NO_LOCAL_KNOWLEDGE: LocalKnowledge = {
+  facts: [],
+  manager: "unknown",
+};
+
 /** How long a fence agent usually takes to confirm a reset. */
 const FENCING_MS = 30_000;
 /** Proxmox VE acknowledges it only when the locks of the node have expired. */
@@ -60,7 +73,7 @@ export const SLOWEST_FENCING_MS = 180_000;
 export function explainIncident(
   incident: Incident,
   nameOf: NameOf,
-  facts: readonly LogFact[] = [],
+  { facts, manager }: LocalKnowledge = NO_LOCAL_KNOWLEDGE,
 ): ExplainedIncident {
   const { startMs, endMs, faults } = incident;
   const factsOf = groupBy(facts, (fact) => faultOfFact(fact, incident));
@@ -71,11 +84,11 @@ export function explainIncident(
     affectsQuorum: affectsQuorum(incident),
     faults: faults.map((fault) => {
       // Somebody can also fence a node that failed long before.
-      const own = factsOf.get(fault)?.map((fact) => ({
+      const own = (factsOf.get(fault) ?? []).map((fact) => ({
         ...fact,
         isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
       }));
-      return explainFault(fault, nameOf, own);
+      return explainFault(fault, nameOf, { facts: own, manager });
     }),
   };
 }
@@ -111,13 +124,14 @@ function faultOfFact(
 export function explainFault(
   fault: Fault,
   nameOf: NameOf,
-  facts: readonly LogFact[] = [],
+  { facts, manager }: LocalKnowledge = NO_LOCAL_KNOWLEDGE,
 ): ExplainedFault {
   const { cause, nodes, startMs, endMs, times, doubt } = fault;
-  const subject = (who: readonly NodeId[]): Subject => ({
+  const subject = (who: readonly NodeId[]): FaultSubject => ({
     nodes: listText(who.map(nameOf)),
     was: who.length > 1 ? "were" : "was",
     links: listText(fault.links.map(linkName)),
+    commands: managerCommands[manager],
   });
   const wording =
     doubt === undefined
@@ -162,11 +176,11 @@ export function explainFault(
     );
     nextSteps.push(...wordings.reset(subject(reset)).nextSteps);
   } else if (reset.length > 0) {
-    const { nodes, was } = subject(reset);
+    const { nodes, was, commands } = subject(reset);
     sentences.push(
       `Then ${nodes} ${was} reset: probably fenced, or by a watchdog.`,
     );
-    nextSteps.push(`${FENCING_HISTORY} for who fenced ${nodes}`);
+    nextSteps.push(`${commands.fencingHistory} for who fenced ${nodes}`);
   }
   const rebooted = bootedAfter({ boots }, "rebooted");
   if (rebooted.length > 0)
@@ -175,6 +189,13 @@ export function explainFault(
   if (shutDown.length > 0) {
     const { nodes, was } = subject(shutDown);
     sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
+  }
+  const [forced] = fault.forcedQuorum;
+  if (forced) {
+    const { nodes } = subject(nodesOf(fault.forcedQuorum));
+    sentences.push(
+      `Quorum was restored on ${nodes} by lowering expected votes from ${forced.from} to ${forced.to}.`,
+    );
   }
   return {
     cause,
@@ -189,7 +210,7 @@ export function explainFault(
 
 function undatedSentences(
   fault: Fault,
-  subject: (nodes: readonly NodeId[]) => Subject,
+  subject: (nodes: readonly NodeId[]) => FaultSubject,
 ): readonly string[] {
   return undatedParts(fault).map((part, index, parts) => {
     const { cause, node, kind, hasCrashed } = part;
@@ -197,7 +218,7 @@ function undatedSentences(
       cause === undefined
         ? `${subject([node]).nodes} booted`
         : wordings[cause](subject([node])).summary;
-    const told = [...fault.outages.filter(isDated), ...parts.slice(0, index)];
+    const told = [...fault.downtimes.filter(isDated), ...parts.slice(0, index)];
     const isAgain = told.some(
       (each) =>
         each.node === node &&

@@ -2,7 +2,7 @@
 import type { Cause } from "../../api/incidents.ts";
 import type { Doubt } from "../causes/fault.ts";
 
-export interface Wording {
+export interface CauseWording {
   /** What is certain, without a full stop. */
   readonly summary: string;
   /** What else can be said, such as the possible reasons. Continues the summary, from its punctuation on. */
@@ -10,159 +10,185 @@ export interface Wording {
   readonly nextSteps: readonly string[];
 }
 
-export interface Subject {
+export interface FaultSubject {
   /** "node1 and node2" */
   readonly nodes: string;
   readonly was: "was" | "were";
   /** "link 0 and link 1" */
   readonly links: string;
+  readonly commands: ManagerCommands;
 }
 
-export const FENCING_HISTORY = `"stonith_admin --history '*'"`;
+export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
 
-export const wordings: Readonly<Record<Cause, (subject: Subject) => Wording>> =
-  {
-    "shut-down": ({ nodes, was }) => ({
-      summary: `${nodes} ${was} shut down or rebooted cleanly`,
-      nextSteps: [`"last -x" on ${nodes}`],
-    }),
-    stopped: ({ nodes }) => ({
-      summary: `corosync on ${nodes} was stopped cleanly`,
-      nextSteps: [`"journalctl -u corosync -u pacemaker" on ${nodes}`],
-    }),
-    crashed: ({ nodes }) => ({
-      summary: `corosync on ${nodes} crashed or was killed`,
-      detail: " while the host kept running",
-      nextSteps: [
-        `"journalctl -u corosync" and "coredumpctl list corosync" on ${nodes}`,
-      ],
-    }),
-    ended: ({ nodes }) => ({
-      summary: `corosync on ${nodes} exited`,
-      detail: ": either it was stopped, or it crashed",
-      nextSteps: [`"journalctl -u corosync" on ${nodes}`],
-    }),
-    hung: ({ nodes }) => ({
-      summary: `corosync on ${nodes} hung`,
-      detail:
-        " while the host kept running: a stuck disk or network card, overload, or a debugger",
-      nextSteps: [`"journalctl -k" on ${nodes} for disk errors and hung tasks`],
-    }),
-    paused: ({ nodes }) => ({
-      summary: `corosync on ${nodes} got no CPU time`,
-      detail: ": a paused virtual machine, an overloaded host, or a stuck disk",
-      nextSteps: [
-        `the hypervisor's log for a backup, snapshot or migration of ${nodes}`,
-        `"journalctl -k" on ${nodes} for disk errors and hung tasks`,
-      ],
-    }),
-    reset: ({ nodes }) => ({
-      summary: `${nodes} went down without a clean shutdown`,
-      detail:
-        ": power failure, kernel crash or freeze, or a reset by fencing or a watchdog",
-      nextSteps: [
-        `${FENCING_HISTORY}, "ipmitool sel list" and "ls /var/lib/systemd/pstore" on ${nodes}`,
-      ],
-    }),
-    "power-failure": ({ nodes }) => ({
-      summary: `${nodes} went down at the same time without a clean shutdown`,
-      detail: ": probably a power failure",
-      nextSteps: ["what they share: power, rack, hypervisor"],
-    }),
-    "seems-stopped": ({ nodes }) => ({
-      summary: `${nodes} left as if corosync had been stopped cleanly`,
-      nextSteps: [`"systemctl status corosync" on ${nodes}, or the console`],
-    }),
-    "seems-hung": ({ nodes }) => ({
-      summary: `${nodes} left although the links were up`,
-      detail:
-        ": corosync was stopped there or hangs, or its packets did not reach all nodes",
-      nextSteps: [`"systemctl status corosync" on ${nodes}`],
-    }),
-    vanished: ({ nodes }) => ({
-      summary: `Contact with ${nodes} was lost`,
-      detail:
-        ": network failure, power failure, crash, pause, or corosync exited there",
-      nextSteps: [
-        `the console of ${nodes} and, if the host is running, its network`,
-      ],
-    }),
-    removed: ({ nodes }) => ({
-      summary: `${nodes} left, and expected votes fell at once`,
-      detail:
-        ': removed from corosync.conf while running, or stopped with "allow_downscale"',
-      nextSteps: [
-        `corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`,
-      ],
-    }),
-    alone: ({ nodes }) => ({
-      summary: `${nodes} lost contact with all other nodes`,
-      detail:
-        ". Either its network failed, all other nodes went down, or their corosync.conf no longer lists its node ID",
-      nextSteps: [
-        `the consoles of the other nodes, then the network card and cable of ${nodes}`,
-      ],
-    }),
-    isolated: ({ nodes }) => ({
-      summary: `${nodes} was cut off from the ring network`,
-      nextSteps: [
-        `network card, cable, switch port, VLAN and firewall of ${nodes}`,
-      ],
-    }),
-    split: ({ nodes }) => ({
-      summary: `The ring network split: ${nodes} could only reach each other`,
-      nextSteps: ["the connection between the switches"],
-    }),
-    apart: ({ nodes }) => ({
-      summary: `${nodes} could not reach each other over the ring network`,
-      detail: ". It is unknown on which side it failed",
-      nextSteps: ["the switch, then the network cards and cables"],
-    }),
-    path: ({ nodes }) => ({
-      summary: `The network path between ${nodes} was broken`,
-      detail: "; another node could still reach them",
-      nextSteps: [`firewall rules, ARP and switch tables between ${nodes}`],
-    }),
-    "packet-loss": ({ nodes }) => ({
-      summary: `${nodes} lost contact although the links stayed up`,
-      detail: ": packet loss, a wrong MTU, or overload",
-      nextSteps: [`"corosync-cfgtool -s", MTU and load on ${nodes}`],
-    }),
-    interrupted: ({ nodes }) => ({
-      summary: `The ring connection of ${nodes} was interrupted without any node leaving`,
-      detail: ": the network dropped out, or a host froze or failed",
-      nextSteps: [`cable, switch port and load of ${nodes}`],
-    }),
-    stalled: () => ({
-      summary: "The token stopped circulating without any node leaving",
-      detail:
-        ": the ring network dropped out or was congested, or a host froze or failed",
-      nextSteps: ["the switches' logs, and backups or migrations at that time"],
-    }),
-    link: ({ nodes, links }) => ({
-      summary: `${nodes} lost ${links}`,
-      detail: "; no node left because of that",
-      nextSteps: [`"corosync-cfgtool -s" on ${nodes}`],
-    }),
-    qdevice: ({ nodes }) => ({
-      summary: `The quorum device stopped voting for ${nodes}`,
-      nextSteps: [
-        `corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`,
-      ],
-    }),
-    expected: ({ nodes }) => ({
-      summary: `Expected votes were changed on ${nodes}`,
-      nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
-    }),
-    quorum: ({ nodes }) => ({
-      summary: `${nodes} lost quorum for an unknown reason`,
-      nextSteps: [`"journalctl -u corosync" on ${nodes}`],
-    }),
-  };
+interface ManagerCommands {
+  /** Shows whether a node was fenced. */
+  readonly fencingHistory: string;
+  /** Shows why corosync was stopped. */
+  readonly stopLog: string;
+}
+
+export const managerCommands: Readonly<
+  Record<ClusterManager, ManagerCommands>
+> = {
+  pacemaker: {
+    fencingHistory: `"stonith_admin --history '*'"`,
+    stopLog: '"journalctl -u corosync -u pacemaker"',
+  },
+  proxmox: {
+    fencingHistory: '"journalctl -u watchdog-mux -u pve-ha-lrm"',
+    stopLog: '"journalctl -u corosync -u pve-cluster"',
+  },
+  unknown: {
+    fencingHistory: "the cluster manager's log",
+    stopLog: '"journalctl -u corosync"',
+  },
+};
+
+export const wordings: Readonly<
+  Record<Cause, (subject: FaultSubject) => CauseWording>
+> = {
+  "shut-down": ({ nodes, was }) => ({
+    summary: `${nodes} ${was} shut down or rebooted cleanly`,
+    nextSteps: [`"last -x" on ${nodes}`],
+  }),
+  stopped: ({ nodes, commands }) => ({
+    summary: `corosync on ${nodes} was stopped cleanly`,
+    nextSteps: [`${commands.stopLog} on ${nodes}`],
+  }),
+  crashed: ({ nodes }) => ({
+    summary: `corosync on ${nodes} crashed or was killed`,
+    detail: " while the host kept running",
+    nextSteps: [
+      `"journalctl -u corosync" and "coredumpctl list corosync" on ${nodes}`,
+    ],
+  }),
+  ended: ({ nodes }) => ({
+    summary: `corosync on ${nodes} exited`,
+    detail: ": either it was stopped, or it crashed",
+    nextSteps: [`"journalctl -u corosync" on ${nodes}`],
+  }),
+  hung: ({ nodes }) => ({
+    summary: `corosync on ${nodes} hung`,
+    detail:
+      " while the host kept running: a stuck disk or network card, overload, or a debugger",
+    nextSteps: [`"journalctl -k" on ${nodes} for disk errors and hung tasks`],
+  }),
+  paused: ({ nodes }) => ({
+    summary: `corosync on ${nodes} got no CPU time`,
+    detail: ": a paused virtual machine, an overloaded host, or a stuck disk",
+    nextSteps: [
+      `the hypervisor's log for a backup, snapshot or migration of ${nodes}`,
+      `"journalctl -k" on ${nodes} for disk errors and hung tasks`,
+    ],
+  }),
+  reset: ({ nodes, commands }) => ({
+    summary: `${nodes} went down without a clean shutdown`,
+    detail:
+      ": power failure, kernel crash or freeze, or a reset by fencing or a watchdog",
+    nextSteps: [
+      `${commands.fencingHistory}, "ipmitool sel list" and "ls /var/lib/systemd/pstore" on ${nodes}`,
+    ],
+  }),
+  "power-failure": ({ nodes }) => ({
+    summary: `${nodes} went down at the same time without a clean shutdown`,
+    detail: ": probably a power failure",
+    nextSteps: ["what they share: power, rack, hypervisor"],
+  }),
+  "seems-stopped": ({ nodes }) => ({
+    summary: `${nodes} left as if corosync had been stopped cleanly`,
+    nextSteps: [`"systemctl status corosync" on ${nodes}, or the console`],
+  }),
+  "seems-hung": ({ nodes }) => ({
+    summary: `${nodes} left although the links were up`,
+    detail:
+      ": corosync was stopped there or hangs, or its packets did not reach all nodes",
+    nextSteps: [`"systemctl status corosync" on ${nodes}`],
+  }),
+  vanished: ({ nodes }) => ({
+    summary: `Contact with ${nodes} was lost`,
+    detail:
+      ": network failure, power failure, crash, pause, or corosync exited there",
+    nextSteps: [
+      `the console of ${nodes} and, if the host is running, its network`,
+    ],
+  }),
+  removed: ({ nodes }) => ({
+    summary: `${nodes} left, and expected votes fell at once`,
+    detail:
+      ': removed from corosync.conf while running, or stopped with "allow_downscale"',
+    nextSteps: [
+      `corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`,
+    ],
+  }),
+  alone: ({ nodes }) => ({
+    summary: `${nodes} lost contact with all other nodes`,
+    detail:
+      ". Either its network failed, all other nodes went down, or their corosync.conf no longer lists its node ID",
+    nextSteps: [
+      `the consoles of the other nodes, then the network card and cable of ${nodes}`,
+    ],
+  }),
+  isolated: ({ nodes }) => ({
+    summary: `${nodes} was cut off from the ring network`,
+    nextSteps: [
+      `network card, cable, switch port, VLAN and firewall of ${nodes}`,
+    ],
+  }),
+  split: ({ nodes }) => ({
+    summary: `The ring network split: ${nodes} could only reach each other`,
+    nextSteps: ["the connection between the switches"],
+  }),
+  apart: ({ nodes }) => ({
+    summary: `${nodes} could not reach each other over the ring network`,
+    detail: ". It is unknown on which side it failed",
+    nextSteps: ["the switch, then the network cards and cables"],
+  }),
+  path: ({ nodes }) => ({
+    summary: `The network path between ${nodes} was broken`,
+    detail: "; another node could still reach them",
+    nextSteps: [`firewall rules, ARP and switch tables between ${nodes}`],
+  }),
+  "packet-loss": ({ nodes }) => ({
+    summary: `${nodes} lost contact although the links stayed up`,
+    detail: ": packet loss, a wrong MTU, or overload",
+    nextSteps: [`"corosync-cfgtool -s", MTU and load on ${nodes}`],
+  }),
+  interrupted: ({ nodes }) => ({
+    summary: `The ring connection of ${nodes} was interrupted without any node leaving`,
+    detail: ": the network dropped out, or a host froze or failed",
+    nextSteps: [`cable, switch port and load of ${nodes}`],
+  }),
+  stalled: () => ({
+    summary: "The token stopped circulating without any node leaving",
+    detail:
+      ": the ring network dropped out or was congested, or a host froze or failed",
+    nextSteps: ["the switches' logs, and backups or migrations at that time"],
+  }),
+  link: ({ nodes, links }) => ({
+    summary: `${nodes} lost ${links}`,
+    detail: "; no node left because of that",
+    nextSteps: [`"corosync-cfgtool -s" on ${nodes}`],
+  }),
+  qdevice: ({ nodes }) => ({
+    summary: `The quorum device stopped voting for ${nodes}`,
+    nextSteps: [
+      `corosync-qnetd, and "systemctl status corosync-qdevice" on ${nodes}`,
+    ],
+  }),
+  expected: ({ nodes }) => ({
+    summary: `Expected votes were changed on ${nodes}`,
+    nextSteps: ['corosync.conf, and who ran "corosync-quorumtool -e"'],
+  }),
+  quorum: ({ nodes }) => ({
+    summary: `${nodes} lost quorum for an unknown reason`,
+    nextSteps: [`"journalctl -u corosync" on ${nodes}`],
+  }),
+};
 
 /** They replace the words for the cause. */
 export const doubtWordings: Readonly<
-  Record<Doubt, (subject: Subject, cause: Cause) => Wording>
+  Record<Doubt, (subject: FaultSubject, cause: Cause) => CauseWording>
 > = {
   "not-noticed": ({ nodes, was }) => ({
     summary: `${nodes} ${was} dropped, but recorded nothing`,

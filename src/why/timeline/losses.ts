@@ -1,12 +1,12 @@
 // Pairs the events that begin and end a loss: of contact or a link between two nodes, of quorum, or of a device's vote.
 // Either event can be missing, because the first value after a restart is not a change.
-import type { Entry } from "../clocks/stretches.ts";
+import type { JournalEntry } from "../clocks/stretches.ts";
 import { getOrAdd, maxOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 
 export interface Loss extends Period {
   /** Of its beginning. Empty if it was already so when the node started. */
-  readonly reports: readonly Entry[];
+  readonly reports: readonly JournalEntry[];
   /** The nodes that found it without having seen it begin. */
   readonly foundBy?: readonly NodeId[] | undefined;
   /** Whether it ends only because the next one begins. */
@@ -23,10 +23,10 @@ export interface LossHistory {
 /** Takes events in the order of their time. `peer` is the other node of a loss between two. */
 export interface LossTracker {
   readonly histories: () => readonly LossHistory[];
-  readonly begin: (report: Entry, peer?: NodeId) => void;
-  readonly end: (report: Entry, peer?: NodeId) => void;
+  readonly begin: (report: JournalEntry, peer?: NodeId) => void;
+  readonly end: (report: JournalEntry, peer?: NodeId) => void;
   /** Takes a loss that began at some earlier time. */
-  readonly find: (report: Entry, peer?: NodeId) => void;
+  readonly find: (report: JournalEntry, peer?: NodeId) => void;
   /** The beginning of a loss that has not ended. */
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
   /** The end of the latest loss. */
@@ -39,7 +39,7 @@ export interface LossTracker {
 
 interface OpenLoss extends Loss {
   endMs: number;
-  readonly reports: Entry[];
+  readonly reports: JournalEntry[];
   foundBy?: readonly NodeId[] | undefined;
   isContinued?: boolean;
 }

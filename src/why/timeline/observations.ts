@@ -2,7 +2,7 @@
 import type { DegradationSign } from "../../state/ring/degradation.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import type { Failure } from "../../state/quorum/corosync-event.ts";
-import { type Entry, isMonotonic } from "../clocks/stretches.ts";
+import { type JournalEntry, isMonotonic } from "../clocks/stretches.ts";
 import { type LossHistory, type LossTracker, trackLosses } from "./losses.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
 import { getOrAdd, lengthOf, type Period } from "../periods.ts";
@@ -10,7 +10,7 @@ import type { ClusterRecords, CurrentView, NodeId } from "../records.ts";
 import { JITTER_MS, type TimersAt, TOLERANCE_MS } from "../clocks/timers.ts";
 
 /** A time in which corosync did not run, by the node's own record. */
-export interface Outage extends Period {
+export interface Downtime extends Period {
   readonly node: NodeId;
   /** `rebooted`: the exporter was stopped while corosync still ran, so it has not seen how that boot ended. */
   readonly kind:
@@ -32,6 +32,8 @@ export interface Stall extends Period {
 }
 
 export interface VotesChange extends Period {
+  readonly from: number;
+  readonly to: number;
   readonly isDecrease: boolean;
 }
 
@@ -45,7 +47,7 @@ export interface Degradation extends Period {
 }
 
 export interface Observations {
-  readonly outages: readonly Outage[];
+  readonly downtimes: readonly Downtime[];
   /** Times about which a node's journal says nothing. */
   readonly gaps: readonly Period[];
   readonly stalls: readonly Stall[];
@@ -71,13 +73,13 @@ interface NodeReading {
   /** Set while the token is lost. */
   stall?: Open<Stall>;
   /** When another node last saw it join, and which. */
-  welcome?: Entry;
+  welcome?: JournalEntry;
   /** The latest hang or pause. */
-  freeze?: Outage;
+  freeze?: Downtime;
 }
 
 interface Reading {
-  readonly outages: Outage[];
+  readonly downtimes: Downtime[];
   readonly gaps: Period[];
   readonly stalls: Stall[];
   readonly degradations: Degradation[];
@@ -109,7 +111,7 @@ export function observe(
   const node = (id: NodeId) => getOrAdd(nodes, id, () => ({ starts: [] }));
   const track = () => trackLosses((id) => node(id).starts);
   const reading: Reading = {
-    outages: [],
+    downtimes: [],
     gaps: [],
     stalls: [],
     degradations: [],
@@ -150,9 +152,9 @@ export function observe(
     if (first)
       reading.gaps.push({ nodes: [id], startMs: 0, endMs: first.atMs });
   }
-  const { outages, gaps, stalls, degradations, expectedVotes } = reading;
+  const { downtimes, gaps, stalls, degradations, expectedVotes } = reading;
   return {
-    outages,
+    downtimes,
     gaps,
     stalls,
     degradations,
@@ -166,7 +168,7 @@ export function observe(
   };
 }
 
-function readEntry(reading: Reading, entry: Entry): void {
+function readEntry(reading: Reading, entry: JournalEntry): void {
   const { change, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
   switch (change.kind) {
@@ -200,6 +202,8 @@ function readEntry(reading: Reading, entry: Entry): void {
     case "expected-votes-changed":
       reading.expectedVotes.push({
         ...endingAt(entry, atMs),
+        from: change.from,
+        to: change.to,
         isDecrease: change.to < change.from,
       });
       break;
@@ -268,15 +272,13 @@ function readEntry(reading: Reading, entry: Entry): void {
     case "ring-renewed": // See rings.ts.
     case "totem-configured": // See timers.ts.
       break;
-    default:
-      change satisfies never;
   }
 }
 
 /** A node that was frozen or unobserved learns late that others left, or that they dropped it. But not after it has rejoined them. */
 function isOldNews(
   reading: Reading,
-  { by, atMs, sinceMs }: Entry,
+  { by, atMs, sinceMs }: JournalEntry,
   peer: NodeId,
 ): boolean {
   const { freeze } = reading.node(by);
@@ -313,7 +315,7 @@ function isStale(reading: Reading, by: NodeId, peer: NodeId): boolean {
 
 function beginSilence(
   reading: Reading,
-  { by, atMs, isUndated = false }: Entry,
+  { by, atMs, isUndated = false }: JournalEntry,
   { call, code }: Failure,
 ): void {
   const node = reading.node(by);
@@ -330,26 +332,26 @@ function beginSilence(
     reading.gaps.push(period);
     return;
   }
-  const outage: Open<Outage> = {
+  const downtime: Open<Downtime> = {
     ...period,
     node: by,
     kind: code === "TIMEOUT" ? "hung" : "ended",
     isUndated,
   };
-  node.silence = outage;
-  reading.outages.push(outage);
-  if (outage.kind === "hung") node.freeze = outage;
+  node.silence = downtime;
+  reading.downtimes.push(downtime);
+  if (downtime.kind === "hung") node.freeze = downtime;
   else delete node.freeze;
 }
 
 /** A corosync that is exiting can leave a poll unanswered. */
 function forgetHangOfExit(
-  { outages }: Reading,
+  { downtimes }: Reading,
   { freeze, silence }: NodeReading,
   exitMs: number,
 ): void {
   if (freeze && freeze === silence && exitMs - freeze.startMs < JITTER_MS)
-    outages.splice(outages.lastIndexOf(freeze), 1);
+    downtimes.splice(downtimes.lastIndexOf(freeze), 1);
 }
 
 function endSilence(node: NodeReading, atMs: number): void {
@@ -358,7 +360,11 @@ function endSilence(node: NodeReading, atMs: number): void {
   delete node.silence;
 }
 
-function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
+function addBoot(
+  reading: Reading,
+  entry: JournalEntry,
+  wasStopped: boolean,
+): void {
   const { by, atMs, sinceMs = atMs } = entry;
   const node = reading.node(by);
   const period = endingAt(
@@ -369,7 +375,7 @@ function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
   const wasDown = node.silence !== undefined && node.silence !== node.freeze;
   delete node.freeze;
   const stop = wasDown ? "shut-down" : "rebooted";
-  reading.outages.push({
+  reading.downtimes.push({
     ...period,
     node: by,
     kind: wasStopped ? stop : "reset",
@@ -380,7 +386,7 @@ function addBoot(reading: Reading, entry: Entry, wasStopped: boolean): void {
 /** A node that joined before its host booted, or failed again before it recorded that, has outlived its last sign of life. */
 function lastSeenByOthers(
   reading: Reading,
-  { by: node, atMs, change }: Entry,
+  { by: node, atMs, change }: JournalEntry,
 ): number {
   const { welcome } = reading.node(node);
   if (welcome === undefined) return 0;
@@ -398,7 +404,7 @@ function lastSeenByOthers(
   return hasFailedAgain ? welcome.atMs : 0;
 }
 
-function recordedPauses(entries: readonly Entry[]): readonly Pause[] {
+function recordedPauses(entries: readonly JournalEntry[]): readonly Pause[] {
   const pauses: Pause[] = [];
   for (const entry of entries) {
     const { change, by, atMs } = entry;
@@ -417,17 +423,17 @@ function addPause(
   { hasClockStopped, ...period }: Pause,
 ): void {
   const node = reading.node(period.node);
-  const pause: Outage = { ...period, kind: "paused" };
+  const pause: Downtime = { ...period, kind: "paused" };
   const isInHang =
     node.freeze?.kind === "hung" &&
     node.freeze.endMs > Math.max(pause.startMs, pause.endMs - JITTER_MS);
   if (!isInHang) node.freeze = pause;
   // corosync also reports a hang as a pause. But the exporter saw that one, so the host was running.
-  if (!isInHang || hasClockStopped) reading.outages.push(pause);
+  if (!isInHang || hasClockStopped) reading.downtimes.push(pause);
 }
 
 function nearMisses(
-  { by, atMs, sinceMs }: Entry,
+  { by, atMs, sinceMs }: JournalEntry,
   gapSeconds: number,
   times: number,
 ): Stall {
@@ -443,7 +449,7 @@ function nearMisses(
   };
 }
 
-function restart(node: NodeReading, { atMs, sinceMs }: Entry): void {
+function restart(node: NodeReading, { atMs, sinceMs }: JournalEntry): void {
   node.starts.push(atMs);
   endStall(node, sinceMs ?? atMs);
 }
@@ -464,7 +470,7 @@ function readView(reading: Reading, node: NodeId, view: CurrentView): void {
   }
 }
 
-function endingAt({ by, atMs }: Entry, startMs: number): Period {
+function endingAt({ by, atMs }: JournalEntry, startMs: number): Period {
   // A host can boot with a clock that is behind its last sign of life.
   return {
     nodes: [by],

@@ -2,7 +2,7 @@
 import type { Group } from "../../groups.ts";
 import type { ChangeKind } from "../../state/quorum/change.ts";
 import { mergeJournals } from "../clocks/merge.ts";
-import type { Entry } from "../clocks/stretches.ts";
+import type { JournalEntry } from "../clocks/stretches.ts";
 import {
   allLosses,
   isReported,
@@ -14,7 +14,7 @@ import {
   type Degradation,
   type Observations,
   observe,
-  type Outage,
+  type Downtime,
   type Stall,
   type VotesChange,
 } from "./observations.ts";
@@ -35,7 +35,7 @@ import {
   FLAP_MS,
   JITTER_MS,
   qdeviceWaitMs,
-  type Timers,
+  type TotemTimers,
   type TimersAt,
   TOLERANCE_MS,
 } from "../clocks/timers.ts";
@@ -45,14 +45,14 @@ export interface Timeline {
   /** The nodes whose journal was read. */
   readonly answering: readonly NodeId[];
   /** Those of them whose exporter records boots and pauses. */
-  readonly recordingOutages: ReadonlySet<NodeId>;
+  readonly recordingDowntimes: ReadonlySet<NodeId>;
   /** Those whose exporter records when it has reached corosync. */
   readonly recordingStarts: ReadonlySet<NodeId>;
   readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
   readonly nowMs: number;
   readonly timersAt: TimersAt;
-  readonly outages: PeriodIndex<Outage>;
+  readonly downtimes: PeriodIndex<Downtime>;
   readonly gaps: PeriodIndex<Period>;
   readonly stalls: PeriodIndex<Stall>;
   readonly degradations: PeriodIndex<Degradation>;
@@ -114,29 +114,29 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   const undatedPauses = indexPeriods(
     standstills.filter(({ isDated }) => !isDated),
   );
-  const outages = indexPeriods(
-    observed.outages.map((outage) =>
-      !isBoot(outage) && beginsInPause(outage, undatedPauses)
-        ? { ...outage, isUndated: true }
-        : outage,
+  const downtimes = indexPeriods(
+    observed.downtimes.map((downtime) =>
+      !isBoot(downtime) && beginsInPause(downtime, undatedPauses)
+        ? { ...downtime, isUndated: true }
+        : downtime,
     ),
   );
   const linksOf = indexLinks(observed.linkLosses, timersAt);
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
-    recordingOutages: recording("exporter-started", entries),
+    recordingDowntimes: recording("exporter-started", entries),
     recordingStarts: recording("observation-started", entries),
     qdeviceWaitMs: qdeviceWaitMs(cluster),
     isTwoNode: cluster.isTwoNode,
     nowMs: cluster.nowMs,
     timersAt,
-    outages,
+    downtimes,
     gaps: indexPeriods(observed.gaps),
     stalls: indexPeriods(
       observed.stalls.filter(
         (stall) =>
-          !wasFrozen(stall, outages) && !beginsInPause(stall, undatedPauses),
+          !wasFrozen(stall, downtimes) && !beginsInPause(stall, undatedPauses),
       ),
     ),
     degradations: indexPeriods(observed.degradations),
@@ -174,7 +174,7 @@ export function undatedPausesIn(
 
 function recording(
   kind: ChangeKind,
-  entries: readonly Entry[],
+  entries: readonly JournalEntry[],
 ): ReadonlySet<NodeId> {
   return new Set(
     entries.filter(({ change }) => change.kind === kind).map(({ by }) => by),
@@ -317,14 +317,14 @@ function continues(episodes: Group<Loss>, next: Loss): boolean {
 }
 
 /** How long the links to a node that is gone can still be read as up. */
-export function linkDelayMs({ tokenMs }: Timers): number {
+export function linkDelayMs({ tokenMs }: TotemTimers): number {
   return Math.max(FLAP_MS, tokenMs);
 }
 
 function linkState(
   lossesOf: (link: number) => PeriodIndex<Loss> | undefined,
   atMs: number,
-  timers: Timers,
+  timers: TotemTimers,
 ): LinkState {
   // The outcome is fixed once the consensus timeout runs, even if the links come back just before its end.
   const fromMs =
@@ -357,32 +357,36 @@ function linkState(
   };
 }
 
-function isRecent(loss: Loss, atMs: number, { detectionMs }: Timers): boolean {
+function isRecent(
+  loss: Loss,
+  atMs: number,
+  { detectionMs }: TotemTimers,
+): boolean {
   return isReported(loss) && loss.startMs > atMs - detectionMs;
 }
 
 /** A frozen node misses the token for as long as it is frozen, even if the others have long gone on without it. */
 function wasFrozen(
   { nodes, startMs, endMs }: Stall,
-  outages: PeriodIndex<Outage>,
+  downtimes: PeriodIndex<Downtime>,
 ): boolean {
   return nodes
-    .flatMap((node) => outages.of(node, startMs, endMs))
+    .flatMap((node) => downtimes.of(node, startMs, endMs))
     .some(
-      (outage) =>
-        isFreeze(outage) && outage.startMs < endMs && endMs < Infinity,
+      (downtime) =>
+        isFreeze(downtime) && downtime.startMs < endMs && endMs < Infinity,
     );
 }
 
-export function isFreeze({ kind }: Outage): boolean {
+export function isFreeze({ kind }: Downtime): boolean {
   return kind === "hung" || kind === "paused";
 }
 
-export function isDated({ isUndated }: Outage): boolean {
+export function isDated({ isUndated }: Downtime): boolean {
   return isUndated !== true;
 }
 
-export function isBoot({ kind }: Outage): boolean {
+export function isBoot({ kind }: Downtime): boolean {
   return kind === "reset" || kind === "shut-down" || kind === "rebooted";
 }
 
@@ -391,10 +395,10 @@ export function unwatched(
   node: NodeId,
   fromMs: number,
   untilMs: number,
-  { outages, gaps }: Timeline,
+  { downtimes, gaps }: Timeline,
 ): readonly Period[] {
   return [
-    ...outages.of(node, fromMs, untilMs),
+    ...downtimes.of(node, fromMs, untilMs),
     ...gaps.of(node, fromMs, untilMs),
   ];
 }
@@ -407,7 +411,7 @@ export function wasWatching(
   timeline: Timeline,
 ): boolean {
   return (
-    timeline.recordingOutages.has(node) &&
+    timeline.recordingDowntimes.has(node) &&
     unwatched(node, fromMs, untilMs, timeline).length === 0
   );
 }

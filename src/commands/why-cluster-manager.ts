@@ -1,0 +1,19 @@
+// Which cluster manager this host has, so that `why` suggests only commands that exist here.
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { ClusterManager } from "../why/text/wording.ts";
+
+/** Never rejects. */
+export async function installedClusterManager(
+  root = "/",
+): Promise<ClusterManager> {
+  // Any access to /etc/pve itself blocks while pmxcfs hangs, so only look for its name.
+  if (await lists(join(root, "etc"), "pve")) return "proxmox";
+  if (await lists(join(root, "usr/sbin"), "stonith_admin")) return "pacemaker";
+  return "unknown";
+}
+
+async function lists(folder: string, name: string): Promise<boolean> {
+  const names = await readdir(folder).catch((): string[] => []);
+  return names.includes(name);
+}

@@ -1,0 +1,38 @@
+// The kinds of events that `why` reads. All others are dropped first: even an event without a meaning would count as a
+// sign of life, so a new kind could otherwise change an answer.
+import type { ChangeKind, RecordedChange } from "../state/quorum/change.ts";
+
+const usedKinds = [
+  "quorum-lost",
+  "quorum-gained",
+  "expected-votes-changed",
+  "total-votes-changed",
+  "node-joined",
+  "node-left",
+  "ring-renewed",
+  "qdevice-vote-gained",
+  "qdevice-vote-lost",
+  "link-up",
+  "link-down",
+  "corosync-lost",
+  "corosync-exited",
+  "corosync-back",
+  "corosync-paused",
+  "host-booted",
+  "exporter-started",
+  "observation-started",
+  "totem-configured",
+  "token-late",
+  "token-lost",
+  "token-back",
+  "ring-degraded",
+] as const satisfies readonly ChangeKind[];
+
+export type UsedKind = (typeof usedKinds)[number];
+export type UsedChange = RecordedChange & { readonly kind: UsedKind };
+
+const used: ReadonlySet<string> = new Set(usedKinds);
+
+export function isUsed(change: RecordedChange): change is UsedChange {
+  return used.has(change.kind);
+}
