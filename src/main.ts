@@ -18,9 +18,9 @@ const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;
 const EXIT_UNKNOWN = 3;
 
-const commands: Readonly<
-  Record<CommandName, () => Promise<{ command: Command }>>
-> = {
+const commands: {
+  readonly [Name in CommandName]: () => Promise<{ command: Command<Name> }>;
+} = {
   status: () => import("./commands/status.ts"),
   why: () => import("./commands/why.ts"),
   "ok-to-stop": () => import("./commands/ok-to-stop.ts"),
@@ -106,15 +106,15 @@ async function printHelp(name: CommandName | undefined): Promise<number> {
   return 0;
 }
 
-async function runCommand(
-  name: CommandName,
+// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- it ties the flags to their command
+async function runCommand<Name extends CommandName>(
+  name: Name,
   argv: readonly string[],
 ): Promise<number> {
   const { command } = await commands[name]();
   try {
     const line = readCommandLine(argv, command.flags);
-    // A service has a log for them.
-    if (name !== "qnetd" || line.flags.has("config.check")) {
+    if (!command.hasLog?.(line.flags)) {
       for (const warning of line.warnings) stderr.print(`Warning: ${warning}`);
     }
     return await command.run(line, deps);

@@ -15,7 +15,7 @@ const labels: Readonly<Record<Outcome, string>> = {
   failed: "FAIL  ",
 };
 
-export const command: Command = {
+export const command: Command<"doctor"> = {
   flags: flagTable.doctor,
   async run(line, { env, addonDirectory, print }) {
     let found: Found;
@@ -26,7 +26,7 @@ export const command: Command = {
       print(labels.failed + printable(error.message));
       return 3;
     }
-    const host = line.flags.has("url") ? undefined : thisHost(env);
+    const host = line.flags.url ? undefined : thisHost(env);
     const checks = await examine(found, host, addonDirectory);
     for (const { outcome, text } of checks) {
       paragraph(labels[outcome], text).forEach(print);

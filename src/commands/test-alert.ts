@@ -3,10 +3,9 @@ import * as v from "valibot";
 import { type TestResult, testResultSchema } from "../api/test-alert.ts";
 import { ask, controlTarget } from "../peers/ask.ts";
 import { failureText } from "../peers/failure.ts";
-import { oneOf, valueOf } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { paragraph } from "./help/layout.ts";
-import { severities, type Severity } from "../state/health/finding.ts";
+import type { Severity } from "../state/health/finding.ts";
 import type { Command } from "../runtime/command.ts";
 
 /** Longer than the exporter waits for a receiver. */
@@ -17,10 +16,10 @@ interface Verdict {
   readonly text: string;
 }
 
-export const command: Command = {
+export const command: Command<"test-alert"> = {
   flags: flagTable["test-alert"],
   async run(line, { env, print }) {
-    const severity = valueOf(line, "severity", oneOf(severities));
+    const { severity } = line.flags;
     const { value: results, failure } = await ask(controlTarget(env), {
       method: "POST",
       path: `/-/test-alert?severity=${severity}`,

@@ -1,29 +1,15 @@
 // The flags of the exporter.
 import { join } from "node:path";
 import {
-  alertmanagerUrl,
-  normalUrl,
   readAlertmanagerFile,
   type ReceiversConfig,
 } from "./receivers/alertmanager-config.ts";
-import {
-  anyText,
-  type CommandLine,
-  type Environment,
-  type Format,
-  readCommandLine,
-  textOf,
-  valueOf,
-  valuesOf,
-} from "./flags/command-line.ts";
-import { parseDuration } from "./duration.ts";
+import { type Environment, readCommandLine } from "./flags/command-line.ts";
 import { distinct } from "./receivers/endpoint-config.ts";
-import { flagTable } from "./flags/flag-table.ts";
+import { type FlagsOf, flagTable } from "./flags/flag-table.ts";
 import { readServerFlags, type ServerConfig } from "./flags/server-flags.ts";
 import { formatListenAddress } from "./flags/listen-address.ts";
-import { notifyUrl } from "./receivers/notify-config.ts";
 import { webhookMisfit } from "./receivers/services.ts";
-import { endpointUrl, webhookUrl } from "./receivers/webhook-config.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
   /** Ends with a slash. */
@@ -37,51 +23,38 @@ export interface Config extends ServerConfig, ReceiversConfig {
   readonly journalPath: string;
 }
 
-const interval: Format<number> = {
-  accepted: "a duration from 100ms to 1m, such as 1s",
-  parse(text) {
-    const ms = parseDuration(text) ?? 0;
-    return ms >= 100 && ms <= 60_000 ? ms : undefined;
-  },
-};
-
-const externalUrl: Format<string> = {
-  accepted:
-    "a URL such as https://node1.example.com:10064, without login, query or fragment",
-  parse: (text) => normalUrl(text)?.concat("/"),
-};
-
 /** Also reads the files with receivers. Rejects with a `UsageError` with flag, value and what is accepted. */
 export async function readExporterFlags(
   argv: readonly string[],
   env: Environment,
 ): Promise<Config> {
   const line = readCommandLine(argv, flagTable.exporter);
+  const { flags } = line;
   const server = readServerFlags(line, env);
-  const receiverFiles = valuesOf(line, "alertmanager.config.file", anyText);
+  const receiverFiles = flags["alertmanager.config.file"];
   const files = await Promise.all(
     receiverFiles.map((path) => readAlertmanagerFile(path, env)),
   );
-  const receivers = merged([receiversOfFlags(line), ...files]);
+  const receivers = merged([receiversOfFlags(flags), ...files]);
   return {
     ...server,
-    externalUrl: valuesOf(line, "web.external-url", externalUrl).at(-1),
-    pollIntervalMs: valueOf(line, "corosync.poll-interval", interval),
-    timeoutMs: valueOf(line, "corosync.timeout", interval),
-    collectCmap: !line.flags.has("no-collector.cmap"),
-    journalPath: textOf(line, "journal.path") ?? defaultJournalPath(env),
+    externalUrl: flags["web.external-url"],
+    pollIntervalMs: flags["corosync.poll-interval"],
+    timeoutMs: flags["corosync.timeout"],
+    collectCmap: !flags["no-collector.cmap"],
+    journalPath: flags["journal.path"] ?? defaultJournalPath(env),
     receiverFiles,
     ...receivers,
     warnings: [...server.warnings, ...misfits(receivers)],
   };
 }
 
-function receiversOfFlags(line: CommandLine): ReceiversConfig {
+function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
   return {
-    alertmanagers: valuesOf(line, "alertmanager.url", alertmanagerUrl),
-    notifiers: valuesOf(line, "notify.url", notifyUrl),
-    webhooks: valuesOf(line, "webhook.url", webhookUrl),
-    heartbeats: valuesOf(line, "heartbeat.url", endpointUrl),
+    alertmanagers: flags["alertmanager.url"],
+    notifiers: flags["notify.url"],
+    webhooks: flags["webhook.url"],
+    heartbeats: flags["heartbeat.url"],
     externalLabels: {},
   };
 }

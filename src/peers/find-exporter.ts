@@ -1,14 +1,9 @@
 // Finds the exporter that a command asks first: the one at `--url`, or the one on this host.
 import { hostname } from "node:os";
 import { withoutDomain } from "../api/node-names.ts";
-import { addressOfUrl, readClientFile } from "../config/client/client-file.ts";
-import {
-  type CommandLine,
-  type Environment,
-  textOf,
-} from "../config/flags/command-line.ts";
-import { loginOfUrl } from "../config/client/http-client.ts";
-import { UsageError } from "../config/usage-error.ts";
+import { readClientFile } from "../config/client/client-file.ts";
+import type { CommandLine, Environment } from "../config/flags/command-line.ts";
+import type { ClientFlags } from "../config/flags/flag-table.ts";
 import { createClient } from "../net/client.ts";
 import { controlTarget } from "./ask.ts";
 import {
@@ -35,35 +30,25 @@ export type Found =
 const always = () => Promise.resolve(true);
 const never = () => Promise.resolve(false);
 
-/** Rejects with a `UsageError` if `--url` is invalid, and with a `ClientFileError` if the client file is. */
+/** Rejects with a `ClientFileError` if the client file is invalid. */
 export async function findExporter(
-  line: CommandLine,
+  { flags }: CommandLine<ClientFlags>,
   env: Environment,
 ): Promise<Found> {
-  const url = textOf(line, "url");
-  const address = url === undefined ? undefined : addressOfUrl(url);
-  if (url !== undefined && address === undefined) {
-    throw new UsageError(
-      "--url: expected http://HOST:PORT or https://USER:PASSWORD@HOST:PORT",
-    );
-  }
-  const access = await readAccess(
-    line,
-    env,
-    url === undefined ? undefined : loginOfUrl(new URL(url)),
-  );
-  const targets = address
-    ? [portTarget(address, access)]
-    : localTargets(access);
+  const { url } = flags;
+  const isLocal = url === undefined;
+  const access = await readAccess(flags, env);
+  const targets = isLocal
+    ? localTargets(access)
+    : [portTarget(url.address, access)];
   const failures: Failure[] = [];
   for (const target of targets) {
     const { value: exporter, failure } = await reachExporter(target);
     if (failure) {
-      failures.push(withFirstFix(failure, url));
+      failures.push(withFirstFix(failure, isLocal));
       continue;
     }
     const usesTls = servesTls(exporter) ? always : access.usesTls;
-    const isLocal = url === undefined;
     return {
       exporter: { ...exporter, isLocal, access: { ...access, usesTls } },
     };
@@ -72,17 +57,16 @@ export async function findExporter(
 }
 
 /** The usual advice is about `peers`, which does not apply to `--url`, nor help if the local service is down. */
-function withFirstFix(failure: Failure, url: string | undefined): Failure {
+function withFirstFix(failure: Failure, isLocal: boolean): Failure {
   switch (failure.code) {
     case "refused":
     case "unreachable":
     case "timeout":
       return {
         ...failure,
-        fix:
-          url === undefined
-            ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
-            : "Check --url, the firewall, and that the exporter is running.",
+        fix: isLocal
+          ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
+          : "Check --url, the firewall, and that the exporter is running.",
       };
     case "unknown-host":
     case "not-http":
@@ -100,11 +84,11 @@ function withFirstFix(failure: Failure, url: string | undefined): Failure {
 }
 
 async function readAccess(
-  line: CommandLine,
+  flags: ClientFlags,
   env: Environment,
-  urlLogin: string | undefined,
 ): Promise<Access> {
-  const file = await readClientFile(textOf(line, "http.config.file"));
+  const file = await readClientFile(flags["http.config.file"]);
+  const urlLogin = flags.url?.login;
   let isHostSecured: Promise<boolean> | undefined;
   const access: Access = {
     file,

@@ -3,14 +3,9 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
 import type { Command, CommandDeps } from "../runtime/command.ts";
-import {
-  anyText,
-  type CommandLine,
-  textOf,
-  valueOf,
-} from "../config/flags/command-line.ts";
+import type { CommandLine } from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
-import { flagTable } from "../config/flags/flag-table.ts";
+import { type FlagsOf, flagTable } from "../config/flags/flag-table.ts";
 import {
   readServerFlags,
   type ServerConfig,
@@ -41,8 +36,9 @@ const FIRST_ANSWER_MS = 1_000;
 
 const forgetAnswer = v.object({ error: v.optional(v.string()) });
 
-export const command: Command = {
+export const command: Command<"qnetd"> = {
   flags: flagTable.qnetd,
+  hasLog: (flags) => !flags["config.check"],
   async run(line, deps) {
     const config = readFlags(line, deps);
     const [verb, name] = line.words;
@@ -62,15 +58,18 @@ export const command: Command = {
   },
 };
 
-function readFlags(line: CommandLine, { env }: CommandDeps): Config {
+function readFlags(
+  line: CommandLine<FlagsOf<"qnetd">>,
+  { env }: CommandDeps,
+): Config {
   // systemd creates the folders and sets the variables for the service.
   const name = "votequorum-exporter-qnetd";
   const stateFolder = env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   return {
     ...readServerFlags(line, env),
-    qnetdSocket: valueOf(line, "qnetd.socket", anyText),
+    qnetdSocket: line.flags["qnetd.socket"],
     journalPath:
-      textOf(line, "journal.path") ?? join(stateFolder, "journal.jsonl"),
+      line.flags["journal.path"] ?? join(stateFolder, "journal.jsonl"),
     controlSocket: controlSocketPath({
       RUNTIME_DIRECTORY: `/run/${name}`,
       ...env,

@@ -1,15 +1,20 @@
 // What all commands have in common. Each has a file with its name, which exports `command`.
+import type { CommandLine, Environment } from "../config/flags/command-line.ts";
 import type {
-  CommandLine,
-  Environment,
-  Syntax,
-} from "../config/flags/command-line.ts";
+  CommandName,
+  FlagsOf,
+  flagTable,
+} from "../config/flags/flag-table.ts";
 
-export interface Command {
-  /** Its entry in `flagTable`. */
-  readonly flags: Syntax;
+export interface Command<Name extends CommandName> {
+  readonly flags: (typeof flagTable)[Name];
   /** Returns the exit code. */
-  readonly run: (line: CommandLine, deps: CommandDeps) => Promise<number>;
+  readonly run: (
+    line: CommandLine<FlagsOf<Name>>,
+    deps: CommandDeps,
+  ) => Promise<number>;
+  /** Whether it runs as a service with these flags: then its log has the warnings about the command line. */
+  readonly hasLog?: (flags: FlagsOf<Name>) => boolean;
   /** Whether Nagios and Icinga run it: then a usage error is UNKNOWN, because exit code 2 would mean CRITICAL. */
   readonly isPlugin?: boolean;
 }

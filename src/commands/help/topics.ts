@@ -1,5 +1,5 @@
 // What the help says about each command, beside its flags. Literals are in backticks.
-import type { Flag } from "../../config/flags/command-line.ts";
+import type { Flag, Syntax } from "../../config/flags/command-line.ts";
 import { flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
 
 export const PROGRAM = "votequorum-exporter";
@@ -138,7 +138,8 @@ export const generalFlags: readonly Flag[] = [
 /** "votequorum-exporter why [FLAGS] [NODE]" */
 export function synopsis(mode: ProgramMode): string {
   const command = mode === "exporter" ? PROGRAM : `${PROGRAM} ${mode}`;
-  return `${command} [FLAGS] ${flagTable[mode].words ?? ""}`.trimEnd();
+  const { words = "" }: Syntax = flagTable[mode];
+  return `${command} [FLAGS] ${words}`.trimEnd();
 }
 
 /** "--since=DURATION" */

@@ -4,19 +4,41 @@ import { UsageError } from "../usage-error.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-export interface Flag {
-  /** Without the dashes. A switch called `no-name` is undone by `--name`. */
+/** How to parse the text of a flag. Returns undefined if it is not accepted. */
+export interface Format<T> {
+  /** For errors: what is accepted. */
+  readonly accepted: string;
+  readonly parse: (text: string) => T | undefined;
+  /** Whether errors must not show any part of the value. */
+  readonly isSecret?: boolean;
+}
+
+interface NamedFlag {
+  /** Without the dashes. */
   readonly name: string;
-  /** Placeholder for the value, such as "URL". A switch has none. */
-  readonly value?: string;
-  readonly default?: string;
-  /** Whether all its values count. Otherwise the last one wins. */
-  readonly isRepeatable?: boolean;
   /** Half a line, without a full stop. */
   readonly summary: string;
   /** Further sentences, with literals in backticks. */
   readonly details?: string;
 }
+
+/** One that is called `no-name` is undone by `--name`. */
+interface Switch extends NamedFlag {
+  readonly value?: undefined;
+  readonly default?: undefined;
+  readonly isRepeatable?: undefined;
+}
+
+interface FlagWithValue extends NamedFlag {
+  /** Placeholder for the value, such as "URL". */
+  readonly value: string;
+  readonly format: Format<unknown>;
+  readonly default?: string;
+  /** Whether all its values count. Otherwise the last one wins, so that appending a flag overrides it. */
+  readonly isRepeatable?: true;
+}
+
+export type Flag = Switch | FlagWithValue;
 
 /** What a command accepts. */
 export interface Syntax {
@@ -25,20 +47,62 @@ export interface Syntax {
   readonly words?: string;
 }
 
-export interface CommandLine {
-  /** Values by name, in the order of the command line. The value of a switch is "". */
-  readonly flags: ReadonlyMap<string, readonly string[]>;
+/** What `valueOf` returns for this row of the flag table. */
+type ValueOf<Row> = Row extends { readonly format: Format<infer T> }
+  ? Row extends { readonly isRepeatable: true }
+    ? readonly T[]
+    : Row extends { readonly default: string }
+      ? T
+      : T | undefined
+  : boolean;
+
+/** The parsed values of these rows, by name. */
+export type FlagValues<Rows extends readonly Flag[]> = {
+  readonly [Row in Rows[number] as Row["name"]]: ValueOf<Row>;
+};
+
+export interface CommandLine<Values> {
+  readonly flags: Values;
   readonly words: readonly string[];
-  readonly syntax: Syntax;
   /** One for each flag that a later one overrides. */
   readonly warnings: readonly string[];
 }
 
-/** Throws a `UsageError` with the flag and what is accepted. */
-export function readCommandLine(
+/** Throws a `UsageError` with the flag, its value and what is accepted. */
+export function readCommandLine<Of extends Syntax>(
+  argv: readonly string[],
+  syntax: Of,
+): CommandLine<FlagValues<Of["flags"]>> {
+  const { flags: texts, words, warnings } = splitArguments(argv, syntax);
+  const values = syntax.flags.map((flag) => [
+    flag.name,
+    valueOf(flag, texts.get(flag.name)),
+  ]);
+  // `Object.fromEntries` forgets which value belongs to which name.
+  const flags = Object.fromEntries(values) as FlagValues<Of["flags"]>;
+  return { flags, words, warnings };
+}
+
+/** @param given undefined if the flag is not on the command line */
+function valueOf(flag: Flag, given: readonly string[] | undefined): unknown {
+  if (flag.value === undefined) return given !== undefined;
+  const texts = given ?? (flag.default === undefined ? [] : [flag.default]);
+  const values = texts.map((text) => parseValue(flag, text));
+  return flag.isRepeatable ? values : values.at(-1);
+}
+
+function parseValue({ name, format }: FlagWithValue, text: string): unknown {
+  const value = format.parse(text);
+  if (value !== undefined) return value;
+  const shown = format.isSecret ? "***" : withoutSecrets(text);
+  throw new UsageError(`--${name}=${shown}: expected ${format.accepted}`);
+}
+
+/** The texts of each flag, in the order of the command line. That of a switch is "". */
+function splitArguments(
   argv: readonly string[],
   syntax: Syntax,
-): CommandLine {
+): CommandLine<ReadonlyMap<string, readonly string[]>> {
   const flags = new Map<string, string[]>();
   const words: string[] = [];
   const warnings = new Set<string>();
@@ -70,7 +134,7 @@ export function readCommandLine(
     if (flags.delete(opposite(name)))
       warnings.add(`--${opposite(name)} is overridden by --${name}`);
   }
-  return { flags, words, syntax, warnings: [...warnings] };
+  return { flags, words, warnings: [...warnings] };
 }
 
 function spellings({ name }: Flag): readonly string[] {
@@ -120,72 +184,9 @@ function distance(from: string, to: string): number {
   return row.at(-1) ?? 0;
 }
 
-/** How to parse the text of a flag. Returns undefined if it is not accepted. */
-export interface Format<T> {
-  /** For errors: what is accepted. */
-  readonly accepted: string;
-  readonly parse: (text: string) => T | undefined;
-  /** Whether errors must not show any part of the value. */
-  readonly isSecret?: boolean;
-}
-
-/** All values of a flag, or its default. Throws a `UsageError` with flag, value and what is accepted. */
-export function valuesOf<T>(
-  line: CommandLine,
-  name: string,
-  { accepted, parse, isSecret = false }: Format<T>,
-): readonly T[] {
-  return textsOf(line, name).map((text) => {
-    const value = parse(text);
-    if (value !== undefined) return value;
-    const shown = isSecret ? "***" : withoutSecrets(text);
-    throw new UsageError(`--${name}=${shown}: expected ${accepted}`);
-  });
-}
-
-/** For a flag with a default. The last value wins, so that a flag can be appended to a command line to override it. */
-export function valueOf<T>(
-  line: CommandLine,
-  name: string,
-  format: Format<T>,
-): T {
-  const value = valuesOf(line, name, format).at(-1);
-  if (value === undefined) throw new Error(`--${name} has no default`);
-  return value;
-}
-
-/** The last value of a flag as it was typed, or its default. */
-export function textOf(line: CommandLine, name: string): string | undefined {
-  return textsOf(line, name).at(-1);
-}
-
-function textsOf(
-  { flags, syntax }: CommandLine,
-  name: string,
-): readonly string[] {
-  const byDefault = syntax.flags.find((flag) => flag.name === name)?.default;
-  return flags.get(name) ?? (byDefault === undefined ? [] : [byDefault]);
-}
-
 /** The login, the path and the query of a URL can all be secrets. */
 export function withoutSecrets(text: string): string {
   return text
     .replace(/\/\/.*@/s, "//***@")
     .replace(/(:\/\/[^/?#]*[/?#]).+/s, "$1***");
-}
-
-/** A format that accepts everything. */
-export const anyText: Format<string> = {
-  accepted: "text",
-  parse: (text) => text,
-};
-
-/** A format that accepts only these words. */
-export function oneOf<const Word extends string>(
-  words: readonly Word[],
-): Format<Word> {
-  return {
-    accepted: words.join(", "),
-    parse: (text) => words.find((word) => word === text.toLowerCase()),
-  };
 }

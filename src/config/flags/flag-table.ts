@@ -1,6 +1,20 @@
-// Every flag of the program. The parser takes names and defaults from here, and src/commands/help turns the same entries into
-// --help, the command reference and the man page.
-import type { Flag, Syntax } from "./command-line.ts";
+// Every flag of the program. A row gives the parser its name, format and default, the compiler the type of its value, and
+// src/commands/help the text of --help, the command reference and the man page.
+import { severities } from "../../state/health/finding.ts";
+import { alertmanagerUrl } from "../receivers/alertmanager-config.ts";
+import { notifyUrl } from "../receivers/notify-config.ts";
+import { endpointUrl, webhookUrl } from "../receivers/webhook-config.ts";
+import type { Flag, FlagValues, Syntax } from "./command-line.ts";
+import {
+  anyText,
+  duration,
+  exporterUrl,
+  externalUrl,
+  interval,
+  oneOf,
+  telemetryPath,
+} from "./formats.ts";
+import { listenAddress } from "./listen-address.ts";
 
 export const commandNames = [
   "status",
@@ -16,11 +30,20 @@ export type CommandName = (typeof commandNames)[number];
 /** The exporter runs when no command is given. */
 export type ProgramMode = CommandName | "exporter";
 
-function webFlags(defaultAddress: string): readonly Flag[] {
+/** The parsed flags of a command, or of the exporter. */
+export type FlagsOf<Mode extends ProgramMode> = FlagValues<
+  (typeof flagTable)[Mode]["flags"]
+>;
+
+/** Those of every command that queries exporters. */
+export type ClientFlags = FlagValues<typeof clientFlags>;
+
+function webFlags(defaultAddress: string) {
   return [
     {
       name: "web.listen-address",
       value: "ADDRESS",
+      format: listenAddress,
       default: defaultAddress,
       summary: "Address to listen on; repeatable",
       isRepeatable: true,
@@ -30,72 +53,80 @@ function webFlags(defaultAddress: string): readonly Flag[] {
     {
       name: "web.telemetry-path",
       value: "PATH",
+      format: telemetryPath,
       default: "/metrics",
       summary: "Path under which metrics are served",
     },
     {
       name: "web.config.file",
       value: "FILE",
+      format: anyText,
       summary: "TLS, logins and headers of the web server",
       details: "The format is that of Prometheus' exporter-toolkit.",
     },
     { name: "web.systemd-socket", summary: "Use systemd socket activation" },
-  ];
+  ] as const satisfies readonly Flag[];
 }
 
-function journalPath(summary: string, service: string): Flag {
+function journalPath(summary: string, service: string) {
   return {
     name: "journal.path",
     value: "FILE",
+    format: anyText,
     summary,
     details: `The default is \`journal.jsonl\` in the state directory of the service, \`/var/lib/${service}\`.`,
-  };
+  } as const satisfies Flag;
 }
 
-const logFlags: readonly Flag[] = [
+const logFlags = [
   {
     name: "log.level",
     value: "LEVEL",
+    format: oneOf(["debug", "info", "warn", "error"]),
     default: "info",
     summary: "One of debug, info, warn, error",
   },
   {
     name: "log.format",
     value: "FORMAT",
+    format: oneOf(["logfmt", "json"]),
     default: "logfmt",
     summary: "One of logfmt, json",
     details: "Logs go to standard error.",
   },
-];
+] as const satisfies readonly Flag[];
 
-const configCheck: Flag = {
+const configCheck = {
   name: "config.check",
   summary: "Check flags and files, then exit",
-};
+} as const satisfies Flag;
 
-const clientFlags: readonly Flag[] = [
+const clientFlags = [
   {
     name: "url",
     value: "URL",
+    format: exporterUrl,
     summary: "Query this exporter instead of the local one",
     details: "For example `http://node2:10064`.",
   },
   {
     name: "http.config.file",
     value: "FILE",
+    format: anyText,
     summary: "CA, client certificate and login for the exporters",
     details:
       "The format is Prometheus' HTTP client configuration. The default is `/etc/votequorum-exporter/client.yml`, if it exists.",
   },
-];
+] as const satisfies readonly Flag[];
 
-export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
+export const flagTable = {
   exporter: {
     flags: [
       ...webFlags(":10064"),
       {
         name: "web.external-url",
         value: "URL",
+        format: externalUrl,
         summary: "URL of this exporter, for links in alerts",
         details:
           "The default is made of the host name and the port. If it has a path, the reverse proxy must remove that path from requests.",
@@ -103,6 +134,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "corosync.poll-interval",
         value: "DURATION",
+        format: interval,
         default: "1s",
         summary: "How often to read the votes",
         details: "Changes of quorum and membership are reported immediately.",
@@ -110,6 +142,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "corosync.timeout",
         value: "DURATION",
+        format: interval,
         default: "2s",
         summary: "How long corosync may take to answer",
         details: "After that, its state is unknown.",
@@ -124,6 +157,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "notify.url",
         value: "URL",
+        format: notifyUrl,
         summary: "Phone, chat or mailbox to notify; repeatable",
         isRepeatable: true,
         details:
@@ -132,12 +166,14 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "alertmanager.url",
         value: "URL",
+        format: alertmanagerUrl,
         summary: "Alertmanager to send alerts to; repeatable",
         isRepeatable: true,
       },
       {
         name: "webhook.url",
         value: "URL",
+        format: webhookUrl,
         summary: "Webhook to send alerts to; repeatable",
         isRepeatable: true,
         details: "The body is in Alertmanager's webhook format.",
@@ -145,6 +181,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "heartbeat.url",
         value: "URL",
+        format: endpointUrl,
         summary: "Dead man's switch to ping; repeatable",
         isRepeatable: true,
         details:
@@ -153,6 +190,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "alertmanager.config.file",
         value: "FILE",
+        format: anyText,
         summary: "File with receivers of any kind; repeatable",
         isRepeatable: true,
         details:
@@ -179,6 +217,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "since",
         value: "DURATION",
+        format: duration,
         default: "24h",
         summary: "How far to look back, such as 90m or 7d",
       },
@@ -203,6 +242,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "severity",
         value: "SEVERITY",
+        format: oneOf(severities),
         default: "info",
         summary: "One of info, warning, critical",
         details:
@@ -217,6 +257,7 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       {
         name: "qnetd.socket",
         value: "FILE",
+        format: anyText,
         default: "/run/corosync-qnetd/corosync-qnetd.sock",
         summary: "Control socket of corosync-qnetd",
       },
@@ -228,4 +269,4 @@ export const flagTable: Readonly<Record<ProgramMode, Syntax>> = {
       configCheck,
     ],
   },
-};
+} as const satisfies Record<ProgramMode, Syntax>;

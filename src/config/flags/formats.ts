@@ -1,0 +1,65 @@
+// The values of flags. Addresses and the URLs of receivers have their own files.
+import { addressOfUrl, type PeerAddress } from "../client/client-file.ts";
+import { loginOfUrl } from "../client/http-client.ts";
+import { parseDuration } from "../duration.ts";
+import { normalUrl } from "../receivers/alertmanager-config.ts";
+import type { Format } from "./command-line.ts";
+
+export const anyText: Format<string> = {
+  accepted: "text",
+  parse: (text) => text,
+};
+
+export function oneOf<const Word extends string>(
+  words: readonly Word[],
+): Format<Word> {
+  return {
+    accepted: words.join(", "),
+    parse: (text) => words.find((word) => word === text.toLowerCase()),
+  };
+}
+
+/** In milliseconds. */
+export const duration: Format<number> = {
+  accepted: "a duration like 90m, 24h or 7d",
+  parse: parseDuration,
+};
+
+/** In milliseconds. */
+export const interval: Format<number> = {
+  accepted: "a duration from 100ms to 1m, such as 1s",
+  parse(text) {
+    const ms = parseDuration(text) ?? 0;
+    return ms >= 100 && ms <= 60_000 ? ms : undefined;
+  },
+};
+
+export const telemetryPath: Format<string> = {
+  accepted: "a path such as /metrics, not below /-/ or /api/",
+  parse(text) {
+    const isFree = !/^\/(?:-|api)(?:\/|$)/.test(text);
+    return isFree && /^\/[\w./~-]*$/.test(text) ? text : undefined;
+  },
+};
+
+/** The value ends with a slash. */
+export const externalUrl: Format<string> = {
+  accepted:
+    "a URL such as https://node1.example.com:10064, without login, query or fragment",
+  parse: (text) => normalUrl(text)?.concat("/"),
+};
+
+export interface ExporterUrl {
+  readonly address: Required<PeerAddress>;
+  /** The value of the Authorization header. */
+  readonly login: string | undefined;
+}
+
+export const exporterUrl: Format<ExporterUrl> = {
+  accepted: "http://HOST:PORT or https://USER:PASSWORD@HOST:PORT",
+  isSecret: true,
+  parse(text) {
+    const address = addressOfUrl(text);
+    return address && { address, login: loginOfUrl(new URL(text)) };
+  },
+};
