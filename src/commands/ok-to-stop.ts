@@ -21,7 +21,7 @@ interface Result extends Verdict {
   readonly notes: readonly string[];
 }
 
-export const command: Command = {
+export const command: Command<"ok-to-stop"> = {
   flags: flagTable["ok-to-stop"],
   isPlugin: true,
   async run(line, { env, print }) {
@@ -29,7 +29,7 @@ export const command: Command = {
     const { code, reason, advice, notes } = await decide(found, line.words);
     const answer = stopAnswers[code];
     const details = advice === undefined ? notes : [advice, ...notes];
-    if (line.flags.has("json")) {
+    if (line.flags.json) {
       const json = { answer, reason, advice: details.join(" "), code };
       print(printable(JSON.stringify(json)));
     } else {

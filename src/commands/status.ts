@@ -29,7 +29,7 @@ const exitCodes: Readonly<Record<Health, number>> = {
   UNKNOWN: 3,
 };
 
-export const command: Command = {
+export const command: Command<"status"> = {
   flags: flagTable.status,
   isPlugin: true,
   async run(line, { env, print }) {
@@ -39,10 +39,10 @@ export const command: Command = {
       bullets(failures.map(failureText)).forEach(print);
       return exitCodes.UNKNOWN;
     }
-    const report = line.flags.has("cluster")
+    const report = line.flags.cluster
       ? await clusterReport(exporter, env)
       : nodeReport(exporter);
-    if (line.flags.has("json")) {
+    if (line.flags.json) {
       print(printable(JSON.stringify(report.json)));
     } else {
       print(`VOTEQUORUM ${report.health}: ${printable(report.headline)}`);

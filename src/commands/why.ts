@@ -9,8 +9,6 @@ import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter } from "../peers/find-exporter.ts";
 import { readJournals } from "../peers/journals.ts";
 import { askNodes } from "../peers/peers.ts";
-import { valueOf } from "../config/flags/command-line.ts";
-import { parseDuration } from "../config/duration.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { printable } from "../text.ts";
@@ -23,16 +21,11 @@ import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { reportLines } from "./why-report.ts";
 
-const duration = {
-  accepted: "a duration like 90m, 24h or 7d",
-  parse: parseDuration,
-};
-
-export const command: Command = {
+export const command: Command<"why"> = {
   flags: flagTable.why,
   isPlugin: true,
   async run(line, { env, print }) {
-    const lookBackMs = valueOf(line, "since", duration);
+    const lookBackMs = line.flags.since;
     const word = line.words.join(" ");
     const { exporter, failures } = await findExporter(line, env);
     if (!exporter) {
@@ -54,7 +47,7 @@ export const command: Command = {
     const incidents = selectIncidents(findIncidents(cluster), question);
     const nameOf = nodeNames(answers, cluster);
 
-    if (line.flags.has("json")) {
+    if (line.flags.json) {
       const labels = answers.map(({ nodeId, label }) => ({
         nodeId,
         name: label,

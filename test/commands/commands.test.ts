@@ -10,6 +10,7 @@ import {
   type Environment,
   readCommandLine,
 } from "../../src/config/flags/command-line.ts";
+import type { CommandName } from "../../src/config/flags/flag-table.ts";
 import { healthTable } from "../../src/state/health/table.ts";
 import type { RouteDeps } from "../../src/service/http/routes.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
@@ -27,8 +28,8 @@ async function running(t: TestContext, deps: Partial<RouteDeps>) {
 }
 
 /** Its lines and its exit code. */
-async function run(
-  command: Command,
+async function run<Name extends CommandName>(
+  command: Command<Name>,
   env: Environment = {},
   ...argv: readonly string[]
 ) {
