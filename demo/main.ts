@@ -1,5 +1,5 @@
 // `npm start` and `npm run lab`: runs the exporter on the best corosync that this machine allows.
-import { lacks } from "../lab/lacks.ts";
+import { lacks, type Need } from "../lab/lacks.ts";
 import { UsageError } from "../src/config/usage-error.ts";
 import { errorText } from "../src/text.ts";
 import { watchHost } from "./host.ts";
@@ -12,8 +12,7 @@ import { playRecording } from "./recording.ts";
 interface Mode {
   readonly name: ModeName;
   readonly title: string;
-  /** For scripts/lacks.sh. */
-  readonly needs: readonly string[];
+  readonly needs: readonly Need[];
   /** Resolves when it serves. Leaves nothing running if it rejects. */
   readonly start: (options: Options) => Promise<void>;
 }

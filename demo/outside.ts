@@ -4,6 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect, type Server, type Socket } from "node:net";
 import { fileURLToPath } from "node:url";
+import { PRIVILEGED } from "../lab/lacks.ts";
 import { errorText } from "../src/text.ts";
 import type { Options } from "./options.ts";
 import { type Address, listen } from "./ports.ts";
@@ -31,9 +32,6 @@ interface Reply {
   readonly error?: string;
 }
 
-const PRIVILEGED = fileURLToPath(
-  new URL("../scripts/privileged.sh", import.meta.url),
-);
 const CLUSTER = fileURLToPath(new URL("cluster.ts", import.meta.url));
 
 /** Resolves when the cluster serves. From then on, either process ends with the other. */

@@ -7,7 +7,7 @@ case " $* " in
   *' --help '* | *' --mode=recording '*) stage=none ;;
   *' --monitoring '*) stage='--try monitoring' ;;
   *' --mode=cluster '*) stage='--try lab' ;;
-  *) if sh scripts/lacks.sh host >/dev/null; then stage='--try lab'; else stage='--try run'; fi ;;
+  *) if grep -q @votequorum /proc/net/unix; then stage='--try run'; else stage='--try lab'; fi ;;
 esac
 # shellcheck disable=SC2086 # a list of words
 sh scripts/bootstrap.sh $stage

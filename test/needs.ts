@@ -1,18 +1,6 @@
-// What tests may need beyond Node.js, and whether this machine has it.
+// For a single test that needs more than its file does. test/runner/selection.ts has the needs of whole files.
 import type { TestOptions } from "node:test";
-import { lacks } from "../lab/lacks.ts";
-
-/** scripts/lacks.sh describes them. */
-export type Need =
-  | "addon"
-  | "corosync"
-  | "lab"
-  | "root"
-  | "prometheus"
-  | "journal-remote"
-  | "openssl";
-
-const probed = new Map<Need, string | undefined>();
+import { lacks, type Need } from "../lab/lacks.ts";
 
 /** Options that skip a test where it cannot run: `test("title", needs("lab"), …)`. */
 export function needs(...all: readonly Need[]): TestOptions {
@@ -21,12 +9,8 @@ export function needs(...all: readonly Need[]): TestOptions {
 
 /** Such as "needs root", or undefined if nothing is missing. */
 export function skipReason(all: readonly Need[]): string | undefined {
-  const missing = all.map(probe).find((what) => what !== undefined);
+  const isUnitRun = process.env["TEST_UNIT"] === "1";
+  const missing =
+    isUnitRun && all.length > 0 ? "more than Node.js" : lacks(all);
   return missing === undefined ? undefined : `needs ${missing}`;
-}
-
-function probe(need: Need): string | undefined {
-  if (process.env["TEST_UNIT"] === "1") return "more than Node.js";
-  if (!probed.has(need)) probed.set(need, lacks([need]));
-  return probed.get(need);
 }

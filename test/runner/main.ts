@@ -1,57 +1,118 @@
-// main.ts CONCURRENCY TIMEOUT_SECONDS FILE...: runs the test files that this machine can run, in that order, and ends with
-// a line on what was skipped. With TEST_STRICT=1, a skip is a failure. Failures are also appended to the file that
-// TEST_FAILURES names.
-import { appendFileSync, writeFileSync } from "node:fs";
+// main.ts SUITE [FILE...]: runs what this machine can run of a suite in selection.ts, or only these files. It ends with the
+// failures, and a line on what was skipped. With TEST_STRICT=1, a skip is a failure.
+import { execFile, spawnSync } from "node:child_process";
 import { pipeline } from "node:stream/promises";
 import { run } from "node:test";
 import { spec } from "node:test/reporters";
+import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../needs.ts";
-import { needsOfFile } from "./files.ts";
+import { needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
 
-const [concurrency, timeoutSeconds, ...all] = process.argv.slice(2);
-const counts = { passed: 0, failed: 0, skippedTests: 0, skippedFiles: 0 };
-const reasons = new Set<string>();
+interface Tally {
+  passed: number;
+  skippedTests: number;
+  skippedFiles: number;
+  readonly failures: string[];
+  readonly skipReasons: Set<string>;
+}
 
-const files = all.filter((file) => {
-  const reason = skipReason(needsOfFile(file));
-  if (reason === undefined) return true;
-  console.log(`﹣ ${file} # ${reason}`);
-  counts.skippedFiles += 1;
-  reasons.add(reason);
-  return false;
-});
+const [name = "", ...chosenFiles] = process.argv.slice(2);
+const suite = suites[name];
+if (suite === undefined) {
+  console.error(
+    `error: unknown suite "${name}": expected ${Object.keys(suites).join(", ")}`,
+  );
+  process.exitCode = 2;
+} else if (needsUserNamespace(suite)) {
+  process.exitCode = rerunInUserNamespace();
+} else {
+  process.exitCode = (await passes(suite)) ? 0 : 1;
+}
 
-// The option `forceExit` would also end this process, before its last line.
-process.execArgv.push("--test-force-exit");
-const tests = run({
-  files,
-  concurrency: Number(concurrency),
-  timeout: Number(timeoutSeconds) * 1_000,
-});
-tests.on("test:fail", ({ name, details }) => {
-  counts.failed += 1;
-  const failuresFile = process.env["TEST_FAILURES"];
-  if (failuresFile !== undefined)
-    appendFileSync(failuresFile, `✖ ${name}\n  ${details.error.message}\n`);
-});
-tests.on("test:pass", ({ skip, details }) => {
-  if (skip) {
-    counts.skippedTests += 1;
-    reasons.add(skip === true ? "no reason given" : skip);
-  } else if (details.type !== "suite") counts.passed += 1;
-});
-await pipeline(tests, new spec(), process.stdout, { end: false });
+/** Without root, clusters run only inside a user namespace. */
+function needsUserNamespace({ isUnit }: Suite): boolean {
+  return !isUnit && process.getuid?.() !== 0 && lacks(["lab"]) === undefined;
+}
 
-const isIncomplete = reasons.size > 0 && process.env["TEST_STRICT"] === "1";
-if (isIncomplete) console.log("error: TEST_STRICT=1 allows no skipped test");
-const summaryFile = process.env["TEST_SUMMARY"];
-if (summaryFile === undefined) console.log(summary());
-else writeFileSync(summaryFile, `${summary()}\n`);
-process.exitCode = counts.failed > 0 || isIncomplete ? 1 : 0;
+function rerunInUserNamespace(): number {
+  const { execPath, execArgv, argv } = process;
+  const command = [PRIVILEGED, execPath, ...execArgv, ...argv.slice(1)];
+  return spawnSync("sh", command, { stdio: "inherit" }).status ?? 1;
+}
 
-function summary(): string {
-  const { passed, failed, skippedTests, skippedFiles } = counts;
-  const result = `Tests: ${passed} passed, ${failed} failed, ${skippedTests} skipped`;
-  if (reasons.size === 0) return result;
-  return `${result}, and ${skippedFiles} of ${all.length} files skipped (${[...reasons].sort().join(", ")}). To run them: "npm test" as root on Debian, outside a container or in a privileged one.`;
+async function passes(suite: Suite): Promise<boolean> {
+  const isWhole = chosenFiles.length === 0;
+  const stages = isWhole
+    ? suite.stages
+    : [{ files: chosenFiles, concurrency: 1 }];
+  const tally: Tally = {
+    passed: 0,
+    skippedTests: 0,
+    skippedFiles: 0,
+    failures: [],
+    skipReasons: new Set(),
+  };
+  if (suite.isUnit) process.env["TEST_UNIT"] = "1";
+  // The option `forceExit` would also end this process, before its last line.
+  process.execArgv.push("--test-force-exit");
+
+  const checks = isWhole && suite.hasChecks ? runChecks(tally) : undefined;
+  for (const stage of stages) await runStage(stage, suite.timeoutMs, tally);
+  if (checks !== undefined) process.stdout.write(await checks);
+
+  const isIncomplete =
+    tally.skipReasons.size > 0 && process.env["TEST_STRICT"] === "1";
+  for (const failure of tally.failures) console.log(`✖ ${failure}`);
+  if (isIncomplete) console.log("error: TEST_STRICT=1 allows no skipped test");
+  console.log(summary(tally, stages.flatMap(({ files }) => files).length));
+  return tally.failures.length === 0 && !isIncomplete;
+}
+
+/** Resolves with their output. They have a low priority, so that they delay no token of a cluster. */
+function runChecks({ failures }: Tally): Promise<string> {
+  return new Promise((resolve) => {
+    execFile("sh", ["-c", "nice sh scripts/check.sh 2>&1"], (error, output) => {
+      if (error !== null) failures.push("npm run check\n  See above.");
+      resolve(output);
+    });
+  });
+}
+
+async function runStage(
+  { files, concurrency, prepare }: Stage,
+  timeoutMs: number,
+  tally: Tally,
+): Promise<void> {
+  const runnable = files.filter((file) => {
+    const reason = skipReason(needsOfFile(file));
+    if (reason === undefined) return true;
+    console.log(`﹣ ${file} # ${reason}`);
+    tally.skippedFiles += 1;
+    tally.skipReasons.add(reason);
+    return false;
+  });
+  if (runnable.length === 0) return;
+
+  // In Node.js 20, run() gives its processes no other environment than ours.
+  const ownEnvironment = process.env;
+  process.env = { ...ownEnvironment, ...prepare?.() };
+  const tests = run({ files: runnable, concurrency, timeout: timeoutMs });
+  tests.on("test:fail", ({ name, details }) => {
+    tally.failures.push(`${name}\n  ${details.error.message}`);
+  });
+  tests.on("test:pass", ({ skip, details }) => {
+    if (skip) {
+      tally.skippedTests += 1;
+      tally.skipReasons.add(skip === true ? "no reason given" : skip);
+    } else if (details.type !== "suite") tally.passed += 1;
+  });
+  await pipeline(tests, new spec(), process.stdout, { end: false });
+  process.env = ownEnvironment;
+}
+
+function summary(tally: Tally, fileCount: number): string {
+  const { passed, failures, skippedTests, skippedFiles, skipReasons } = tally;
+  const result = `Tests: ${passed} passed, ${failures.length} failed, ${skippedTests} skipped`;
+  if (skipReasons.size === 0) return result;
+  return `${result}, and ${skippedFiles} of ${fileCount} files skipped (${[...skipReasons].sort().join(", ")}). To run them: "npm test" as root on Debian, outside a container or in a privileged one.`;
 }

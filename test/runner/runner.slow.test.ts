@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test, type TestContext } from "node:test";
 import { folderOf } from "../service/http/serve.ts";
@@ -13,12 +12,11 @@ function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {
   const files = [join(folder, "a.test.mjs"), "test/e2e/losses.test.ts"];
   return spawnSync(
     process.execPath,
-    ["--import=tsx", "test/runner/main.ts", "1", "120", ...files],
+    ["--import=tsx", "test/runner/main.ts", "unit", ...files],
     {
       env: {
         PATH: process.env["PATH"],
         TMPDIR: folder,
-        TEST_UNIT: "1",
         ...env,
       },
       encoding: "utf8",
@@ -50,16 +48,10 @@ test("a test that fails, and a file that does not load, fail the run", (t) => {
   }
 });
 
-test("failures and their reasons are kept for the end of a run with several stages", (t) => {
-  const path = join(folderOf(t, {}), "failures.txt");
-  const stages = [
-    'test("a", () => { throw new Error("no quorum"); });',
-    'test("b", () => {});',
-    'test("c", () => { throw new Error("no page"); });',
-  ];
-  for (const source of stages) runTests(t, source, { TEST_FAILURES: path });
-  assert.equal(
-    readFileSync(path, "utf8"),
-    "✖ a\n  no quorum\n✖ c\n  no page\n",
+test("failures and their reasons are repeated at the end, where a reader of a long output looks", (t) => {
+  const { stdout } = runTests(
+    t,
+    'test("a", () => { throw new Error("no quorum"); }); test("b", () => {}); test("c", () => { throw new Error("no page"); });',
   );
+  assert.match(stdout, /\n✖ a\n {2}no quorum\n✖ c\n {2}no page\nTests: .*\n$/);
 });

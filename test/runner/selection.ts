@@ -1,0 +1,141 @@
+// Which test files each command runs, in which order, and what they need. Nothing else selects tests.
+import { readdirSync, statSync } from "node:fs";
+import type { Need } from "../../lab/lacks.ts";
+import { type Environment, sanitizers, valgrind } from "./instruments.ts";
+
+/** Each file is in the first group that matches its path. */
+export const groupPatterns = {
+  packaging: /^test\/packaging\//,
+  incidents: /^test\/e2e\/all\/incidents\.test/,
+  longClusters: /^test\/e2e\/all\//,
+  slow: /\.(slow|browser)\.test/,
+  clusters: /^test\/e2e\//,
+  /** These use real disks, sockets and processes, and wait for their timeouts. */
+  realTime:
+    /^test\/(commands\/[^/]+$|journal\/|net\/|process\/|service\/http\/)|-failures\.test/,
+  unit: /^test\//,
+} as const;
+
+type Group = keyof typeof groupPatterns;
+
+/** A file is skipped where the machine lacks the need of a row that matches it. */
+export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
+  { need: "lab", files: /^test\/e2e\/(?!loopback|recording)/ },
+  { need: "lab", files: /^test\/(lab|packaging)\// },
+  { need: "lab", files: /^test\/(commands|corosync)\/cluster\.test/ },
+  {
+    need: "lab",
+    files: /^test\/alerting\/delivery\/(alertmanager|webhook)\.test/,
+  },
+  { need: "lab", files: /^test\/journal\/size\./ },
+  { need: "addon", files: /^test\/native\// },
+  { need: "addon", files: /^test\/corosync\/(versions|watch)\.test/ },
+  { need: "addon", files: /^test\/process\/(launcher|main)\.test/ },
+  { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
+  {
+    need: "prometheus",
+    files: /^test\/alerting\/delivery\/(alertmanager|webhook)\.test/,
+  },
+  { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
+  { need: "prometheus", files: /^test\/dashboards\/queries\./ },
+  { need: "openssl", files: /^test\/e2e\/messages\./ },
+  { need: "openssl", files: /^test\/alerting\/delivery\/mail\./ },
+  { need: "openssl", files: /^test\/service\/http\/tls\./ },
+];
+
+/** Files that run side by side. */
+export interface Stage {
+  readonly files: readonly string[];
+  readonly concurrency: number;
+  /** Builds what the stage needs, and returns the environment of its tests. */
+  readonly prepare?: () => Environment;
+}
+
+export interface Suite {
+  readonly stages: readonly Stage[];
+  /** For one file that hangs. */
+  readonly timeoutMs: number;
+  /** Whether format, types and lint are checked beside the tests. */
+  readonly hasChecks?: true;
+  /** Whether whatever needs more than Node.js is skipped, even if the machine has it. */
+  readonly isUnit?: true;
+}
+
+const MINUTE_MS = 60_000;
+
+export const testFiles = readdirSync("test", {
+  recursive: true,
+  encoding: "utf8",
+})
+  .filter((path) => path.endsWith(".test.ts"))
+  .map((path) => `test/${path}`)
+  .sort();
+
+export const suites: Readonly<Record<string, Suite>> = {
+  unit: {
+    timeoutMs: 5 * MINUTE_MS,
+    isUnit: true,
+    stages: [{ files: filesOf("unit"), concurrency: 4 }],
+  },
+  quick: {
+    timeoutMs: 5 * MINUTE_MS,
+    hasChecks: true,
+    // Those that mostly wait come first, so that the others compute meanwhile.
+    stages: [
+      { files: filesOf("clusters", "realTime", "unit"), concurrency: 4 },
+    ],
+  },
+  long: {
+    timeoutMs: 20 * MINUTE_MS,
+    stages: [
+      { files: filesOf("slow"), concurrency: 3 },
+      {
+        files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/),
+        concurrency: 2,
+        prepare: sanitizers,
+      },
+      // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
+      { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
+      // Alone, because its rules allow a node only four seconds to boot.
+      { files: filesOf("incidents"), concurrency: 1 },
+      // One after the other, because they build the same packages.
+      { files: filesOf("packaging"), concurrency: 1 },
+    ],
+  },
+  valgrind: {
+    timeoutMs: 60 * MINUTE_MS,
+    stages: [
+      {
+        files: matching(/^test\/native\/lifecycle\.test/),
+        concurrency: 1,
+        prepare: valgrind,
+      },
+    ],
+  },
+};
+
+export function needsOfFile(path: string): readonly Need[] {
+  return fileNeeds
+    .filter(({ files }) => files.test(path))
+    .map(({ need }) => need);
+}
+
+function filesOf(...groups: readonly Group[]): readonly string[] {
+  return groups.flatMap((group) =>
+    testFiles.filter((path) => groupOf(path) === group),
+  );
+}
+
+function groupOf(path: string): string | undefined {
+  const patterns = Object.entries(groupPatterns);
+  return patterns.find(([, pattern]) => pattern.test(path))?.[0];
+}
+
+function matching(pattern: RegExp): readonly string[] {
+  return testFiles.filter((path) => pattern.test(path));
+}
+
+/** A large file tends to take long, and should not run alone at the end. */
+function largestFirst(files: readonly string[]): readonly string[] {
+  return [...files].sort((a, b) => statSync(b).size - statSync(a).size);
+}
