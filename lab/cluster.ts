@@ -1,7 +1,9 @@
 // A real corosync cluster in network namespaces of this host. Ends with this process at the latest.
+import { randomBytes } from "node:crypto";
 import { appendFile, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import {
+  corosyncCommand,
   corosyncConf,
   type CorosyncOptions,
   parseQuorumtool,
@@ -76,8 +78,13 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   const hosts = nodes.map(
     ({ address, name }) => `${address} ${name}.lab.test ${name}\n`,
   );
+  // corosync 2 encrypts by default, and so do the versions after 3.1.10.
+  const authkey = randomBytes(256);
   for (const node of nodes) {
     await writeFile(node.configFile, conf);
+    await writeFile(node.path("/etc/corosync/authkey"), authkey, {
+      mode: 0o600,
+    });
     if (options.resolveNames === true) {
       await appendFile(node.path("/etc/hosts"), hosts.join(""));
     }
@@ -169,7 +176,7 @@ async function createNode(
   }
   const corosync = createService(
     machine,
-    ["corosync", "-f"],
+    corosyncCommand(),
     async () => (await quorumtool()).totalVotes > 0,
   );
   return {

@@ -1,4 +1,6 @@
-// Writes corosync.conf, and parses the output of corosync-quorumtool.
+// Starts corosync 2 or 3: its command and its corosync.conf. Parses the output of corosync-quorumtool.
+import { spawnSync } from "node:child_process";
+import { SEARCH_VARIABLES } from "./process.ts";
 
 /** Keys of a section. Those that are undefined are left out. */
 type Keys = Readonly<Record<string, number | string | undefined>>;
@@ -12,6 +14,11 @@ export interface CorosyncOptions {
   readonly logging?: Keys;
   /** If false, the node list has no names. */
   readonly names?: boolean;
+  /**
+   * Only corosync 2 runs without node IDs, and derives them from the addresses. "addresses": the node list has no IDs.
+   * "none": there is no node list, and the nodes find each other by multicast.
+   */
+  readonly nodeList?: "ids" | "addresses" | "none";
   /** `totem.cluster_name`, default "lab". */
   readonly clusterName?: string;
   /** Additional keys of `quorum`: two_node, wait_for_all, last_man_standing, auto_tie_breaker, … */
@@ -31,6 +38,20 @@ const SHORT_TOTEM_TIMERS: Keys = {
 };
 const SHORT_DEVICE_TIMERS: Keys = { timeout: 3000, sync_timeout: 6000 };
 
+/** No real-time priority on a shared host, but its other work must not cost a token. */
+const NICENESS = -15;
+
+/** Whether the lab runs corosync 2, which has no knet and no section `system`. */
+export function isCorosync2(): boolean {
+  const { stdout } = spawnSync("corosync", ["-v"], { env: SEARCH_VARIABLES });
+  return String(stdout).includes("version '2.");
+}
+
+export function corosyncCommand(): readonly string[] {
+  const priority = isCorosync2() ? ["-p", "-R", "-P", String(NICENESS)] : [];
+  return ["corosync", "-f", ...priority];
+}
+
 /**
  * The text of corosync.conf.
  * @param nodes the ring addresses of each node
@@ -44,8 +65,12 @@ export function corosyncConf(
     clusterName = "lab",
     timers = "short",
     names = true,
+    nodeList = "ids",
     qdevice = false,
   } = options;
+  const isVersion2 = isCorosync2();
+  const isMulticast = nodeList === "none";
+  const rings = nodes[0] ?? [];
   const algorithm = qdevice === "lms" ? "lms" : "ffsplit";
   const device = section(
     "device",
@@ -57,43 +82,64 @@ export function corosyncConf(
     },
     section("net", { tls: "off", host: qnetdAddress, algorithm }),
   );
-  const nodeList = nodes.flatMap((addresses, index) =>
+  const nodeSections = nodes.flatMap((addresses, index) =>
     section("node", {
-      nodeid: index + 1,
+      nodeid: nodeList === "ids" ? index + 1 : undefined,
       name: names ? `node${index + 1}` : undefined,
       quorum_votes: options.votes?.[index] ?? 1,
       ring0_addr: addresses[0],
       ring1_addr: addresses[1],
     }),
   );
+  const system = section("system", {
+    sched_rr: "no",
+    priority: NICENESS,
+    allow_knet_handle_fallback: "yes",
+  });
   const lines = [
-    ...section("totem", {
-      version: 2,
-      cluster_name: clusterName,
-      ...(timers === "short" && SHORT_TOTEM_TIMERS),
-      ...options.totem,
-    }),
-    ...section("system", {
-      // No real-time priority on a shared host, but its other work must not cost a token.
-      sched_rr: "no",
-      priority: -15,
-      allow_knet_handle_fallback: "yes",
-    }),
+    ...section(
+      "totem",
+      {
+        version: 2,
+        cluster_name: clusterName,
+        ...(timers === "short" && SHORT_TOTEM_TIMERS),
+        ...(isVersion2 && {
+          transport: isMulticast ? "udp" : "udpu",
+          rrp_mode: rings.length > 1 ? "passive" : undefined,
+        }),
+        ...options.totem,
+      },
+      isMulticast ? rings.flatMap(multicastInterface) : [],
+    ),
+    ...(isVersion2 ? [] : system),
     ...section("logging", {
       to_syslog: "no",
       to_logfile: "yes",
       logfile: "/var/log/corosync/corosync.log",
-      timestamp: "hires",
+      timestamp: isVersion2 ? "on" : "hires",
       ...options.logging,
     }),
     ...section(
       "quorum",
-      { provider: "corosync_votequorum", ...options.quorum },
+      {
+        provider: "corosync_votequorum",
+        expected_votes: isMulticast ? nodes.length : undefined,
+        ...options.quorum,
+      },
       qdevice === false ? [] : device,
     ),
-    ...section("nodelist", {}, nodeList),
+    ...(isMulticast ? [] : section("nodelist", {}, nodeSections)),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+function multicastInterface(address: string, ring: number): readonly string[] {
+  return section("interface", {
+    ringnumber: ring,
+    // The network, so that all nodes have the same file.
+    bindnetaddr: address.replace(/\d+$/, "0"),
+    mcastaddr: `239.255.${ring}.1`,
+  });
 }
 
 function section(
@@ -146,7 +192,7 @@ export function parseQuorumtool(text: string): QuorumStatus {
     totalVotes: Number(field("Total votes")),
     quorum: Number.parseInt(field("Quorum"), 10),
     flags: field("Flags").trim().split(/\s+/),
-    ringNodeId: Number.parseInt(field("Ring ID"), 16),
+    ringNodeId: parseRingNodeId(field("Ring ID")),
     members: [...members].map(([, nodeId, votes, qdevice, name = ""]) => ({
       nodeId: Number(nodeId),
       votes: Number(votes),
@@ -154,4 +200,9 @@ export function parseQuorumtool(text: string): QuorumStatus {
       qdevice,
     })),
   };
+}
+
+/** corosync 3 prints "a.2f" in hexadecimal, and corosync 2 "10/47". */
+function parseRingNodeId(ringId: string): number {
+  return Number.parseInt(ringId, ringId.includes("/") ? 10 : 16);
 }

@@ -5,9 +5,36 @@ import {
   type SpawnOptions,
 } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 
 /** corosync and ip are in sbin, which is not in the PATH of all users. */
-export const SEARCH_PATH = `${process.env["PATH"]}:/usr/sbin:/sbin`;
+const HOST_PATH = `${process.env["PATH"]}:/usr/sbin:/sbin`;
+
+/** For each process. With COROSYNC_PREFIX, it finds the daemon, tools and libraries there first. */
+export const SEARCH_VARIABLES = searchVariables(
+  process.env["COROSYNC_PREFIX"] ?? "",
+);
+export const SEARCH_PATH = SEARCH_VARIABLES.PATH;
+
+function searchVariables(prefix: string): {
+  readonly PATH: string;
+  readonly LD_LIBRARY_PATH?: string;
+} {
+  if (prefix === "") return { PATH: HOST_PATH };
+  const folders = (...names: readonly string[]) =>
+    names.map((name) => resolve(prefix, name)).join(":");
+  // Otherwise the host's corosync would pass for the one that was asked for.
+  if (!existsSync(folders("sbin/corosync"))) {
+    throw new Error(
+      `COROSYNC_PREFIX=${prefix}: expected a folder with sbin/corosync`,
+    );
+  }
+  return {
+    PATH: `${folders("sbin", "bin")}:${HOST_PATH}`,
+    LD_LIBRARY_PATH: folders("lib", "lib64"),
+  };
+}
 
 // The kernel sends the signal when the parent ends. Check whether it has already ended before.
 const ORPHAN_CHECK = '[ "$PPID" = "$0" ] && exec "$@"';
@@ -20,7 +47,7 @@ export function spawn(
   const wrapper = ["--pdeathsig", "KILL", "sh", "-c", ORPHAN_CHECK];
   return spawnChild("setpriv", [...wrapper, String(process.pid), ...command], {
     ...options,
-    env: { ...process.env, PATH: SEARCH_PATH },
+    env: { ...process.env, ...SEARCH_VARIABLES },
     // So that Ctrl-C only reaches this process.
     detached: true,
   });
