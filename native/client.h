@@ -4,6 +4,9 @@
 // send queue is full. libqb keeps polling their sockets, so a single unread request makes corosync spin at real-time
 // priority. The client libraries neither show that state nor time out. So a request that stays unread is withdrawn by
 // shutting down its socket. The next one opens a new connection, which corosync serves in either state.
+//
+// The manual pages offer no way to do this: they name the socket only as something to poll. With a library that uses it
+// differently, no request looks unread, and none is withdrawn.
 #ifndef NATIVE_CLIENT_H_
 #define NATIVE_CLIENT_H_
 
@@ -25,13 +28,16 @@ struct Library {
   cs_error_t (*initialize)(Handle*);
   cs_error_t (*fd_get)(Handle, int*);
   cs_error_t (*finalize)(Handle);
+  // cmap_initialize_map() sets the handle, and then sends a request that can stay unread like any other. If that fails,
+  // the handle stays open. Should it be invalid instead, libcmap answers CS_ERR_BAD_HANDLE.
+  bool sets_handle_early = false;
 };
 
 // A handle, and a thread for its blocking calls. A withdrawn call keeps that thread for up to 2 s, until libqb looks at
 // the socket.
 class Channel {
  public:
-  using Call = std::function<cs_error_t(Handle&)>;
+  using Call = std::function<cs_error_t(Handle)>;
 
   explicit Channel(const Library& library) : library_(library) {}
   ~Channel() {
@@ -41,11 +47,19 @@ class Channel {
     }
     changed_.notify_all();
     thread_.join();
-    // Also if initializing failed, because libcmap can have connected before.
-    library_.finalize(handle_);
+    if (HasHandle()) library_.finalize(handle_);
   }
   Channel(const Channel&) = delete;
   Channel& operator=(const Channel&) = delete;
+
+  // The call that must be run first.
+  Call Initialize() {
+    return [this](Handle) {
+      const cs_error_t code = library_.initialize(&handle_);
+      is_initialized_ = code == CS_OK;
+      return code;
+    };
+  }
 
   // Returns nothing if the request was withdrawn. Then the channel is of no further use.
   std::optional<cs_error_t> Run(Call call, std::chrono::milliseconds patience) {
@@ -70,14 +84,19 @@ class Channel {
     return !call_;
   }
 
-  // -1 until connected. Also works during cmap_initialize_map(), which sets the handle before it sends a request.
+  // -1 until connected.
   int Fd() {
     int fd = -1;
-    library_.fd_get(std::atomic_ref(handle_).load(), &fd);
-    return fd;
+    const bool has_fd = HasHandle() && library_.fd_get(handle(), &fd) == CS_OK;
+    return has_fd ? fd : -1;
   }
 
  private:
+  Handle handle() { return std::atomic_ref(handle_).load(); }
+  bool HasHandle() {
+    return is_initialized_ || (library_.sets_handle_early && handle() != 0);
+  }
+
   // libqb announces each request in shared memory with one byte on the socket.
   bool HasUnreadRequest() {
     int bytes = 0;
@@ -87,7 +106,9 @@ class Channel {
   void Serve() {
     std::unique_lock lock(mutex_);
     while (true) {
-      changed_.wait(lock, [this] { return call_ || is_closing_; });
+      // Not wait(), which needs libstdc++ 12. RHEL 9 has 11.
+      changed_.wait_until(lock, std::chrono::steady_clock::time_point::max(),
+                          [this] { return call_ || is_closing_; });
       if (!call_) return;
       lock.unlock();
       const cs_error_t code = call_(handle_);
@@ -100,6 +121,7 @@ class Channel {
 
   const Library library_;
   alignas(std::atomic_ref<Handle>::required_alignment) Handle handle_ = 0;
+  std::atomic<bool> is_initialized_{false};
 
   std::mutex mutex_;  // guards the next four
   std::condition_variable changed_;
@@ -120,10 +142,7 @@ class Client {
   std::optional<Failure> Connect() {
     if (channel_) return refusal_;
     channel_ = std::make_unique<Channel>(library_);
-    const cs_error_t code =
-        Run([initialize = library_.initialize](Handle& handle) {
-          return initialize(&handle);
-        });
+    const cs_error_t code = Run(channel_->Initialize());
     if (code == CS_OK) return std::nullopt;
     const Failure failure{library_.initialize_name, code};
     if (code == CS_ERR_TRY_AGAIN) {

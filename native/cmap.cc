@@ -51,8 +51,8 @@ cs_error_t InitializeStats(Handle* handle) {
 // By MapId.
 constexpr std::array kLibraries{
     Library{"cmap_initialize", cmap_initialize, cmap_fd_get, cmap_finalize},
-    Library{"cmap_initialize_map", InitializeStats, cmap_fd_get,
-            cmap_finalize}};
+    Library{"cmap_initialize_map", InitializeStats, cmap_fd_get, cmap_finalize,
+            /*sets_handle_early=*/true}};
 
 // One of corosync's maps. Reads block while corosync is frozen, and while `is_paused`.
 class Map {

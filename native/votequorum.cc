@@ -19,10 +19,17 @@ struct Options {
 };
 
 constexpr double kTryAgainMs = 50;
+// votequorum_getinfo(3) does not say so, but corosync-qdevice asks for its own node in the same way.
+constexpr std::uint32_t kThisNode = VOTEQUORUM_QDEVICE_NODEID;
+// More than one for each node of the largest cluster.
+constexpr int kMaxUnknownMessages = 1'000;
+
+// After 3.1.10, libvotequorum does not accept a null pointer instead.
+votequorum_callbacks_t no_callbacks{};
 
 constexpr Library kWithoutCallbacks{
     "votequorum_initialize",
-    [](Handle* handle) { return votequorum_initialize(handle, nullptr); },
+    [](Handle* handle) { return votequorum_initialize(handle, &no_callbacks); },
     votequorum_fd_get, votequorum_finalize};
 
 Napi::Object ToObject(Napi::Env env, const votequorum_info& info) {
@@ -53,7 +60,7 @@ class Connection {
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
 
-  bool HasCalledBack() const { return has_called_back_; }
+  bool HasAnswered() const { return has_answered_; }
 
   // Returns why the connection ended, or nothing if the thread was asked to stop.
   std::optional<Failure> Watch() {
@@ -65,8 +72,9 @@ class Connection {
       if ((events & ~POLLIN) != 0) {
         return Failure{"votequorum_dispatch", CS_ERR_LIBRARY};
       }
-      // Ignore errors, because a newer corosync sends messages that this library does not know.
-      if (events != 0) votequorum_dispatch(handle_, CS_DISPATCH_ALL);
+      if (events != 0) {
+        if (const auto failure = Dispatch()) return failure;
+      }
       if (thread_.IsStopping()) return std::nullopt;
       if (Now().monotonic_ms < next_poll_ms_) continue;
       if (const auto failure = Poll()) return failure;
@@ -75,8 +83,10 @@ class Connection {
 
  private:
   std::optional<Failure> Open() {
-    votequorum_callbacks_t callbacks{OnQuorum, OnExpectedVotes, OnNodeList};
-    cs_error_t code = votequorum_initialize(&handle_, &callbacks);
+    callbacks_.votequorum_quorum_notify_fn = OnQuorum;
+    callbacks_.votequorum_expectedvotes_notify_fn = OnExpectedVotes;
+    callbacks_.votequorum_nodelist_notify_fn = OnNodeList;
+    cs_error_t code = votequorum_initialize(&handle_, &callbacks_);
     if (code != CS_OK) return Failure{"votequorum_initialize", code};
     is_open_ = true;
     code = votequorum_fd_get(handle_, &fd_);
@@ -102,6 +112,17 @@ class Connection {
             ? 0
             : std::atoi(folders.begin()->c_str() + sizeof kShmPrefix - 1);
     return options_.boot_id + "/" + std::to_string(process_id);
+  }
+
+  // The library fails at each message of a newer corosync that it does not know, and continues after it when it is
+  // called again. So only an error that persists ends the connection.
+  std::optional<Failure> Dispatch() {
+    cs_error_t code = CS_OK;
+    for (int errors = 0; errors <= kMaxUnknownMessages; errors++) {
+      code = votequorum_dispatch(handle_, CS_DISPATCH_ALL);
+      if (code == CS_OK) return std::nullopt;
+    }
+    return Failure{"votequorum_dispatch", code};
   }
 
   // The library calls these inside votequorum_dispatch().
@@ -171,6 +192,9 @@ class Connection {
         return std::nullopt;
       }
       if (code != CS_OK) return Failure{"votequorum_getinfo", code};
+      if (info.node_id == kThisNode) {
+        return Failure{"votequorum_getinfo", CS_ERR_NOT_SUPPORTED};
+      }
       // Without a callback and with the same answer for this node, the answers for the others have not changed. Do not
       // query them, because corosync records 1 KiB per query, of 8 MiB for corosync-blackbox.
       if (infos.empty() && !infos_.empty() &&
@@ -185,8 +209,9 @@ class Connection {
     next_poll_ms_ = Now().monotonic_ms + options_.poll_interval_ms;
     // Handle callbacks that arrived in the meantime first, because they can be older than these answers. They request a
     // new poll.
-    votequorum_dispatch(handle_, CS_DISPATCH_ALL);
+    if (const auto failure = Dispatch()) return failure;
     if (next_poll_ms_ == 0) return std::nullopt;
+    has_answered_ = true;
     thread_.Push({"poll", at, [infos](Napi::Object& event) {
                     event["nodes"] = ToArray(event.Env(), infos, ToObject);
                   }});
@@ -197,16 +222,19 @@ class Connection {
 
   Thread& thread_;
   const Options& options_;
+  // The manual does not promise that the library copies them.
+  votequorum_callbacks_t callbacks_{};
   votequorum_handle_t handle_ = 0;
   Client polls_{kWithoutCallbacks};
   bool is_open_ = false;
   int fd_ = -1;
   double next_poll_ms_ = 0;
-  // Nodes from callbacks. For unknown nodes the library would return uninitialized memory. 0 is this node.
-  std::set<std::uint32_t> node_ids_{0};
+  // Nodes from callbacks. For unknown nodes the library would return uninitialized memory.
+  std::set<std::uint32_t> node_ids_{kThisNode};
   // Of the last node list callback.
   std::set<std::uint32_t> members_;
   bool has_called_back_ = false;
+  bool has_answered_ = false;
   // Answers of the last poll. Empty after a callback.
   std::vector<votequorum_info> infos_;
 };
@@ -235,7 +263,7 @@ void Run(Thread& thread, const Options& options) {
       if (!failure) return;
       // Report the loss before the cleanup.
       thread.Push(ToEvent("disconnected", *failure));
-      if (connection.HasCalledBack() || failure->code != code) {
+      if (connection.HasAnswered() || failure->code != code) {
         code = failure->code;
         since_ms = Now().monotonic_ms;
       }

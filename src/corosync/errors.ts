@@ -29,13 +29,16 @@ export function explainFailure(
       return '/dev/shm is full, so corosync cannot accept clients: check "df /dev/shm" and free some space';
     case "CS_ERR_TRY_AGAIN":
       return "corosync is not ready yet";
+    case "CS_ERR_NOT_SUPPORTED":
+      return `this version of corosync does not support ${call} as the exporter uses it: look for a newer exporter`;
     default:
       return `${call} failed with ${code}`;
   }
 }
 
 interface FailureLog {
-  readonly warn: (failure: Failure) => void;
+  /** `error` is the system's own message, if there is one. */
+  readonly warn: (failure: Failure, error?: string) => void;
   readonly clear: () => void;
 }
 
@@ -43,10 +46,13 @@ interface FailureLog {
 export function createFailureLog(log: Log, message: string): FailureLog {
   let logged = "";
   return {
-    warn({ call, code }: Failure): void {
+    warn({ call, code }: Failure, error?: string): void {
       if (logged === `${call} ${code}`) return;
       logged = `${call} ${code}`;
-      log.warn({ call, code }, `${message}: ${explainFailure({ call, code })}`);
+      log.warn(
+        { call, code, error },
+        `${message}: ${explainFailure({ call, code })}`,
+      );
     },
     clear(): void {
       logged = "";

@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../config/config.ts";
 import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
+import { errorText } from "../text.ts";
 import { loadAddon, type NativeThread } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";
@@ -63,7 +64,7 @@ export function watchCorosync(
       awaitPoll();
     } catch (error) {
       const failure = loadFailure(error);
-      failures.warn(failure);
+      failures.warn(failure, errorText(error));
       apply([{ kind: "disconnected", at: now(), ...failure }]);
       loadTimer = setTimeout(start, LOAD_INTERVAL_MS);
     }
@@ -82,10 +83,11 @@ export function watchCorosync(
   function follow(event: CorosyncEvent): void {
     cmap.follow(event);
     if (event.kind === "connected") {
-      log.info("Connected to corosync");
       hadPidFile = event.hasPidFile === true;
       awaitPoll();
     } else if (event.kind === "poll") {
+      // Not before, because a corosync that cannot be polled is connected to again and again.
+      if (!hasAnswered) log.info("Connected to corosync");
       hasAnswered = true;
       isRefused = false;
       failures.clear();

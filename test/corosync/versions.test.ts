@@ -5,7 +5,9 @@ import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
 import {
+  type Answer,
   CS_ERR_NOT_EXIST,
+  CS_ERR_NOT_SUPPORTED,
   CS_OK,
   type Standin,
   startStandin,
@@ -151,3 +153,58 @@ test("the token's age is measured, because corosync's own is wrong after 50 days
   await corosync.next("token", ({ sample }) => sample.hasArrived);
   await corosync.close();
 });
+
+interface UnusableCorosync {
+  readonly title: string;
+  readonly answers: (standin: Standin) => Readonly<Record<string, Answer>>;
+  readonly reason: RegExp;
+}
+
+const unusableCorosyncs: readonly UnusableCorosync[] = [
+  ...["initialize", "trackstart", "getinfo"].map((call) => ({
+    title: `does not support votequorum_${call}`,
+    answers: () => ({ [`votequorum_${call}`]: () => CS_ERR_NOT_SUPPORTED }),
+    reason: new RegExp(`does not support votequorum_${call}`),
+  })),
+  {
+    title: "does not take node 0 for the local node",
+    answers: () => ({ votequorum_getinfo: () => `${CS_OK} 0 1 1 2 2 2 2 2 0` }),
+    reason: /does not support votequorum_getinfo/,
+  },
+  {
+    title: "sends a message that its library never gets past",
+    answers: ({ send }) => ({
+      votequorum_trackstart() {
+        send("unreadable");
+        return CS_OK;
+      },
+    }),
+    reason: /votequorum_dispatch failed with CS_ERR_TOO_BIG/,
+  },
+];
+
+for (const { title, answers, reason } of unusableCorosyncs) {
+  test(`a corosync that ${title} gives votequorum_up 0 and one log line`, async () => {
+    await using standin = await startStandin();
+    Object.assign(standin.answers, answers(standin));
+    const corosync = watched(standin.start(watchArguments));
+    for (let attempt = 0; attempt < 3; attempt += 1)
+      await corosync.next("disconnected");
+    await corosync.close();
+
+    const lines = corosync.all();
+    const [logged, ...others] = lines.filter((line) => line.kind === "log");
+    assert.match(logged?.message ?? "", reason);
+    assert.deepEqual(others, []);
+    const events = lines
+      .filter((line) => line.kind !== "log")
+      .map((event) => ({ ...event, at: at(1000) }));
+    for (let count = 1; count <= events.length; count += 1) {
+      const { state, changes } = run(events.slice(0, count));
+      const metrics = await metricsOf(() => state, 1000).render();
+      assert.equal(parseSamples(metrics).value("votequorum_up"), 0);
+      // Each change is a line of the log and of the journal.
+      assert.ok(changes.length <= 1);
+    }
+  });
+}

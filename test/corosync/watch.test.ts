@@ -116,7 +116,7 @@ test("an answer that overtook callbacks is dropped, so that one loss is not coun
   const getinfo = answers["votequorum_getinfo"] ?? hangs;
   answers["votequorum_getinfo"] = () => {
     answers["votequorum_getinfo"] = getinfo;
-    standin.send("quorum 1 1 1 2 1", "quorum 0 1 1 2 2");
+    standin.send("unknown", "quorum 1 1 1 2 1", "quorum 0 1 1 2 2");
     return `${CS_OK} 1 1 1 2 2 1 2 0 0`;
   };
   await corosync.next("quorum", ({ quorate }) => !quorate);

@@ -1,5 +1,5 @@
 // A replacement of libvotequorum and libcmap for tests, to be preloaded. Sends each call as one line to the Unix socket
-// STANDIN, where standin.ts answers.
+// STANDIN, where standin.ts answers. Aborts at a call that the manual pages do not allow.
 #include <corosync/cmap.h>
 #include <corosync/votequorum.h>
 #include <sys/socket.h>
@@ -19,7 +19,7 @@ namespace {
 
 struct Client {
   int fd;  // messages to be dispatched, one a line; a hang-up is the end of corosync
-  votequorum_callbacks_t callbacks;
+  const votequorum_callbacks_t* callbacks;
 };
 
 std::mutex mutex;  // guards all below
@@ -55,7 +55,7 @@ cs_error_t Call(const std::string& line) {
   return Call(line, ignored);
 }
 
-std::uint64_t AddClient(const votequorum_callbacks_t& callbacks) {
+std::uint64_t AddClient(const votequorum_callbacks_t* callbacks) {
   const int fd = Send("messages");
   char ready = 0;
   static_cast<void>(!read(fd, &ready, 1));
@@ -66,16 +66,14 @@ std::uint64_t AddClient(const votequorum_callbacks_t& callbacks) {
 
 int FdOf(std::uint64_t handle) {
   const std::lock_guard lock(mutex);
-  const auto client = clients.find(handle);
-  return client == clients.end() ? -1 : client->second.fd;
+  if (!clients.contains(handle)) std::abort();
+  return clients.at(handle).fd;
 }
 
 cs_error_t RemoveClient(std::uint64_t handle) {
+  close(FdOf(handle));
   const std::lock_guard lock(mutex);
-  const auto client = clients.find(handle);
-  if (client == clients.end()) return CS_ERR_BAD_HANDLE;
-  close(client->second.fd);
-  clients.erase(client);
+  clients.erase(handle);
   return CS_OK;
 }
 
@@ -92,8 +90,9 @@ extern "C" {
 
 cs_error_t votequorum_initialize(votequorum_handle_t* handle,
                                  votequorum_callbacks_t* callbacks) {
+  if (callbacks == nullptr) std::abort();
   const cs_error_t code = Call("votequorum_initialize");
-  if (code == CS_OK) *handle = AddClient(callbacks ? *callbacks : votequorum_callbacks_t{});
+  if (code == CS_OK) *handle = AddClient(callbacks);
   return code;
 }
 
@@ -127,13 +126,13 @@ cs_error_t votequorum_getinfo(votequorum_handle_t, unsigned int node_id,
 }
 
 // "quorum QUORATE ID STATE ...", "nodelist RING_NODE_ID ID ..." or "unknown": a message that
-// this library does not know. Only supports CS_DISPATCH_ALL.
+// this library does not know. "unreadable" is never consumed. Only supports CS_DISPATCH_ALL.
 cs_error_t votequorum_dispatch(votequorum_handle_t handle,
                                cs_dispatch_flags_t) {
   votequorum_callbacks_t callbacks{};
   {
     const std::lock_guard lock(mutex);
-    callbacks = clients.at(handle).callbacks;
+    callbacks = *clients.at(handle).callbacks;
   }
   const int fd = FdOf(handle);
   while (true) {
@@ -143,6 +142,7 @@ cs_error_t votequorum_dispatch(votequorum_handle_t handle,
     if (size < 0) return CS_OK;
     if (size == 0) return CS_ERR_LIBRARY;
     line.resize(line.find('\n') + 1);
+    if (line == "unreadable\n") return CS_ERR_TOO_BIG;
     recv(fd, line.data(), line.size(), 0);
 
     std::istringstream in(line);
@@ -166,13 +166,13 @@ cs_error_t votequorum_dispatch(votequorum_handle_t handle,
 
 cs_error_t cmap_initialize(cmap_handle_t* handle) {
   const cs_error_t code = Call("cmap_initialize");
-  if (code == CS_OK) *handle = AddClient({});
+  if (code == CS_OK) *handle = AddClient(nullptr);
   return code;
 }
 
 cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
   const cs_error_t code = Call("cmap_initialize_map " + std::to_string(map));
-  if (code == CS_OK) *handle = AddClient({});
+  if (code == CS_OK) *handle = AddClient(nullptr);
   return code;
 }
 

@@ -16,6 +16,7 @@ export const CS_ERR_LIBRARY = "2";
 export const CS_ERR_TRY_AGAIN = "6";
 export const CS_ERR_ACCESS = "11";
 export const CS_ERR_NOT_EXIST = "12";
+export const CS_ERR_NOT_SUPPORTED = "19";
 
 export interface Standin extends AsyncDisposable {
   /** By C function. The default is a quorate cluster with two nodes. */
