@@ -167,6 +167,8 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "totem-configured":
     case "ring-degraded":
       break;
+    default:
+      change satisfies never;
   }
 }
 
