@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { test } from "node:test";
-import { indexedAlerts, runbookIndex } from "../../scripts/runbook-index.ts";
+import { alertNames } from "../../src/alerting/rules/alert.ts";
 
 /** Monospaced characters that fit a screen of 390 pixels. */
 const PHONE_COLUMNS = 40;
@@ -14,11 +14,33 @@ const runbooks = readdirSync("docs/runbooks")
     text: readFileSync(`docs/runbooks/${file}`, "utf8"),
   }));
 
-test("each alert has a runbook, and each runbook belongs to an alert in the index", () => {
-  const alerts = indexedAlerts().map(({ name }) => name);
-  assert.deepEqual(runbooks.map(({ name }) => name).sort(), alerts.sort());
-  const index = runbookIndex();
-  for (const name of alerts) assert.ok(index.includes(`(${name}.md)`), name);
+const index = readFileSync("docs/runbooks/README.md", "utf8");
+
+/** Read from the text of the rule files, which the generator of the index parses as YAML. */
+const rules = readdirSync("alerts")
+  .filter((file) => file.endsWith(".rules.yml"))
+  .flatMap((file) => [
+    ...readFileSync(`alerts/${file}`, "utf8").matchAll(
+      /- alert: (\w+)$.*?^ +severity: (\w+)$/gms,
+    ),
+  ])
+  .map(([, name = "", severity = ""]) => ({ name, severity }));
+
+test("each alert of the rules and of the nodes has a runbook, and the index links to exactly these", () => {
+  const alerts = new Set([...rules.map(({ name }) => name), ...alertNames]);
+  const expected = [...alerts].sort();
+  assert.deepEqual(runbooks.map(({ name }) => name).sort(), expected);
+  assert.deepEqual([...new Set(linksIn(index))].sort(), expected);
+});
+
+test("the index lists each rule under its severity", () => {
+  const sections = index.split(/^## /m);
+  for (const { name, severity } of rules) {
+    const section = sections.find((each) =>
+      each.toLowerCase().startsWith(`${severity}\n`),
+    );
+    assert.ok(linksIn(section ?? "").includes(name), name);
+  }
 });
 
 test("each runbook starts with what to do now", () => {
@@ -28,8 +50,10 @@ test("each runbook starts with what to do now", () => {
 });
 
 test("runbooks fit a phone: no tables, and no long lines in code blocks", () => {
-  const index = { name: "the index", text: runbookIndex() };
-  for (const { name, text } of [...runbooks, index]) {
+  for (const { name, text } of [
+    ...runbooks,
+    { name: "the index", text: index },
+  ]) {
     assert.doesNotMatch(text, /^\|/m, name);
     const tooLong = (text.match(/```.*?```/gs) ?? [])
       .flatMap((block) => block.split("\n"))
@@ -37,3 +61,9 @@ test("runbooks fit a phone: no tables, and no long lines in code blocks", () => 
     assert.deepEqual(tooLong, [], name);
   }
 });
+
+function linksIn(markdown: string): readonly string[] {
+  return [...markdown.matchAll(/\]\((\w+)\.md\)/g)].map(
+    ([, name = ""]) => name,
+  );
+}

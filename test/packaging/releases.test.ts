@@ -6,6 +6,7 @@ import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
 import { type LaunchOptions, runCommand } from "../../lab/launcher.ts";
 import { startAlertmanager } from "../../lab/monitoring.ts";
+import type { Outcome } from "../../lab/process.ts";
 import type { Scrape } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 import { buildRelease } from "./release.ts";
@@ -20,6 +21,10 @@ const releases = [
     commit: "5f84993",
     commands: ["status", "status --cluster", "ok-to-stop", "why"],
   },
+  {
+    commit: "1b4f3fc",
+    commands: ["status", "status --cluster", "ok-to-stop", "why"],
+  },
 ];
 
 /** They differ between two processes of the same version as well. */
@@ -27,7 +32,7 @@ const VOLATILE_METRICS =
   /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_retransmits_/;
 /** Times, measurements and sentences for people, of which only the type has to stay. */
 const VOLATILE_FIELDS =
-  /\.(version|time|summary|causes|reason|advice|findings|token|sent|pending|\w+Seconds|\w+Ms)$/;
+  /\.(version|time|summary|causes|reason|advice|message|nextSteps|token|sent|pending|\w+Seconds|\w+Ms)$/;
 
 for (const { commit, commands } of releases) {
   const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
@@ -71,11 +76,12 @@ for (const { commit, commands } of releases) {
 
       await before.service.stop();
       const after = await startExporter(victim, flags);
-      await until("metrics and status are those of the release", async () => {
-        assertKeepsSeries(await after.scrape(), scrape);
-        assertKeepsFields(await json(after, "/api/v1/status"), status);
-        return true;
-      });
+      // corosync is read in several steps, and each adds its metrics.
+      const upgraded = await after.shows("each metric of the release", (each) =>
+        scrape.samples.every(({ name }) => each.all(name).length > 0),
+      );
+      assertKeepsSeries(upgraded, scrape);
+      assertKeepsFields(await json(after, "/api/v1/status"), status);
       assert.deepEqual((await eventsOf(after)).slice(-events.length), events);
       await after.shows(
         "that it sent the alert again",
@@ -94,14 +100,23 @@ async function answersAgree(
   old: LaunchOptions,
 ): Promise<void> {
   const args = [...command.split(" "), "--json"];
-  await until(`both versions answer "${command}" alike`, async () => {
-    const released = await runCommand(node, args, old);
-    const current = await runCommand(node, args);
-    assert.notEqual(released.exitCode, 3, released.stdout);
-    assert.equal(current.exitCode, released.exitCode, current.stdout);
-    assertKeepsFields(JSON.parse(current.stdout), JSON.parse(released.stdout));
-    return true;
-  });
+  // Only the release is waited for: if it answers alike before and after, the cluster was at rest in between.
+  const { released, current } = await until(
+    `the release answers "${command}" twice alike`,
+    async () => {
+      const released = await runCommand(node, args, old);
+      assert.notEqual(released.exitCode, 3, released.stdout);
+      const current = await runCommand(node, args);
+      assertKeepsAnswer(await runCommand(node, args, old), released);
+      return { released, current };
+    },
+  );
+  assertKeepsAnswer(current, released);
+}
+
+function assertKeepsAnswer(current: Outcome, released: Outcome): void {
+  assert.equal(current.exitCode, released.exitCode, current.stdout);
+  assertKeepsFields(JSON.parse(current.stdout), JSON.parse(released.stdout));
 }
 
 async function json(exporter: Exporter, path: string): Promise<unknown> {

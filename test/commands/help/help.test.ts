@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { readCommandLine } from "../../../src/config/flags/command-line.ts";
 import { readExporterFlags } from "../../../src/config/config.ts";
 import {
   commandNames,
   flagTable,
+  type ProgramMode,
 } from "../../../src/config/flags/flag-table.ts";
 import { manPage } from "../../../src/commands/help/man.ts";
-import { referencePage } from "../../../src/commands/help/markdown.ts";
 import { commandHelp, overview } from "../../../src/commands/help/terminal.ts";
 import { topics } from "../../../src/commands/help/topics.ts";
 
@@ -39,16 +39,75 @@ test("the help of each command has its exit codes, an example that it accepts, a
   }
 });
 
-test("every flag is in the help, the command reference and the man page", () => {
+const SERVER_FLAGS = [
+  "--web.listen-address",
+  "--web.telemetry-path",
+  "--web.config.file",
+  "--web.systemd-socket",
+  "--journal.path",
+  "--log.level",
+  "--log.format",
+  "--config.check",
+];
+const CLIENT_FLAGS = ["--url", "--http.config.file"];
+
+/** As `--help` of 0.3.0 prints them. */
+const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
+  exporter: [
+    ...SERVER_FLAGS,
+    "--web.external-url",
+    "--corosync.poll-interval",
+    "--corosync.timeout",
+    "--no-collector.cmap",
+    "--notify.url",
+    "--alertmanager.url",
+    "--webhook.url",
+    "--heartbeat.url",
+    "--alertmanager.config.file",
+  ],
+  status: [...CLIENT_FLAGS, "--cluster", "--json"],
+  why: [...CLIENT_FLAGS, "--since", "--json"],
+  "ok-to-stop": [...CLIENT_FLAGS, "--json"],
+  doctor: CLIENT_FLAGS,
+  "test-alert": ["--severity"],
+  qnetd: [...SERVER_FLAGS, "--qnetd.socket"],
+};
+
+test("help, command reference and man page list the same flags under each command, and every released one", () => {
+  const reference = readFileSync("docs/commands.md", "utf8");
+  const man = manPage("1.2.3").replaceAll("\\-", "-");
   for (const mode of ["exporter", ...commandNames] as const) {
-    const help = mode === "exporter" ? overview() : commandHelp(mode);
-    for (const { name } of flagTable[mode].flags) {
-      assert.ok(help.includes(`\n  --${name}`), name);
-      assert.ok(referencePage().includes(`\n| \`--${name}`), name);
-      assert.ok(
-        manPage("1.2.3").includes(`\n.B --${name}`.replaceAll("-", "\\-")),
-        name,
-      );
-    }
+    const isExporter = mode === "exporter";
+    const help = isExporter ? overview() : commandHelp(mode);
+    const inHelp = flagsIn(help, /^ {2}(--[\w.-]+)/gm).filter(
+      (flag) => !/^--(help|version)/.test(flag),
+    );
+    for (const flag of releasedFlags[mode])
+      assert.ok(inHelp.includes(flag), `${mode} ${flag}`);
+
+    const ofReference = sectionOf(
+      reference,
+      /^## /m,
+      isExporter ? "The exporter" : mode,
+    );
+    assert.deepEqual(flagsIn(ofReference, /^\| `(--[\w.-]+)/gm), inHelp, mode);
+    const ofMan = sectionOf(
+      man,
+      /^\.S[HS] /m,
+      isExporter ? "DESCRIPTION" : mode,
+    );
+    assert.deepEqual(flagsIn(ofMan, /^\.B (--[\w.-]+)/gm), inHelp, mode);
   }
 });
+
+function flagsIn(text: string, entry: RegExp): readonly string[] {
+  return [...text.matchAll(entry)].map(([, flag = ""]) => flag);
+}
+
+function sectionOf(text: string, heading: RegExp, title: string): string {
+  const sections = text.split(heading);
+  return (
+    sections.find((section) => section.startsWith(`${title}\n`)) ??
+    assert.fail(`no section ${title}`)
+  );
+}
