@@ -4,7 +4,13 @@ import { UsageError } from "../src/config/usage-error.ts";
 import { errorText } from "../src/text.ts";
 import { watchHost } from "./host.ts";
 import { runLoopback } from "./loopback.ts";
-import { HELP, type ModeName, type Options, readOptions } from "./options.ts";
+import {
+  asksForHelp,
+  HELP,
+  type ModeName,
+  type Options,
+  readOptions,
+} from "./options.ts";
 import { runInNamespaces } from "./outside.ts";
 import { say } from "./prompt.ts";
 import { playRecording } from "./recording.ts";
@@ -47,7 +53,7 @@ const MODES: readonly Mode[] = [
 
 async function main(): Promise<void> {
   const argv = process.argv.slice(2);
-  if (argv.includes("--help")) {
+  if (asksForHelp(argv)) {
     say(HELP);
     return;
   }

@@ -54,6 +54,10 @@ interface OwnFlags {
   readonly monitoring: boolean;
 }
 
+export function asksForHelp(argv: readonly string[]): boolean {
+  return argv.includes("--help") || argv.includes("-h");
+}
+
 /** Rejects with a `UsageError`. */
 export async function readOptions(argv: readonly string[]): Promise<Options> {
   const words = joinValues(argv.filter((word) => word !== "--"));

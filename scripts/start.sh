@@ -3,12 +3,8 @@
 set -eu
 cd "$(dirname "$0")/.."
 
-case " $* " in
-  *' --help '* | *' --mode=recording '*) stage=none ;;
-  *' --monitoring '*) stage='--try monitoring' ;;
-  *' --mode=cluster '*) stage='--try lab' ;;
-  *) if grep -q @votequorum /proc/net/unix; then stage='--try run'; else stage='--try lab'; fi ;;
-esac
-# shellcheck disable=SC2086 # a list of words
-sh scripts/bootstrap.sh $stage
+# The command line decides which system packages are needed, and reading it needs the npm packages.
+sh scripts/bootstrap.sh none
+stage=$(node --import tsx demo/stage.ts "$@")
+[ "$stage" = none ] || sh scripts/bootstrap.sh --try "$stage"
 exec node --import tsx demo/main.ts "$@"

@@ -1,0 +1,19 @@
+// As root, `npm start` installs the system packages of this stage.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { run } from "../../lab/process.ts";
+
+async function stageOf(words: string): Promise<string> {
+  const command = `${process.execPath} --import tsx demo/stage.ts ${words}`;
+  return (await run(command)).trim();
+}
+
+test("the recording, the help and a wrong command line install no system package", async () => {
+  for (const words of ["--mode recording", "-h", "--mod=recording"])
+    assert.equal(await stageOf(words), "none", words);
+});
+
+test("a cluster installs Prometheus only if it is asked for", async () => {
+  assert.equal(await stageOf("--mode cluster"), "lab");
+  assert.equal(await stageOf("--mode=cluster --monitoring"), "monitoring");
+});
