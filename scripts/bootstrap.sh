@@ -23,17 +23,18 @@ fi
 packages='g++ make python3 libvotequorum-dev libcmap-dev'
 lab='corosync corosync-qnetd corosync-qdevice iproute2 nftables'
 monitoring='prometheus prometheus-alertmanager systemd-journal-remote openssl'
-packaging='git rpm binutils apt-utils createrepo-c gnupg'
+packaging='git rpm binutils dpkg-dev apt-utils createrepo-c gnupg'
 all="$packaging clang-format shellcheck chromium fonts-dejavu-core systemd-sysv wget debootstrap pacemaker pacemaker-cli-utils victoria-metrics python3-aiosmtpd"
 case "${1-}" in
   none) packages= ;;
+  debian) packages=debootstrap ;;
   run) ;;
   lab) packages="$packages $lab" ;;
   monitoring) packages="$packages $lab $monitoring" ;;
   bench) packages="$packages $lab $monitoring curl prometheus-hacluster-exporter" ;;
   package) packages="$packages $packaging" ;;
   test-all) packages="$packages $lab $monitoring $all" ;;
-  *) fail "bootstrap.sh '${1-}': expected none, run, lab, monitoring, test-all, bench or package" ;;
+  *) fail "bootstrap.sh '${1-}': expected none, run, lab, monitoring, test-all, bench, package or debian" ;;
 esac
 
 node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||

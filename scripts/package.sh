@@ -1,15 +1,16 @@
 #!/bin/sh
-# Makes a .deb and an .rpm of this checkout in build/packages, for this machine's architecture: package.sh [REVISION]
-# Build on the oldest distribution that is to be served: the addons need its glibc or a newer one.
+# Makes a .deb, an .rpm, their SBOM and checksums in build/packages, for this machine's architecture: package.sh [REVISION]
 set -eu
 cd "$(dirname "$0")/.."
 name=votequorum-exporter
 
 sh scripts/bootstrap.sh package
+distributions=$(node --import tsx scripts/distributions.ts native/build/Release/*.node)
 
 # The number of commits comes first, so that each commit has a higher version than the one before.
 version=$(node -p 'require("./package.json").version')
 homepage=$(node -p 'require("./package.json").homepage')
+architecture=$(dpkg --print-architecture)
 revision=${1-0}
 if [ $# -eq 0 ] && git rev-parse --quiet --verify HEAD >/dev/null 2>&1; then
   revision=$(git rev-list --count HEAD).$(git log -1 --format=%cd.%h --date=format:%Y%m%d)
@@ -70,7 +71,16 @@ install -D packaging/molly-guard "$tree/etc/molly-guard/run.d/40-$name"
 mkdir "$tree/DEBIAN"
 printf '%s\n' /etc/default/$name /etc/molly-guard/run.d/40-$name >"$tree/DEBIAN/conffiles"
 install packaging/deb/p* "$tree/DEBIAN/"
-glibc=$(objdump -T "$lib"/native/build/Release/*.node | grep -o 'GLIBC_[0-9.]*' | sort -uV | tail -n 1)
-sed -e "s/@VERSION@/$version-$revision/" -e "s|@HOMEPAGE@|$homepage|" -e "s/@ARCHITECTURE@/$(dpkg --print-architecture)/" \
-  -e "s/@SIZE@/$(du -sk "$tree" | cut -f 1)/" -e "s/@GLIBC@/${glibc#GLIBC_}/" packaging/deb/control >"$tree/DEBIAN/control"
+# dpkg-shlibdeps expects the folder of a source package, and would warn of each function that Node.js provides.
+mkdir -p build/deb/debian
+touch build/deb/debian/control
+libraries=$(cd build/deb && dpkg-shlibdeps --warnings=0 -O "$lib"/native/build/Release/*.node)
+sed -e "s/@VERSION@/$version-$revision/" -e "s|@HOMEPAGE@|$homepage|" -e "s/@ARCHITECTURE@/$architecture/" \
+  -e "s/@SIZE@/$(du -sk "$tree" | cut -f 1)/" -e "s/@LIBRARIES@/${libraries#shlibs:Depends=}/" \
+  packaging/deb/control >"$tree/DEBIAN/control"
 dpkg-deb --root-owner-group -Zxz --build "$tree" build/packages
+
+# A release has the files of several architectures in one folder.
+node --import tsx scripts/sbom.ts "$lib" "$version-$revision" >"build/packages/${name}_$version-${revision}_$architecture.cdx.json"
+(cd build/packages && sha256sum $name* >"sha256sums-$architecture.txt")
+echo "$distributions"

@@ -1,4 +1,5 @@
-# A tag v1.2.3 publishes the packages, their repository (GitHub Pages) and the image. package.json has the version.
+# A tag v1.2.3 publishes the packages with their SBOMs and checksums, their repository (GitHub Pages) and the image.
+# package.json has the version.
 name: release
 on:
   push:
@@ -27,7 +28,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
 
-      # Debian 12 is the oldest distribution that is served.
+      # Only a build on Debian 12 is for all distributions.
       - name: Build the packages
         run: |
           docker run --rm --volume "$PWD:/src" --workdir /src node:22-bookworm sh -ec '
@@ -73,6 +74,10 @@ jobs:
           pattern: image-*
           path: build
 
+      - name: Verify the checksums
+        working-directory: build/packages
+        run: sha256sum --check --strict sha256sums-amd64.txt sha256sums-arm64.txt
+
       - name: Build the repository
         env:
           SIGNING_KEY: ${{ secrets.SIGNING_KEY }}
@@ -93,7 +98,7 @@ jobs:
           docker buildx imagetools create --tag "$IMAGE:latest" --tag "$IMAGE:$GITHUB_REF_NAME" \
             "$IMAGE:$GITHUB_REF_NAME-amd64" "$IMAGE:$GITHUB_REF_NAME-arm64"
 
-      - name: Publish the packages
+      - name: Publish the packages, SBOMs and checksums
         run: gh release create "$GITHUB_REF_NAME" --generate-notes build/packages/*
 
       - uses: actions/upload-pages-artifact@v3

@@ -1,0 +1,55 @@
+// What `npm run package` says about its packages is true of what is in them.
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { run } from "../../lab/process.ts";
+
+const root = mkdtempSync(join(tmpdir(), "votequorum-package-"));
+after(() => rmSync(root, { recursive: true }));
+await run("sh scripts/package.sh");
+await run(`dpkg-deb --extract build/packages/*.deb ${root}`);
+
+async function linesOf(script: string): Promise<readonly string[]> {
+  return (await run(script)).trim().split("\n").sort();
+}
+
+test("the checksums cover both packages and the SBOM", async () => {
+  const checked = await linesOf(
+    "cd build/packages; LC_ALL=C sha256sum --check --strict sha256sums-*.txt",
+  );
+  const files = await linesOf("cd build/packages; ls *.deb *.rpm *.cdx.json");
+  assert.deepEqual(
+    checked,
+    files.map((file) => `${file}: OK`),
+  );
+});
+
+test("the SBOM lists what npm finds in the package, and the headers in the addons", async () => {
+  const list = "npm ls --all --parseable --long --omit=dev";
+  const found = [
+    ...(await linesOf(
+      `cd ${root}/usr/lib/votequorum-exporter; ${list} --omit=optional`,
+    )),
+    ...(await linesOf(`${list} node-addon-api`)),
+  ]
+    .filter((line) => line.includes("/node_modules/"))
+    .map((line) => line.split(":")[1]);
+  const { components } = JSON.parse(
+    await run("cat build/packages/*.cdx.json"),
+  ) as { components: readonly { name: string; version: string }[] };
+  const listed = components.map(({ name, version }) => `${name}@${version}`);
+  assert.ok(listed.some((name) => name.startsWith("express@")));
+  assert.deepEqual(listed.sort(), found.sort());
+});
+
+test("the .deb depends on the package of each library that an addon links", async () => {
+  const owners = await linesOf(`
+    objdump --private-headers ${root}/usr/lib/votequorum-exporter/native/build/Release/*.node |
+      awk '$1 == "NEEDED" { print "*/" $2 }' | xargs dpkg-query --search | cut -d : -f 1`);
+  const depends = await run("dpkg-deb --field build/packages/*.deb Depends");
+  assert.ok(owners.includes("libvotequorum8"));
+  const undeclared = owners.filter((name) => !depends.includes(`${name} (>= `));
+  assert.deepEqual(undeclared, []);
+});
