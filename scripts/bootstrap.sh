@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs what is missing and builds: bootstrap.sh [--try] STAGE
-# The stages are none, run, lab, monitoring and test-all (each with those before it), bench and package.
+# The stages are none, run, lab, monitoring and test-all (each with those before it), bench, package and debian.
 # With --try it goes on without system packages and native addons that it cannot get.
 set -eu
 cd "$(dirname "$0")/.."
@@ -85,7 +85,7 @@ fi
 [ -z "$installing" ] || wait "$installing"
 
 if [ $without = fail ]; then
-  [ "$1" = none ] || sh scripts/build-native.sh
+  [ "$1" = none ] || [ "$1" = debian ] || sh scripts/build-native.sh
 elif ! sh scripts/build-native.sh 2>build/addons.log; then
   # An addon of older sources must not stand in.
   rm -f native/build/Release/*.node

@@ -25,14 +25,38 @@ jobs:
         with:
           node-version: "18.19"
 
+      - name: Get the libstdc++ of RHEL 9
+        run: docker run --rm almalinux:9 cat /usr/lib64/libstdc++.so.6 >"$RUNNER_TEMP/libstdc++.so.6"
+
       # The tests install Debian packages, create network namespaces and boot systemd.
       - name: Run .ci/run on Debian 12
         run: |
           docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src \
             --volume "$(command -v node):/opt/oldest/node:ro" --env OLDEST_NODE=/opt/oldest/node \
+            --volume "$RUNNER_TEMP/libstdc++.so.6:/opt/oldest/libstdc++.so.6:ro" \
+            --env OLDEST_LIBSTDCXX=/opt/oldest/libstdc++.so.6 \
             --env DEBIAN=bookworm --env CI node:22-bookworm sh -ec '
               git config --global --add safe.directory "*"
               bash .ci/run'
+
+  # Each has its own compiler, corosync, Node.js, Prometheus and Alertmanager.
+  debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        release: [trixie, testing]
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    # Debian testing changes daily, which must not hold up a release.
+    continue-on-error: ${{ matrix.release == 'testing' && github.ref_type == 'tag' }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Run npm test on Debian ${{ matrix.release }}
+        run: |
+          docker run --rm --privileged --init --volume "$PWD:/src" --workdir /src --env TEST_STRICT=1 \
+            node:22-bookworm npm run test:debian ${{ matrix.release }}
 
   image:
     runs-on: ubuntu-latest

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Makes a Debian with systemd, corosync and Node.js in build/roots, once, and prints where: root.sh bookworm|trixie
+# Makes a Debian with systemd, corosync and Node.js in build/roots, once, and prints where: root.sh bookworm|trixie|testing
 set -eu
 cd "$(dirname "$0")/../.."
 root=$PWD/build/roots/$1
 mkdir -p build/roots
-exec 9>build/roots/.lock
+exec 9>"$root.lock"
 flock 9
 if [ ! -d "$root" ]; then
   rm -rf --one-file-system "$root.new"
