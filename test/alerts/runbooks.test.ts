@@ -21,7 +21,7 @@ const rules = readdirSync("alerts")
   .filter((file) => file.endsWith(".rules.yml"))
   .flatMap((file) => [
     ...readFileSync(`alerts/${file}`, "utf8").matchAll(
-      /- alert: (\w+)$.*?^ +severity: (\w+)$/gms,
+      /- alert: (\w+)$.*?\bseverity: (\w+)/gms,
     ),
   ])
   .map(([, name = "", severity = ""]) => ({ name, severity }));
