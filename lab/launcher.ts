@@ -34,9 +34,13 @@ export function launchCommand({
   wrapper = [],
 }: LaunchOptions = {}): readonly string[] {
   const PATH = `${dirname(nodeBinary)}:${env["PATH"] ?? SEARCH_PATH}`;
-  const variables = Object.entries({ ...env, PATH }).map(
-    ([name, value]) => `${name}=${value}`,
-  );
+  // If this host has the package, a test or the demo would otherwise notify its receivers.
+  const CONFIGURATION_DIRECTORY = "/nonexistent";
+  const variables = Object.entries({
+    CONFIGURATION_DIRECTORY,
+    ...env,
+    PATH,
+  }).map(([name, value]) => `${name}=${value}`);
   return [...wrapper, "env", ...variables, launcher];
 }
 
