@@ -222,6 +222,12 @@ export const flagTable = {
         summary: "How far to look back, such as 90m or 7d",
       },
       { name: "json", summary: "Print all incidents as JSON" },
+      {
+        name: "debug",
+        summary: "Also print which rule decided each fault, and its evidence",
+        details:
+          "For bug reports. The format can change. No effect with `--json`.",
+      },
       ...clientFlags,
     ],
   },
