@@ -62,10 +62,10 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
 /** For the same URL or label, the last source wins. */
 function merged(sources: readonly ReceiversConfig[]): ReceiversConfig {
   return {
-    alertmanagers: distinct(sources.flatMap((each) => each.alertmanagers)),
-    notifiers: distinct(sources.flatMap((each) => each.notifiers)),
-    webhooks: distinct(sources.flatMap((each) => each.webhooks)),
-    heartbeats: distinct(sources.flatMap((each) => each.heartbeats)),
+    alertmanagers: distinct(sources.map((each) => each.alertmanagers)),
+    notifiers: distinct(sources.map((each) => each.notifiers)),
+    webhooks: distinct(sources.map((each) => each.webhooks)),
+    heartbeats: distinct(sources.map((each) => each.heartbeats)),
     externalLabels: Object.fromEntries(
       sources.flatMap((each) => Object.entries(each.externalLabels)),
     ),

@@ -179,7 +179,7 @@ const mistakes: readonly [
   [
     "a configuration of Alertmanager",
     "route: {}\n",
-    /:1: "route" is not accepted, expected only/,
+    /:1: "route" is not accepted, expected only notify, (?!.*scrape_configs)/,
   ],
   [
     "a typing error beside keys of Prometheus",
@@ -195,6 +195,31 @@ const mistakes: readonly [
     "broken YAML",
     `${head}    basic_auth: { password: "s3cret\n`,
     /:4: expected valid YAML \(missing char\)/,
+  ],
+  [
+    "a tab",
+    "notify:\n\t- url: https://ntfy.sh/s3cret\n",
+    /:2: expected spaces instead of a tab$/,
+  ],
+  [
+    "a missing dash",
+    "notify:\n  url: https://ntfy.sh/s3cret\n",
+    /:1: notify: expected a list, with "- " before each entry$/,
+  ],
+  [
+    "a no-break space as indentation",
+    "notify:\n\u00a0\u00a0- url: https://ntfy.sh/s3cret\n",
+    /:2: expected a plain space instead of the no-break space/,
+  ],
+  [
+    "a no-break space after a key",
+    `# a\u00a0comment\n${head}  - url:\u00a0http://s3cret\n`,
+    /:4: expected a plain space instead of the no-break space/,
+  ],
+  [
+    "both ways to name an Alertmanager",
+    `${head}    scheme: https\n`,
+    /:3: scheme: expected either url or scheme, not both$/,
   ],
   ["two documents", `${head}---\n${head}`, /:4: expected only one YAML/],
   [

@@ -28,26 +28,23 @@ test("a service is known by its host or its prefix, and shown without secrets", 
   assert.doesNotMatch(JSON.stringify(settingsOf(config)), /s3cret/);
 });
 
-test("an unknown service or an incomplete URL is refused with the prefixes, and is not quoted", async () => {
-  for (const url of [
-    "https://push.example/s3cret",
-    "https://ntfy.sh.example/s3cret",
-    "teams+https://push.example/s3cret",
-    "https://ntfy.sh",
-    "https://api.telegram.org/bot1:s3cret",
-    "https://ntfy.sh/s3cret,ntfy+http://a/b",
-    "smtp://me:s3cret@mail.example",
-    "smtp://mail.example?to=a&form=s3cret",
-    "smtp://mail.example?to=a%0Ab",
-  ]) {
-    await assert.rejects(
-      read(`--notify.url=${url}`),
-      {
-        message:
-          /^(?!.*s3cret).*ntfy\+.*gotify\+.*slack\+.*discord\+.*telegram\+.*smtp:/,
-      },
-      url,
-    );
+test("the refusal of a URL names its one mistake, and does not quote it", async () => {
+  const mistakes = {
+    "http://push.example:8080/s3cret": /as in ntfy\+http:\/\/HOST\/TOPIC: /,
+    "https://ntfy.sh.example/s3cret": /name of the service before the URL/,
+    "teams+https://push.example/s3cret": /ntfy\+, gotify\+, .* or telegram\+$/,
+    "ntfy.sh/s3cret": /expected a URL that starts with https:/,
+    "https://ntfy.sh": /expected a topic after the host/,
+    "https://api.telegram.org/bot1:s3cret": /expected \?chat_id=ID/,
+    "https://ntfy.sh/s3cret,ntfy+http://a/b": /expected one URL: give each/,
+    "smtp://me:s3cret@mail.example": /expected \?to=ADDRESS after the host$/,
+    "smtp://mail.example?to=a&form=s3cret": /other than to and from$/,
+    "smtp://mail.example?to=a%0Ab": /expected plain addresses/,
+  };
+  for (const [url, message] of Object.entries(mistakes)) {
+    const reading = read(`--notify.url=${url}`);
+    await assert.rejects(reading, { message });
+    await assert.rejects(reading, (error) => !String(error).includes("s3cret"));
   }
 });
 
@@ -71,6 +68,29 @@ test("two files both count, and a login may have no user name", async (t) => {
   });
   assert.deepEqual(config.externalLabels, { a: "1", b: "2" });
   assert.deepEqual(config.warnings, []);
+});
+
+test("entries of one file with one URL and different keys both count, and replace the flag", async (t) => {
+  const entry = (key: string) =>
+    `- { url: "gotify+http://push", http_headers: { X-Gotify-Key: { secrets: [${key}] } } }`;
+  const folder = folderOf(t, {
+    a: ["notify:", ...["ann", "bob", "ann"].map(entry)].join("\n"),
+  });
+  const { notifiers } = await read(
+    "--notify.url=gotify+http://push",
+    `--alertmanager.config.file=${folder}/a`,
+  );
+  assert.deepEqual(
+    notifiers.map(({ name, copy, client }) => [
+      name,
+      copy,
+      Object.values(client.headers).join(),
+    ]),
+    [
+      ["http://push", undefined, "ann"],
+      ["http://push (2)", 2, "bob"],
+    ],
+  );
 });
 
 test("an overridden flag and a chat's URL as a webhook are named in warnings", async () => {

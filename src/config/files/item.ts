@@ -3,7 +3,7 @@
 import { dirname, resolve } from "node:path";
 import { nearest } from "../flags/command-line.ts";
 import { parseDuration } from "../duration.ts";
-import { readBytes, readFailure } from "./read.ts";
+import { decode, readBytes, readFailure } from "./read.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** A value and its place. Functions below accept undefined for a missing key. */
@@ -20,25 +20,50 @@ export interface Item {
 
 /** @param shown the value, if it cannot be a secret and the reader needs it */
 export function refusal(
-  { path, line, name }: Item,
+  { path, files, line, name }: Item,
   accepted: string,
   shown?: string,
 ): UsageError {
+  const oddLine = lineWithNoBreakSpace(files.get(path));
+  if (oddLine !== undefined) {
+    return new UsageError(
+      `${path}:${oddLine}: expected a plain space instead of the no-break space, which comes from copying formatted text: type the line again`,
+    );
+  }
   const place = `${path}:${line}: ${name && `${name}: `}`;
   const what = shown ? `"${shown}" is not accepted, ` : "";
   return new UsageError(`${place}${what}expected ${accepted}`);
 }
 
+/**
+ * To YAML it is a letter. In an indentation, or after a dash or a key, it changes the structure of the file, and the
+ * refusal that follows would be about something that looks right, often in another line.
+ */
+function lineWithNoBreakSpace(file: Buffer | undefined): number | undefined {
+  const lines = file === undefined ? [] : decode(file).split("\n");
+  const index = lines.findIndex((line) =>
+    /^[ -]*(?:[\w-]+: *)?[\u00a0\u2007\u202f]/.test(line),
+  );
+  return index < 0 ? undefined : index + 1;
+}
+
 export type Items<Key extends string> = Readonly<Partial<Record<Key, Item>>>;
 
-/** The values of a map with these keys only. Keys without a value are left out. */
+/**
+ * The values of a map with these keys only. Keys without a value are left out.
+ * @param names the most common one first
+ * @param ignored accepted as well, but neither returned nor suggested
+ */
 export function keysOf<const Key extends string>(
   item: Item | undefined,
   names: readonly Key[],
+  ignored: readonly string[] = [],
 ): Items<Key> {
   const accepted = names.join(", ");
   const found: Partial<Record<Key, Item>> = {};
-  for (const [key, value] of entriesOf(item, `a map with ${accepted}`)) {
+  const shape = `a map with ${names[0] ?? ""} or other keys, each written as "KEY: VALUE"`;
+  for (const [key, value] of entriesOf(item, shape)) {
+    if (ignored.includes(key)) continue;
     const name = names.find((each) => each === key);
     if (name === undefined) {
       // Without a value, it can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
@@ -65,7 +90,8 @@ export function entriesOf(
 export function listOf(item: Item | undefined): readonly Item[] {
   if (item?.value === undefined) return [];
   const { value, name } = item;
-  if (!Array.isArray(value)) throw refusal(item, "a list");
+  if (!Array.isArray(value))
+    throw refusal(item, 'a list, with "- " before each entry');
   return value.map((child) => ({ ...child, name }));
 }
 

@@ -1,7 +1,8 @@
 // Reads configuration files, certificates and passwords. No file can fill the memory.
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
-import { errorText } from "../../text.ts";
+import { codeOf, errorText } from "../../text.ts";
+import { whyDenied } from "./permissions.ts";
 
 /** Enough for the certificate authorities of a whole system. */
 const MAX_KIB = 1_024;
@@ -12,7 +13,9 @@ export async function readBytes(
 ): Promise<Buffer> {
   // `end` is included, so one more byte is read if there is one.
   const stream = createReadStream(path, { end: maxKib * 1_024 });
-  const bytes = await buffer(stream);
+  const bytes = await buffer(stream).catch(async (error: unknown) => {
+    throw codeOf(error) === "EACCES" ? new Error(await whyDenied(path)) : error;
+  });
   if (bytes.length <= maxKib * 1_024) return bytes;
   throw new Error(`it is larger than ${maxKib} KiB`);
 }

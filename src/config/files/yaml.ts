@@ -1,6 +1,6 @@
 // YAML files. A value stays text as it was written, and the caller decides what it means: `00123` can be a user, and
 // `True` a password.
-import type { Node, Pair } from "yaml";
+import type { ErrorCode, Node, Pair } from "yaml";
 import { decode, readBytes, readFailure } from "./read.ts";
 import { entriesOf, type Item, listOf, refusal, textOf } from "./item.ts";
 import { UsageError } from "../usage-error.ts";
@@ -9,6 +9,26 @@ import { UsageError } from "../usage-error.ts";
 const MAX_KIB = 256;
 /** Keys that `<<` copies. */
 const MAX_COPIED = 10_000;
+
+const INDENTATION = "the same indentation for all entries of a list or map";
+const QUOTES = "'quotes' around a value with special characters";
+
+/** What helps with the errors that people make. The library's messages can quote the file. */
+const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
+  TAB_AS_INDENT: "spaces instead of a tab",
+  BAD_INDENT: INDENTATION,
+  MULTILINE_IMPLICIT_KEY:
+    'a line like "KEY: VALUE", with a space after the colon',
+  BLOCK_AS_IMPLICIT_KEY: `one "KEY: VALUE" in each line, and ${INDENTATION}`,
+  BAD_SCALAR_START: QUOTES,
+  TAG_RESOLVE_FAILED: QUOTES,
+  BAD_DQ_ESCAPE: "'single quotes' around a value with a backslash",
+};
+
+function expectedSyntax(code: ErrorCode): string {
+  const reason = code.toLowerCase().replaceAll("_", " ");
+  return remedies[code] ?? `valid YAML (${reason})`;
+}
 
 /** Rejects with a `UsageError`. */
 export async function readYaml(path: string): Promise<Item> {
@@ -76,15 +96,7 @@ export async function readYaml(path: string): Promise<Item> {
   const items = documents.map(({ errors, warnings, contents }) => {
     const [problem] = [...errors, ...warnings];
     if (problem === undefined) return itemOf(contents);
-    const place = at(problem.pos[0]);
-    const hasOddSpace = text.split("\n")[place.line - 1]?.includes("\u00a0");
-    // The message can quote the file.
-    const code = hasOddSpace ? "no-break space" : problem.code;
-    const reason = code.toLowerCase().replaceAll("_", " ");
-    throw refusal(
-      place,
-      `valid YAML (${reason}), with special characters only in 'quotes'`,
-    );
+    throw refusal(at(problem.pos[0]), expectedSyntax(problem.code));
   });
   // A last line `---` begins an empty document.
   const [first, second] = items.filter(({ value }) => value !== undefined);

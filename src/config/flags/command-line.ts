@@ -1,13 +1,14 @@
 // The syntax of the command line, in the style of Prometheus' exporters: `--name=value`, and `--no-name` for what is on by
 // default.
-import { UsageError } from "../usage-error.ts";
+import { Mistake, UsageError } from "../usage-error.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** How to parse the text of a flag. Returns undefined if it is not accepted. */
+/** How to parse the text of a flag. */
 export interface Format<T> {
   /** For errors: what is accepted. */
   readonly accepted: string;
+  /** Returns undefined if the text is not accepted, or throws a `Mistake` to be more specific. */
   readonly parse: (text: string) => T | undefined;
   /** Whether errors must not show any part of the value. */
   readonly isSecret?: boolean;
@@ -25,6 +26,7 @@ interface NamedFlag {
 /** One that is called `no-name` is undone by `--name`. */
 interface Switch extends NamedFlag {
   readonly value?: undefined;
+  readonly format?: undefined;
   readonly default?: undefined;
   readonly isRepeatable?: undefined;
 }
@@ -92,10 +94,28 @@ function valueOf(flag: Flag, given: readonly string[] | undefined): unknown {
 }
 
 function parseValue({ name, format }: FlagWithValue, text: string): unknown {
-  const value = format.parse(text);
-  if (value !== undefined) return value;
   const shown = format.isSecret ? "***" : withoutSecrets(text);
-  throw new UsageError(`--${name}=${shown}: expected ${format.accepted}`);
+  return parseOrRefuse(
+    format,
+    text,
+    (expected) => new UsageError(`--${name}=${shown}: expected ${expected}`),
+  );
+}
+
+/** @param refusal makes the error, which says where the text stands */
+export function parseOrRefuse<T>(
+  { parse, accepted }: Format<T>,
+  text: string,
+  refusal: (expected: string) => UsageError,
+): T {
+  let value: T | undefined;
+  try {
+    value = parse(text);
+  } catch (error) {
+    throw error instanceof Mistake ? refusal(error.message) : error;
+  }
+  if (value === undefined) throw refusal(accepted);
+  return value;
 }
 
 /** The texts of each flag, in the order of the command line. That of a switch is "". */
@@ -108,7 +128,7 @@ function splitArguments(
   const warnings = new Set<string>();
   const rest = [...argv];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (!word.startsWith("-") && syntax.words !== undefined) {
+    if (isWord(word) && syntax.words !== undefined) {
       words.push(word);
       continue;
     }
@@ -125,6 +145,16 @@ function splitArguments(
     if (value === undefined) {
       throw new UsageError(`--${name} needs a value: --${name}=${flag.value}`);
     }
+    if (
+      flag.format?.isSecret &&
+      syntax.words === undefined &&
+      isWord(rest[0])
+    ) {
+      // That word is probably the rest of the secret, so it must not be quoted as an unknown argument.
+      throw new UsageError(
+        `--${name}=***: expected no space after the = or within the value`,
+      );
+    }
     const earlier = flags.get(name) ?? [];
     flags.set(name, [...earlier, value]);
     if (!flag.isRepeatable && earlier.some((each) => each !== value))
@@ -137,6 +167,10 @@ function splitArguments(
   return { flags, words, warnings: [...warnings] };
 }
 
+function isWord(argument: string | undefined): boolean {
+  return argument !== undefined && !argument.startsWith("-");
+}
+
 function spellings({ name }: Flag): readonly string[] {
   return name.startsWith("no-") ? [name, opposite(name)] : [name];
 }
@@ -146,7 +180,7 @@ function opposite(name: string): string {
 }
 
 function unknownArgument(word: string, { flags }: Syntax): UsageError {
-  if (!word.startsWith("-")) {
+  if (isWord(word)) {
     return new UsageError(
       `Unknown argument "${withoutSecrets(word)}": expected flags, see --help`,
     );
@@ -184,9 +218,9 @@ function distance(from: string, to: string): number {
   return row.at(-1) ?? 0;
 }
 
-/** The login, the path and the query of a URL can all be secrets. */
+/** The login, the path and the query of a URL can all be secrets, also if its scheme was forgotten. */
 export function withoutSecrets(text: string): string {
   return text
-    .replace(/\/\/.*@/s, "//***@")
-    .replace(/(:\/\/[^/?#]*[/?#]).+/s, "$1***");
+    .replace(/^([^@]*?\/\/)?.*@/s, "$1***@")
+    .replace(/((?::\/\/[^/?#]*|^[^/?#]*\w)[/?#]).+/s, "$1***");
 }

@@ -1,9 +1,10 @@
-// `--alertmanager.config.file`: Alertmanagers and external labels as in prometheus.yml, and all other receivers.
+// The configuration file: Alertmanagers and external labels as in prometheus.yml, and all other receivers.
 import { isIPv4 } from "node:net";
 import {
   type Environment,
   type Format,
   nearest,
+  parseOrRefuse,
 } from "../flags/command-line.ts";
 import type { EndpointConfig } from "./endpoint-config.ts";
 import {
@@ -27,6 +28,7 @@ import {
   readWebhook,
   type WebhookConfig,
 } from "./webhook-config.ts";
+import { Mistake } from "../usage-error.ts";
 import { readYaml } from "../files/yaml.ts";
 
 /** Whom a node notifies. */
@@ -45,8 +47,13 @@ export type AlertmanagerConfig = EndpointConfig;
 /** `--alertmanager.url` */
 export const alertmanagerUrl: Format<AlertmanagerConfig> = {
   accepted:
-    "one http://HOST:PORT or https://HOST:PORT, then a path if it has one, without user and password",
-  parse: alertmanagerFromUrl,
+    "one http://HOST:PORT or https://HOST:PORT, then a path if it has one",
+  parse(text) {
+    if (!text.includes("@")) return alertmanagerFromUrl(text);
+    throw new Mistake(
+      "a URL without user and password: put them under basic_auth in the configuration file",
+    );
+  },
 };
 
 /** Returns undefined if it is invalid. */
@@ -87,16 +94,19 @@ export async function readAlertmanagerFile(
   path: string,
   env: Environment,
 ): Promise<ReceiversConfig> {
-  const map = keysOf(await readYaml(path), [
-    "alertmanagers",
-    "notify",
-    "webhooks",
-    "heartbeats",
-    "external_labels",
-    "alerting",
-    "global",
-    ...ignoredKeys,
-  ]);
+  const map = keysOf(
+    await readYaml(path),
+    [
+      "notify",
+      "alertmanagers",
+      "webhooks",
+      "heartbeats",
+      "external_labels",
+      "alerting",
+      "global",
+    ],
+    ignoredKeys,
+  );
   const alerting = keysOf(map.alerting, ["alertmanagers"]);
   const items = [map.alertmanagers, alerting.alertmanagers].flatMap(listOf);
   // Each Prometheus release adds keys here, so only a misspelt `external_labels` is refused.
@@ -146,10 +156,14 @@ function urlsOf(
 ): readonly string[] {
   if (map.url !== undefined) {
     const other = map.static_configs ?? map.scheme ?? map.path_prefix;
-    if (other !== undefined) throw refusal(other, "no url beside it");
-    const url = normalUrl(textOf(map.url));
-    if (url !== undefined) return [url];
-    throw refusal(map.url, alertmanagerUrl.accepted);
+    if (other !== undefined)
+      throw refusal(other, `either url or ${other.name}, not both`);
+    const { url } = map;
+    return [
+      parseOrRefuse(alertmanagerUrl, textOf(url), (expected) =>
+        refusal(url, expected),
+      ).url,
+    ];
   }
   const scheme = wordOf(map.scheme, { http: "http", https: "https" }) ?? "http";
   const prefix = textOf(map.path_prefix).replace(/^\/*/, "/");

@@ -1,6 +1,8 @@
 // The address and client settings of a receiver. Its URL can be a secret, so no error quotes one.
 import { isIPv4 } from "node:net";
-import type { Format } from "../flags/command-line.ts";
+import { Mistake } from "../usage-error.ts";
+import { type Format, parseOrRefuse } from "../flags/command-line.ts";
+import { groupBy } from "../../groups.ts";
 import { decode } from "../files/read.ts";
 import {
   type HttpClient,
@@ -27,6 +29,8 @@ export interface Target {
 export type EndpointConfig<To extends Target = Target> = To & {
   /** Reads `url_file`, passwords and certificates again. A flag has none of them. */
   readonly reload?: () => Promise<To>;
+  /** 2 for the second receiver with this URL, and so on. */
+  readonly copy?: number;
 };
 
 export const endpointKeys = [
@@ -37,10 +41,6 @@ export const endpointKeys = [
 ] as const;
 
 type EndpointItems = Items<(typeof endpointKeys)[number]>;
-
-/** What `parseSecretUrl` expects. */
-export const URL_SYNTAX =
-  "without spaces, and with %2F for a / in the login and %40 for an @ in the path";
 
 /** An entry of the configuration file. @param format of the flag that takes the same URLs */
 export async function readEndpoint<To extends Target>(
@@ -60,41 +60,79 @@ export async function readEndpoint<To extends Target>(
 async function readUrl<To>(
   item: Item,
   map: EndpointItems,
-  { parse, accepted }: Format<To>,
+  format: Format<To>,
 ): Promise<To> {
   const source = map.url_file ?? map.url;
   if (source === undefined || (map.url && map.url_file)) {
     throw refusal(source ?? item, "either url or url_file");
   }
   const content = await contentOf(map.url_file);
-  const target = parse(content ? decode(content) : textOf(map.url));
-  if (target !== undefined) return target;
-  throw refusal(source, map.url_file ? `a file with ${accepted}` : accepted);
+  return parseOrRefuse(
+    format,
+    content ? decode(content) : textOf(map.url),
+    (expected) =>
+      refusal(source, content ? `a file with ${expected}` : expected),
+  );
 }
 
-/** With any scheme. Returns undefined if it is invalid. */
+/** With any scheme. Returns undefined if it has none, and throws a `Mistake` if it is invalid otherwise. */
 export function parseSecretUrl(input: string): URL | undefined {
   const text = input.trim();
-  const isOneUrl =
-    /^\w+:\/\/[^\s/][^\s\ufffd]*$/.test(text) && !/,[\w+]+:\/\//.test(text);
-  if (!isOneUrl || !URL.canParse(text)) return undefined;
+  if (!/^\w+:\/\/[^/]/.test(text)) return undefined;
+  if (/[,\s][\w+]+:\/\//.test(text))
+    throw new Mistake("one URL: give each its own entry or flag");
+  if (/\s/.test(text)) throw new Mistake("a URL without spaces");
+  if (text.includes("\ufffd")) throw new Mistake("a URL in UTF-8");
+  if (!URL.canParse(text)) {
+    throw new Mistake(
+      text.includes("@")
+        ? "%2F, %3F and %23 for /, ? and # in the login, and a valid host after it"
+        : "a valid host name or address, and a port up to 65535",
+    );
+  }
   const url = new URL(text);
   const { hostname, pathname } = url;
   // In https://to/ken@example.org, the start of the login would be logged and looked up as the host. Microsoft's
   // webhooks have an @ in their path, but also a domain.
-  if (/^[^.:]+$/.test(hostname) && pathname.includes("@")) return undefined;
+  if (/^[^.:]+$/.test(hostname) && pathname.includes("@"))
+    throw new Mistake("%2F for a / in the login, or %40 for an @ in the path");
   // 10.0.0.010 would become 10.0.0.8.
-  return isIPv4(hostname) && !text.includes(hostname) ? undefined : url;
+  if (isIPv4(hostname) && !text.includes(hostname))
+    throw new Mistake("an IPv4 address of four numbers without leading zeros");
+  return url;
 }
 
 /**
- * Keeps the last entry of each URL, and numbers those that share a name: "https://ntfy.sh (2)". Names are labels of
- * metrics, so they stay distinct when a `url_file` moves to the host of another entry.
+ * The receivers of one kind from flags and files. A later source replaces the entries that an earlier one has for the
+ * same URL. Within a source, entries with different headers are different receivers, such as two users of one Gotify.
  */
 export function distinct<Config extends EndpointConfig>(
+  sources: readonly (readonly Config[])[],
+): readonly Config[] {
+  const byUrl = new Map(
+    sources.flatMap((configs) => [...groupBy(configs, ({ url }) => url)]),
+  );
+  return withDistinctNames([...byUrl.values()].flatMap(withDistinctHeaders));
+}
+
+function withDistinctHeaders<Config extends EndpointConfig>(
   configs: readonly Config[],
 ): readonly Config[] {
-  const unique = new Map(configs.map((each) => [each.url, each]));
+  const byHeaders = new Map(
+    configs.map((each) => [JSON.stringify(each.client.headers), each]),
+  );
+  return [...byHeaders.values()].map((each, index) =>
+    index === 0 ? each : { ...each, copy: index + 1 },
+  );
+}
+
+/**
+ * Numbers those that share a name: "https://ntfy.sh (2)". Names are labels of metrics, so they stay distinct when a
+ * `url_file` moves to the host of another entry.
+ */
+function withDistinctNames<Config extends EndpointConfig>(
+  configs: readonly Config[],
+): readonly Config[] {
   const taken = new Set<string>();
 
   function take(name: string, count = 1): string {
@@ -104,7 +142,7 @@ export function distinct<Config extends EndpointConfig>(
     return numbered;
   }
 
-  return [...unique.values()].map((config) => {
+  return configs.map((config) => {
     let plain = config.name;
     let name = take(plain);
     function rename(target: Target): Target {

@@ -6,7 +6,6 @@ import {
   parseSecretUrl,
   readEndpoint,
   type Target,
-  URL_SYNTAX,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
 import { isOn, type Item, keysOf } from "../files/item.ts";
@@ -17,7 +16,7 @@ export interface WebhookConfig extends EndpointConfig {
 
 /** `--heartbeat.url` */
 export const endpointUrl: Format<Target> = {
-  accepted: `one URL that starts with http:// or https://, ${URL_SYNTAX}`,
+  accepted: "one URL that starts with http:// or https://",
   isSecret: true,
   parse(text) {
     const url = parseSecretUrl(text);

@@ -1,0 +1,29 @@
+// Says why this process may not read a file.
+import { readFile, stat } from "node:fs/promises";
+import { dirname } from "node:path";
+
+/** Owner and mode of the file, or of the folder that hides it. Without a path, which can be a password in the wrong place. */
+export async function whyDenied(path: string): Promise<string> {
+  const user = await nameOf("/etc/passwd", process.geteuid?.() ?? 0);
+  const denied = `permission denied for user ${user}`;
+  for (let place = path; place !== dirname(place); place = dirname(place)) {
+    const found = await stat(place).catch(() => undefined);
+    if (found === undefined) continue;
+    const owner = await nameOf("/etc/passwd", found.uid);
+    const group = await nameOf("/etc/group", found.gid);
+    const mode = (found.mode & 0o777).toString(8).padStart(3, "0");
+    const facts = `has owner ${owner}:${group} and mode ${mode}`;
+    if (place !== path) return `${denied}: a folder on its path ${facts}`;
+    const ownGroup = await nameOf("/etc/group", process.getegid?.() ?? 0);
+    return `${denied}: it ${facts}; give it group ${ownGroup} and mode 640`;
+  }
+  return denied;
+}
+
+/** Node.js cannot look up other users or any group. An ID that only a directory service knows stays a number. */
+async function nameOf(database: string, id: number): Promise<string> {
+  const text = await readFile(database, "utf8").catch(() => "");
+  const [, name] =
+    new RegExp(`^([^:\n]+):[^:\n]*:${id}:`, "m").exec(text) ?? [];
+  return name ?? String(id);
+}
