@@ -6,10 +6,11 @@ import {
   parseSecretUrl,
   readEndpoint,
   type Target,
-  URL_SYNTAX,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
 import { type Item, keysOf } from "../files/item.ts";
+import { Mistake } from "../usage-error.ts";
+import { listText } from "../../text.ts";
 import { hostedService, type WebService, webServices } from "./services.ts";
 import { endpointUrl } from "./webhook-config.ts";
 
@@ -27,18 +28,8 @@ export interface MailTarget extends Target {
 export type NotifyTarget = WebTarget | MailTarget;
 export type NotifierConfig = EndpointConfig<NotifyTarget>;
 
-const shapes = [
-  "ntfy+https://HOST/TOPIC",
-  "gotify+https://HOST?token=TOKEN",
-  "slack+https://HOST/PATH",
-  "discord+https://HOST/PATH",
-  "telegram+https://HOST/botTOKEN?chat_id=ID",
-  "smtp://HOST?to=ADDRESS",
-  "smtps://HOST?to=ADDRESS",
-];
-
 export const notifyUrl: Format<NotifyTarget> = {
-  accepted: `one of ${shapes.join(", ")} (ntfy.sh, Slack, Discord and Telegram need no prefix), ${URL_SYNTAX}`,
+  accepted: "a URL that starts with https://, http://, smtp:// or smtps://",
   isSecret: true,
   parse: (text) => parseMailUrl(text) ?? parseWebUrl(text),
 };
@@ -65,25 +56,32 @@ function parseWebUrl(text: string): WebTarget | undefined {
     prefix === undefined
       ? hostedService(url)
       : webServices.find((each) => each === prefix.toLowerCase());
-  return service && isComplete(service, url)
-    ? { ...target, service }
-    : undefined;
+  if (service === undefined) {
+    const prefixes = webServices.map((each) => `${each}+`);
+    throw new Mistake(
+      `the name of the service before the URL, as in ntfy+${url.protocol}//HOST/TOPIC: ${listText(prefixes, "or")}`,
+    );
+  }
+  const missing = missingPart(service, url);
+  if (missing !== undefined) throw new Mistake(missing);
+  return { ...target, service };
 }
 
-function isComplete(service: WebService, url: URL): boolean {
+function missingPart(service: WebService, url: URL): string | undefined {
   switch (service) {
     case "ntfy":
-      return /\/[\w-]{1,64}\/*$/.test(url.pathname);
+      if (/\/[\w-]{1,64}\/*$/.test(url.pathname)) return undefined;
+      return "a topic after the host: /TOPIC, of up to 64 letters, digits, - and _";
     case "telegram":
-      return (
-        /\/bot[^/]/.test(url.pathname) &&
-        Boolean(url.searchParams.get("chat_id"))
-      );
+      if (!/\/bot[^/]/.test(url.pathname)) return "/botTOKEN after the host";
+      return url.searchParams.get("chat_id")
+        ? undefined
+        : "?chat_id=ID after the token";
     // Gotify's token can be in a header, and compatible chats have any path.
     case "gotify":
     case "slack":
     case "discord":
-      return true;
+      return undefined;
   }
 }
 
@@ -94,14 +92,14 @@ function parseMailUrl(text: string): MailTarget | undefined {
   const query = new URLSearchParams(url.search.replaceAll("+", "%2B"));
   const to = query.getAll("to").flatMap((list) => list.split(","));
   const from = query.getAll("from");
-  const isValid =
-    url.pathname.length <= 1 &&
-    url.hash === "" &&
-    [...query.keys()].every((key) => key === "to" || key === "from") &&
-    to.length > 0 &&
-    from.length <= 1 &&
-    [...to, ...from].every(isAddress);
-  if (!isValid) return undefined;
+  if (url.pathname.length > 1 || url.hash !== "")
+    throw new Mistake("?to=ADDRESS directly after the host, and no #");
+  if ([...query.keys()].some((key) => key !== "to" && key !== "from"))
+    throw new Mistake("no parameters other than to and from");
+  if (to.length === 0) throw new Mistake("?to=ADDRESS after the host");
+  if (from.length > 1) throw new Mistake("only one from=ADDRESS");
+  if (![...to, ...from].every(isAddress))
+    throw new Mistake("plain addresses, as in to=a@example.com,b@example.com");
   return {
     service: "mail",
     name: `${url.protocol}//${url.host}`,

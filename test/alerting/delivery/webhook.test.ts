@@ -92,8 +92,8 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
 
 test("the start of a login with an unescaped slash is not taken for the host", () => {
   const nameOf = (url: string) => webhookUrl.parse(url)?.name;
-  assert.equal(nameOf("https://to/ken@example.org/hook"), undefined);
-  assert.equal(nameOf("https://user:12/34@example.org/hook"), undefined);
+  assert.throws(() => nameOf("https://to/ken@example.org/hook"), /%2F/);
+  assert.throws(() => nameOf("https://user:12/34@example.org/hook"), /%2F/);
   assert.equal(nameOf("https://to%2Fken@example.org/"), "https://example.org");
   assert.equal(nameOf("https://example.org/a@b/hook"), "https://example.org");
   assert.equal(nameOf("http://ntfy/topic?email=a@example.org"), "http://ntfy");
