@@ -105,6 +105,7 @@ export async function startExporter(
     // The event stream first: an alert leaves only when all of this has run.
     if (changes.length > 0) journal.write(changes, saved());
     pager.update(changes, state);
+    if (changes.length === 0) return;
     // Formatting the first lines takes longer than sending the alert.
     setTimeout(() => {
       for (const change of changes) logChange(log, change);
