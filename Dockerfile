@@ -11,6 +11,8 @@ COPY --from=build /src/build/packages/*.deb /packages/
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates systemd-standalone-sysusers /packages/*.deb \
   && rm -rf /packages /var/lib/apt/lists/* \
+  # The user of the image could not read the one that the package creates.
+  && rm -f /etc/votequorum-exporter/config.yml \
   && install -d -o 61183 -g 61183 /var/lib/votequorum-exporter /run/votequorum-exporter
 # corosync knows its clients by their user ID on the host. No distribution assigns this one.
 USER 61183:61183

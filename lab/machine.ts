@@ -15,7 +15,7 @@ const SET_UP = `
   mount -t tmpfs tmpfs /run
   mkdir /run/etc /run/work
   mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/work /etc
-  rm -rf /etc/votequorum-exporter
+  rm -rf /etc/votequorum-exporter /etc/default/votequorum-exporter /etc/sysconfig/votequorum-exporter
   echo '127.0.0.1 localhost' >>/etc/hosts
   for folder in /etc/corosync /var/lib/corosync /var/log /run /dev/shm; do
     mount -t tmpfs tmpfs $folder

@@ -52,7 +52,7 @@ ln -s ../../$name "$tree/usr/share/doc/$name/alerts"
 ln -s ../../$name "$tree/usr/share/doc/$name/dashboards"
 # The Node.js that the package depends on, whatever else is in the PATH.
 sed 's|^exec node|exec /usr/bin/node|' packaging/start.sh >"$lib/packaging/start.sh"
-cp packaging/back-off.sh "$lib/packaging/"
+cp packaging/back-off.sh packaging/config.yml "$lib/packaging/"
 chmod 755 "$lib"/packaging/*.sh
 ln -s ../lib/$name/packaging/start.sh "$tree/usr/bin/$name"
 # The modes of the checkout may be stricter.
