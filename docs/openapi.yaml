@@ -721,6 +721,7 @@ components:
         - total-votes-changed
         - node-joined
         - node-left
+        - node-added
         - ring-renewed
         - qdevice-vote-gained
         - qdevice-vote-lost
@@ -924,6 +925,42 @@ components:
             - kind
             - nodeId
             - nodeName
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: node-added
+            nodeId:
+              type: integer
+              minimum: 0
+            nodeName:
+              type: string
+            isMember:
+              type: boolean
+              description: Whether it has joined already
+          required:
+            - id
+            - time
+            - kind
+            - nodeId
+            - nodeName
+            - isMember
+          description: The node list has a new entry. Earlier events with its ID are about another node
         - type: object
           properties:
             id:

@@ -117,6 +117,13 @@ export const eventSchemas: EventSchemas = {
       ),
     ),
   }),
+  "node-added": described(
+    "The node list has a new entry. Earlier events with its ID are about another node",
+    event("node-added", {
+      ...peer,
+      isMember: described("Whether it has joined already", v.boolean()),
+    }),
+  ),
   "ring-renewed": described(
     "A new ring has formed with the same members",
     event("ring-renewed", {

@@ -1,14 +1,19 @@
 // Reads the configuration. Each key is a request to corosync, so it is read only when one of a few keys shows a change.
 import { isDeepStrictEqual } from "node:util";
 import {
-  boundAddressesName,
   changeNames,
   type CmapValues,
+  configuredNodes,
   encryptionNames,
+  isReloadFailed,
+  knetLinkNames,
+  memberAddressesName,
   nodeIdName,
   nodeNames,
+  ownNodeId,
   pingTimeoutNames,
   settingNames,
+  transport,
 } from "../state/cmap/cluster-config.ts";
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
@@ -28,6 +33,7 @@ export type Ask = (
 export interface ConfigReading extends Answer {
   /** The values of `changeNames`, as of the last complete read. */
   readonly changes: Answer;
+  readonly seenNodeIds: readonly number[];
 }
 
 /** For keys that are set by hand, and that corosync ignores. */
@@ -38,17 +44,21 @@ const POSITIONS_PER_STEP = 8;
 /** corosync supports 384 nodes. */
 const MAX_POSITIONS = 1_024;
 
-/** Returns undefined if the configuration cannot be read, or keeps changing meanwhile. */
+/**
+ * Returns undefined if the configuration cannot be read, or keeps changing meanwhile.
+ * @param seenNodeIds the nodes that votequorum knows. The node list can lack them, and cmap is not safe to iterate over.
+ */
 export async function readConfig(
   ask: Ask,
   last: ConfigReading | undefined,
   withStats: boolean,
+  seenNodeIds: readonly number[] = [],
 ): Promise<ConfigReading | undefined> {
   let before = await ask("icmap", changeNames);
-  if (before && last && isCurrent(last, before))
+  if (before && last && isCurrent(last, before, seenNodeIds))
     return { ...last, at: before.at };
   for (let attempt = 0; before && attempt < MAX_ATTEMPTS; attempt += 1) {
-    const values = await readValues(ask, withStats);
+    const values = await readValues(ask, withStats, seenNodeIds);
     if (values === undefined) return undefined;
     // corosync reloads in one step, between two requests.
     const after = await ask("icmap", changeNames);
@@ -57,6 +67,7 @@ export async function readConfig(
         at: after.at,
         values: { ...values, ...after.values },
         changes: after,
+        seenNodeIds,
       };
     before = after;
   }
@@ -64,10 +75,13 @@ export async function readConfig(
 }
 
 function isCurrent(
-  { changes }: ConfigReading,
+  last: ConfigReading,
   { at, values }: Answer,
+  seenNodeIds: readonly number[],
 ): boolean {
+  const { changes } = last;
   return (
+    seenNodeIds.every((nodeId) => last.seenNodeIds.includes(nodeId)) &&
     isDeepStrictEqual(values, changes.values) &&
     at.monotonicMs - changes.at.monotonicMs < COMPLETE_READ_INTERVAL_MS
   );
@@ -76,20 +90,41 @@ function isCurrent(
 async function readValues(
   ask: Ask,
   withStats: boolean,
+  seenNodeIds: readonly number[],
 ): Promise<CmapValues | undefined> {
   const settings = await ask("icmap", settingNames);
   if (settings === undefined) return undefined;
   const nodes = await readNodeList(ask);
   if (nodes === undefined) return undefined;
   const values = { ...settings.values, ...nodes };
+  const listedIds = configuredNodes(values).map(({ nodeId }) => nodeId);
+  const addressedIds = new Set([
+    ownNodeId(values) ?? 0,
+    ...(listedIds.length === 0 ? seenNodeIds : []),
+  ]);
   const links = await ask("icmap", [
-    boundAddressesName(values),
+    ...[...addressedIds].map((nodeId) => memberAddressesName(values, nodeId)),
     ...pingTimeoutNames(values),
   ]);
   if (links === undefined) return undefined;
-  const names = withStats ? encryptionNames(values) : [];
-  const encryption = names.length > 0 ? await ask("stats", names) : undefined;
-  return { ...values, ...links.values, ...encryption?.values };
+  const names = withStats
+    ? [
+        ...encryptionNames(values),
+        ...hiddenLinkNames(values, [...listedIds, ...seenNodeIds]),
+      ]
+    : [];
+  const stats = names.length > 0 ? await ask("stats", names) : undefined;
+  return { ...values, ...links.values, ...stats?.values };
+}
+
+/** A refused reload can delete nodes and addresses from cmap, while knet keeps their links. */
+function hiddenLinkNames(
+  values: CmapValues,
+  nodeIds: readonly number[],
+): readonly string[] {
+  if (transport(values) !== "knet" || isReloadFailed(values) !== true)
+    return [];
+  return [...new Set(nodeIds)].flatMap(knetLinkNames);
 }
 
 async function readNodeList(ask: Ask): Promise<CmapValues | undefined> {

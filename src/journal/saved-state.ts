@@ -92,6 +92,12 @@ const configuration = v.object({
       ),
       v.maxLength(MAX_NODES),
     ),
+    discoveredNodes: v.optional(
+      v.pipe(
+        v.array(v.object({ nodeId: count, addresses: v.array(v.string()) })),
+        v.maxLength(MAX_NODES),
+      ),
+    ),
     transport: v.optional(v.string()),
     links: v.optional(v.array(count)),
     boundAddresses: v.optional(v.array(v.string())),

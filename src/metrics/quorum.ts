@@ -49,7 +49,7 @@ export const quorum: Section = {
       read: ({ quorum }) => quorum?.nodeFailuresTolerated,
     },
     votequorum_missing_voters: {
-      help: "Nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
+      help: "Nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote; without a node list, each expected vote of an unknown node counts as one (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
       read: missingVoters,
     },
     votequorum_flag: {
@@ -115,5 +115,5 @@ function missingVoters({ quorum, state }: Scrape): number | undefined {
   );
   const isQdeviceMissing =
     state.config?.hasQdevice === true && !quorum.qdevice.castsVote;
-  return missingNodes.length + Number(isQdeviceMissing);
+  return missingNodes.length + quorum.unknownVotes + Number(isQdeviceMissing);
 }

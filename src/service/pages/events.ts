@@ -109,6 +109,8 @@ function detailsOf(change: RecordedChange, nodes: Nodes): string {
       return (
         peerName(change, nodes) + (since ? `, some time after ${since}` : "")
       );
+    case "node-added":
+      return peerName(change, nodes);
     case "link-up":
     case "link-down":
       return `${peerName(change, nodes)}, link ${change.link}`;

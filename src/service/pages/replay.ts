@@ -114,6 +114,9 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "node-joined":
       flip(replay, `node ${change.nodeId}`, true, when);
       break;
+    case "node-added":
+      startAnew(replay, `node ${change.nodeId}`, change.isMember, atMs);
+      break;
     case "qdevice-vote-lost":
     case "qdevice-vote-gained":
       flip(replay, "qdevice", change.kind === "qdevice-vote-gained", when);
@@ -172,13 +175,24 @@ function apply(replay: Replay, change: RecordedChange): void {
   }
 }
 
-/** The journal has no node list. A node that was never a member may have been added just now, and was not missing. */
+/** The past of a node ID is not that of the node that gets it. */
+function startAnew(
+  replay: Replay,
+  subject: Subject,
+  isUp: boolean,
+  atMs: number,
+): void {
+  replay.periods.delete(subject);
+  replay.states.delete(subject);
+  set(replay, subject, isUp, atMs);
+}
+
+/** Older versions do not record `node-added`. A node that was never a member may have been added just now. */
 function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
   for (const nodeId of replay.nodeIds) {
     const subject: Subject = `node ${nodeId}`;
-    if (replay.wereUp.has(subject) || !replay.states.has(subject)) continue;
-    replay.periods.delete(subject);
-    replay.states.set(subject, { isUp: false, sinceMs: atMs });
+    if (!replay.wereUp.has(subject) && replay.states.has(subject))
+      startAnew(replay, subject, false, atMs);
   }
 }
 

@@ -31,8 +31,10 @@ export interface ClusterConfig {
   /** Whether corosync.conf was reloaded. Then cmap can show options that only take effect at the next start. */
   readonly isReloaded?: boolean | undefined;
   readonly ownNodeId?: number | undefined;
-  /** Sorted by node ID. */
+  /** Sorted by node ID. Empty with multicast and no node list, and if corosync 2 derives the IDs from the addresses. */
   readonly nodes: readonly ConfiguredNode[];
+  /** Only if `nodes` is empty: the nodes that corosync has seen since its start, sorted by ID. */
+  readonly discoveredNodes?: readonly DiscoveredNode[] | undefined;
   readonly hasQdevice: boolean;
   /** No quorum until all nodes have been members at the same time. */
   readonly isWaitingForAll?: boolean | undefined;
@@ -48,6 +50,13 @@ export interface ConfiguredNode {
   readonly votes: number;
   /** In the order of the link numbers. */
   readonly addresses: readonly string[];
+}
+
+export type DiscoveredNode = Pick<ConfiguredNode, "nodeId" | "addresses">;
+
+export interface LinkId {
+  readonly nodeId: number;
+  readonly link: number;
 }
 
 export interface Timers {
@@ -127,6 +136,7 @@ const ENCRYPTED_PACKETS = "stats.knet.handle.tx_crypt_packets";
 const CS_OK = 1;
 
 export function clusterConfig(values: CmapValues): ClusterConfig {
+  const nodes = configuredNodes(values);
   return {
     clusterName: text(values, "totem.cluster_name") ?? "",
     configVersion: number(values, "totem.config_version"),
@@ -136,10 +146,11 @@ export function clusterConfig(values: CmapValues): ClusterConfig {
     transport: transport(values),
     links: linkNumbers(values),
     isAuthenticated: isAuthenticated(values),
-    boundAddresses: boundAddresses(values),
+    boundAddresses: memberAddresses(values, ownNodeId(values) ?? 0),
     isReloaded: "config.reload_in_progress" in values,
     ownNodeId: ownNodeId(values),
-    nodes: configuredNodes(values),
+    nodes,
+    ...(nodes.length === 0 && { discoveredNodes: discoveredNodes(values) }),
     hasQdevice: text(values, "quorum.device.model") !== undefined,
     isWaitingForAll: flag(values, "runtime.votequorum.wait_for_all_status"),
     isReloadFailed: isReloadFailed(values),
@@ -191,12 +202,15 @@ export function transport(values: CmapValues): string {
   );
 }
 
-/** The key with the addresses that this node uses. Its name depends on the values of `settingNames`. */
-export function boundAddressesName(values: CmapValues): string {
+/** The key with the addresses that a node used when it first joined. Its name depends on the values of `settingNames`. */
+export function memberAddressesName(
+  values: CmapValues,
+  nodeId: number,
+): string {
   const members = isCorosync2(values)
     ? "runtime.totem.pg.mrp.srp.members"
     : "runtime.members";
-  return `${members}.${ownNodeId(values) ?? 0}.ip`;
+  return `${members}.${nodeId}.ip`;
 }
 
 export function nodeIdName(position: number): string {
@@ -210,6 +224,42 @@ export function nodeNames(position: number): readonly string[] {
     "quorum_votes",
     ...LINK_NUMBERS.map((link) => `ring${link}_addr`),
   ].map((name) => `nodelist.node.${position}.${name}`);
+}
+
+/** Keys of the statistics that show which links knet has to a node. */
+export function knetLinkNames(nodeId: number): readonly string[] {
+  return LINK_NUMBERS.map(
+    (link) => `stats.knet.node${nodeId}.link${link}.enabled`,
+  );
+}
+
+/** The links to other nodes: those of the node list, and those that `knetLinkNames()` have shown. */
+export function configuredLinks(values: CmapValues): readonly LinkId[] {
+  if (transport(values) !== "knet") return [];
+  const links = new Map<string, LinkId>();
+  for (const key of Object.keys(values)) {
+    const id = listedLink(values, key) ?? enabledLink(values, key);
+    if (id !== undefined && id.nodeId !== ownNodeId(values))
+      links.set(`${id.nodeId} ${id.link}`, id);
+  }
+  return [...links.values()].sort(
+    (a, b) => a.nodeId - b.nodeId || a.link - b.link,
+  );
+}
+
+function listedLink(values: CmapValues, key: string): LinkId | undefined {
+  const [, node, link] =
+    /^(nodelist\.node\.\d+)\.ring(\d)_addr$/.exec(key) ?? [];
+  if (node === undefined) return undefined;
+  const nodeId = number(values, `${node}.nodeid`);
+  return nodeId === undefined ? undefined : { nodeId, link: Number(link) };
+}
+
+function enabledLink(values: CmapValues, key: string): LinkId | undefined {
+  const [, nodeId, link] =
+    /^stats\.knet\.node(\d+)\.link(\d)\.enabled$/.exec(key) ?? [];
+  if (nodeId === undefined || flag(values, key) !== true) return undefined;
+  return { nodeId: Number(nodeId), link: Number(link) };
 }
 
 export function pingTimeoutNames(values: CmapValues): readonly string[] {
@@ -229,7 +279,7 @@ export function ownNodeId(values: CmapValues): number | undefined {
   return number(values, "runtime.votequorum.this_node_id");
 }
 
-function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
+export function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
   return Object.entries(values)
     .flatMap(([key, nodeId]) => {
       const [, node] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];
@@ -247,6 +297,14 @@ function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
       ];
     })
     .sort((a, b) => a.nodeId - b.nodeId);
+}
+
+function discoveredNodes(values: CmapValues): readonly DiscoveredNode[] {
+  return Object.keys(values)
+    .flatMap((key) => /\.members\.(\d+)\.ip$/.exec(key)?.[1] ?? [])
+    .map(Number)
+    .sort((a, b) => a - b)
+    .map((nodeId) => ({ nodeId, addresses: memberAddresses(values, nodeId) }));
 }
 
 /** All nodes have the same links. */
@@ -272,13 +330,15 @@ function longestPingTimeoutSeconds(values: CmapValues): number | undefined {
 }
 
 /** From "r(0) ip(10.0.0.1) r(1) ip(10.0.1.1) ". */
-function boundAddresses(values: CmapValues): readonly string[] {
-  return (
-    text(values, boundAddressesName(values))?.match(/(?<=ip\()[^)]+/g) ?? []
-  );
+function memberAddresses(
+  values: CmapValues,
+  nodeId: number,
+): readonly string[] {
+  const addresses = text(values, memberAddressesName(values, nodeId));
+  return addresses?.match(/(?<=ip\()[^)]+/g) ?? [];
 }
 
-function isReloadFailed(values: CmapValues): boolean | undefined {
+export function isReloadFailed(values: CmapValues): boolean | undefined {
   // It does not record the result of a reload.
   if (isCorosync2(values)) return undefined;
   return (

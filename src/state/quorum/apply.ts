@@ -3,7 +3,7 @@
 import { type Change, RING_AGREEMENT_MS } from "./change.ts";
 import { count } from "./counters.ts";
 import { isAnswering } from "./current.ts";
-import { type ClusterConfig, totemSettings } from "../cmap/cluster-config.ts";
+import { totemSettings } from "../cmap/cluster-config.ts";
 import type { Instant } from "../../instant.ts";
 import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
@@ -11,6 +11,7 @@ import { followExit } from "./exit.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { followChange } from "./member-change.ts";
 import { nodeName } from "./names.ts";
+import { addedNodes, applyConfig } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
 import { followRing } from "./ring.ts";
 import { nothingKnown, type State, type Transition } from "./state.ts";
@@ -21,6 +22,7 @@ export function apply(before: State, event: CorosyncEvent): Transition {
   const after = ring.state;
   const changes = [
     ...settingsChanges(before, after, event.at),
+    ...addedNodes(before, after, event.at),
     ...ring.changes,
     ...findChanges(before, after, event),
     ...observationChanges(before, after, event),
@@ -117,27 +119,8 @@ function applyCmap(
   state: State,
   { config, stats, at }: Extract<CorosyncEvent, { kind: "cmap" }>,
 ): State {
-  // The node was removed from its cluster while running. Keep the last known names.
-  const isUnlisted =
-    isListed(state.config) &&
-    config.ownNodeId !== undefined &&
-    !isListed(config);
-  const names: Record<number, string> = { ...state.names };
-  for (const { nodeId, name } of config.nodes) names[nodeId] = name;
-  return {
-    ...(stats === undefined ? state : applyStats(state, stats, at)),
-    ...(!isUnlisted && { config, configAt: at }),
-    names,
-    isUnlisted,
-    isCmapSilent: false,
-  };
-}
-
-/** Whether the node list contains this node. */
-function isListed(config: ClusterConfig | undefined): boolean {
-  return (
-    config?.nodes.some(({ nodeId }) => nodeId === config.ownNodeId) === true
-  );
+  const counted = stats === undefined ? state : applyStats(state, stats, at);
+  return { ...applyConfig(counted, config, at), isCmapSilent: false };
 }
 
 /** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */
@@ -227,24 +210,27 @@ function memberChanges(
   const { at } = event;
   const isWatched = isAnswering(before, at);
   const ring = isWatched ? ringOf(event) : undefined;
-  const member = (nodeId: number) => ({
-    nodeId,
-    nodeName: before.names[nodeId] ?? nodeName(before.config, nodeId),
-    at,
-    ...(isWatched ? ring : { since: before.countedUntil }),
-  });
+  const seen = { at, ...(isWatched ? ring : { since: before.countedUntil }) };
   const token = tokenAtDeparture(before.token, after.token, isWatched);
   const changes = [
     ...from
       .filter((nodeId) => !to.includes(nodeId))
       .map((nodeId): Change => ({
         kind: "node-left",
-        ...member(nodeId),
+        nodeId,
+        nodeName: before.names[nodeId] ?? nodeName(before.config, nodeId),
+        ...seen,
         ...token,
       })),
     ...to
       .filter((nodeId) => !from.includes(nodeId))
-      .map((nodeId): Change => ({ kind: "node-joined", ...member(nodeId) })),
+      .map((nodeId): Change => ({
+        kind: "node-joined",
+        nodeId,
+        // Not from `names`: a new node can join with the ID of a removed one before the node list is read again.
+        nodeName: nodeName(before.config, nodeId),
+        ...seen,
+      })),
   ];
   return changes.length === 0 && ring
     ? [{ kind: "ring-renewed", at, ...ring }]

@@ -23,6 +23,12 @@ export type ChangeFacts =
       /** A stopping corosync announces that it leaves. A node that fails takes the token with it. Missing if not known. */
       readonly isTokenLost?: boolean;
     } & Member)
+  /** The node list has a new entry. What was recorded about its ID before belongs to an earlier node. */
+  | ({
+      readonly kind: "node-added";
+      /** It can join before the node list is read again. */
+      readonly isMember: boolean;
+    } & Peer)
   /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
   | { readonly kind: "ring-renewed"; readonly ringId: string }
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
@@ -107,6 +113,7 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
   "total-votes-changed": { level: "info", message: "Total votes changed" },
   "node-joined": { level: "info", message: "Node joined" },
   "node-left": { level: "warn", message: "Node left" },
+  "node-added": { level: "info", message: "Node added to corosync.conf" },
   "ring-renewed": { level: "debug", message: "New ring, same members" },
   "qdevice-vote-gained": { level: "info", message: "The quorum device votes" },
   "qdevice-vote-lost": {

@@ -67,6 +67,10 @@ function countsAfter(before: Counters, change: Change): Partial<Counters> {
       const counts = { ...known, [what]: known[what] + 1 };
       return { nodes: { ...nodes, [change.nodeId]: counts } };
     }
+    case "node-added": {
+      const counts = { joins: Number(change.isMember), leaves: 0 };
+      return { nodes: { ...nodes, [change.nodeId]: counts } };
+    }
     case "host-booted": {
       const lastResetMs = change.since?.realtimeMs ?? realtimeMs;
       return change.wasStopped ? {} : { lastResetMs };

@@ -2,7 +2,7 @@
 import { type ClusterConfig, totemTimers } from "../cmap/cluster-config.ts";
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
-import { DEAD, MEMBER } from "./corosync-event.ts";
+import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { hasFlag } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
 import { blockedSince, isChanging } from "./member-change.ts";
@@ -43,6 +43,8 @@ export interface Current {
   readonly unreachable: readonly string[];
   /** Configured nodes and other members, including this node; sorted by node ID. */
   readonly nodes: readonly SeenNode[];
+  /** Expected votes that belong to none of `nodes`. Without a node list, corosync knows only the nodes that it has seen. */
+  readonly unknownVotes: number;
 }
 
 /** A node as this node sees it. */
@@ -95,7 +97,14 @@ export function current(state: State, now: Instant): Current | undefined {
     token: currentToken(state, now),
     unreachable: unreachableMembers(state, now),
     nodes: nodes(state),
+    unknownVotes: unknownVotes(state, own),
   };
+}
+
+/** Only a node list proves a removal. Without one, corosync forgets a node that is away when it restarts. */
+export function isRemoved(state: State, nodeId: number): boolean {
+  const listed = listedNodeIds(state);
+  return listed.length > 0 && !listed.includes(nodeId);
 }
 
 export function isAnswering(state: State, now: Instant): boolean {
@@ -154,10 +163,8 @@ function unreachableMembers(state: State, now: Instant): readonly string[] {
 }
 
 function nodes(state: State): readonly SeenNode[] {
-  const { infos, config, configAt, isUnlisted } = state;
-  // The others do not miss a node that was removed, and it does not miss them.
-  const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
-  const configured = listed.map((node) => node.nodeId);
+  const { infos, config, configAt } = state;
+  const configured = listedNodeIds(state);
   // After a node was removed from the configuration, corosync lists it as dead until its own restart.
   const isListed = configured.length > 0 && configAt !== undefined;
   const seen = infos
@@ -176,6 +183,22 @@ function nodes(state: State): readonly SeenNode[] {
         expectedVotes: info?.expectedVotes,
       };
     });
+}
+
+function listedNodeIds({
+  isUnlisted,
+  infos,
+  config,
+}: State): readonly number[] {
+  // The others do not miss a node that was removed, and it does not miss them.
+  const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
+  return listed.map(({ nodeId }) => nodeId);
+}
+
+function unknownVotes({ config, infos }: State, own: NodeInfo): number {
+  if (config === undefined || config.nodes.length > 0) return 0;
+  const knownVotes = infos.reduce((sum, { votes }) => sum + votes, 0);
+  return Math.max(0, own.expectedVotes - own.qdeviceVotes - knownVotes);
 }
 
 export function isMember({ state }: SeenNode): boolean {

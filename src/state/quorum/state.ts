@@ -95,6 +95,8 @@ export interface State extends LifeState, StateOptions {
   readonly config: ClusterConfig | undefined;
   /** undefined if `config` was restored from the journal. */
   readonly configAt: Instant | undefined;
+  /** As last polled when `config` was read. A reload changes both, but the configuration is read seconds later. */
+  readonly expectedVotesAtConfig: number | undefined;
   /** By node ID. Kept, because a node leaves only after it was removed from corosync.conf. */
   readonly names: Readonly<Record<number, string>>;
   /** Whether corosync.conf no longer lists this node. Then `config` is the last one that did. */
@@ -152,6 +154,7 @@ export function initialState(now: Instant, options: StateOptions): State {
     calledBackAt: now,
     config: undefined,
     configAt: undefined,
+    expectedVotesAtConfig: undefined,
     names: {},
     isUnlisted: false,
     pauseCount: 0,

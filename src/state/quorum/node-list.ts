@@ -1,0 +1,101 @@
+// Follows corosync's node list while nodes are added, replaced and removed, and while a reload is refused.
+import type { Instant } from "../../instant.ts";
+import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
+import type { Change } from "./change.ts";
+import type { State } from "./state.ts";
+
+export function applyConfig(
+  state: State,
+  read: ClusterConfig,
+  at: Instant,
+): State {
+  const config = runningConfig(state.config, read);
+  // The node was removed from its cluster while running. Keep the last known names.
+  const isUnlisted =
+    listsOwnNode(state.config) &&
+    config.ownNodeId !== undefined &&
+    !listsOwnNode(config);
+  const names: Record<number, string> = { ...state.names };
+  for (const { nodeId, name } of config.nodes) names[nodeId] = name;
+  return {
+    ...state,
+    ...(!isUnlisted && {
+      config,
+      configAt: at,
+      expectedVotesAtConfig: state.known.expectedVotes,
+    }),
+    names,
+    isUnlisted,
+  };
+}
+
+/** The first node list is no change. */
+export function addedNodes(
+  before: State,
+  after: State,
+  at: Instant,
+): readonly Change[] {
+  const from = before.config?.nodes ?? [];
+  const to = after.config?.nodes ?? [];
+  if (from === to || from.length === 0) return [];
+  return to
+    .filter((node) => !from.some((earlier) => isSameNode(earlier, node)))
+    .map(({ nodeId, name }) => ({
+      kind: "node-added",
+      nodeId,
+      nodeName: name,
+      isMember: after.known.members?.includes(nodeId) === true,
+      at,
+    }));
+}
+
+/** `pvecm add` reuses the lowest free ID. A node that is only renamed, or only moved to another network, stays the same. */
+function isSameNode(a: ConfiguredNode, b: ConfiguredNode): boolean {
+  const sharesAddress = a.addresses.some((each) => b.addresses.includes(each));
+  return a.nodeId === b.nodeId && (a.name === b.name || sharesAddress);
+}
+
+/**
+ * A reload deletes the keys that the new file lacks before it validates that file. If it then refuses the file, corosync
+ * keeps running with settings that cmap no longer shows.
+ */
+function runningConfig(
+  last: ClusterConfig | undefined,
+  read: ClusterConfig,
+): ClusterConfig {
+  if (read.isReloadFailed !== true || !last || !isRemainderOf(last, read))
+    return read;
+  return {
+    ...read,
+    clusterName: last.clusterName,
+    configVersion: last.configVersion,
+    transport: last.transport,
+    links: last.links,
+    isAuthenticated: last.isAuthenticated,
+    nodes: last.nodes,
+    hasQdevice: last.hasQdevice,
+    quorum: { ...last.quorum, ...read.quorum },
+  };
+}
+
+/** A refused reload adds and changes nothing. So if anything is new, another reload was accepted since `last`. */
+function isRemainderOf(last: ClusterConfig, read: ClusterConfig): boolean {
+  const { configVersion = last.configVersion } = read;
+  return (
+    configVersion === last.configVersion &&
+    read.nodes.every(({ nodeId, name, addresses }) =>
+      last.nodes.some(
+        (node) =>
+          node.nodeId === nodeId &&
+          [node.name, String(nodeId)].includes(name) &&
+          addresses.every((address) => node.addresses.includes(address)),
+      ),
+    )
+  );
+}
+
+function listsOwnNode(config: ClusterConfig | undefined): boolean {
+  return (
+    config?.nodes.some(({ nodeId }) => nodeId === config.ownNodeId) === true
+  );
+}
