@@ -3,7 +3,10 @@
 import { inBackground } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Instant } from "../instant.ts";
-import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
+import type {
+  CorosyncEvent,
+  NodeInfo,
+} from "../state/quorum/corosync-event.ts";
 import {
   type CmapAnswer,
   type CmapSample,
@@ -60,6 +63,8 @@ export function createCmapReader(
   let stats: StatsReading | undefined;
   let sync: Sync = { kind: "unknown" };
   let mustReadCompletely = false;
+  /** The last answer to a poll. */
+  let polled: readonly NodeInfo[] = [];
   const failures = createFailureLog(
     log,
     "Cannot read names and links from cmap",
@@ -78,7 +83,8 @@ export function createCmapReader(
     const { collectCmap } = options;
     const last = mustReadCompletely ? undefined : config;
     mustReadCompletely = false;
-    config = await readConfig(ask, last, collectCmap);
+    const seenNodeIds = polled.map(({ nodeId }) => nodeId);
+    config = await readConfig(ask, last, collectCmap, seenNodeIds);
     if (config === undefined) return undefined;
     const { at, values } = config;
     const isCounted = await countMemberships(values);
@@ -176,6 +182,7 @@ export function createCmapReader(
       // The counters of another corosync process can be equal by chance.
       if (event.kind === "connected" || event.kind === "disconnected")
         mustReadCompletely = true;
+      if (event.kind === "poll") polled = event.nodes;
       setSync(syncAfterEvent(sync, event));
     },
     read: reading.start,

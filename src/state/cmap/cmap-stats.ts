@@ -1,11 +1,11 @@
 // Statistics that explain a quorum loss, from cmap. corosync counts them from its start, or since they were cleared.
 import {
   type CmapValues,
+  configuredLinks,
   flag,
   isCorosync2,
+  type LinkId,
   number,
-  ownNodeId,
-  transport,
 } from "./cluster-config.ts";
 
 /** How often to read cmap. */
@@ -24,11 +24,6 @@ export interface CmapStats {
   readonly pauses: readonly SchedulingPause[] | undefined;
   /** How far the counters may lag behind. */
   readonly lagMs: number;
-}
-
-export interface LinkId {
-  readonly nodeId: number;
-  readonly link: number;
 }
 
 export interface KnetLink extends LinkId {
@@ -194,21 +189,6 @@ export function findLink<Link extends LinkId>(
   { nodeId, link }: LinkId,
 ): Link | undefined {
   return links?.find((each) => each.nodeId === nodeId && each.link === link);
-}
-
-/** The configured links to other nodes. */
-function configuredLinks(config: CmapValues): readonly LinkId[] {
-  if (transport(config) !== "knet") return [];
-  return Object.keys(config)
-    .flatMap((key) => {
-      const match = /^nodelist\.node\.(\d+)\.ring(\d)_addr$/.exec(key);
-      if (match === null) return [];
-      const [, position, link] = match;
-      const nodeId = number(config, `nodelist.node.${position}.nodeid`);
-      if (nodeId === undefined || nodeId === ownNodeId(config)) return [];
-      return [{ nodeId, link: Number(link) }];
-    })
-    .sort((a, b) => a.nodeId - b.nodeId || a.link - b.link);
 }
 
 function linkPrefix({ nodeId, link }: LinkId): string {

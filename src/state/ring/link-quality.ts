@@ -1,8 +1,8 @@
 // Recent loss and latency of a knet link, from the differences between reads of its statistics.
+import type { LinkId } from "../cmap/cluster-config.ts";
 import {
   CMAP_INTERVAL_MS,
   type KnetLink,
-  type LinkId,
   type Pings,
 } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
