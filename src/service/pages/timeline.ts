@@ -80,7 +80,7 @@ export async function renderTimeline(
       <li class="good">Quorate, member</li>
       <li class="bad">No quorum, missing</li>
       <li class="warning">Blocked, token late, link down</li>
-      <li class="unknown">Not observed</li>
+      <li class="unknown">Not observed, out of reach</li>
     </ul>`;
 }
 
@@ -147,6 +147,11 @@ function nodeRow(
   { nodeId, name, links }: ShownNode,
 ): Row {
   const { up, down } = past.periodsOf(`node ${nodeId}`);
+  // Without quorum, this node and its members are the ones in trouble. The nodes that it cannot reach may be healthy.
+  const inquorate = past.periodsOf("quorum").down;
+  const withoutQuorum = inquorate.filter((each) => isMostlyIn(each, up));
+  const unseen = new Set(down.filter((each) => isMostlyIn(each, inquorate)));
+  const missing = down.filter((each) => !unseen.has(each));
   return {
     label: name,
     layers: [
@@ -157,10 +162,25 @@ function nodeRow(
         periods: past.periodsOf(`link ${link} to ${nodeId}`).down,
         title: `Link ${link} down`,
       })),
-      { fill: "bad", periods: down, title: "Missing" },
+      { fill: "unknown", periods: [...unseen], title: "Out of reach" },
+      { fill: "bad", periods: withoutQuorum, title: "No quorum" },
+      { fill: "bad", periods: missing, title: "Missing" },
     ],
-    total: totalTime(down, window),
+    total: totalTime([...withoutQuorum, ...missing], window),
   };
+}
+
+/** Not wholly, because quorum changes only at the end of a membership change. */
+function isMostlyIn(
+  { startMs, endMs }: Period,
+  periods: readonly Period[],
+): boolean {
+  let sharedMs = 0;
+  for (const other of periods) {
+    const ms = Math.min(endMs, other.endMs) - Math.max(startMs, other.startMs);
+    sharedMs += Math.max(0, ms);
+  }
+  return sharedMs > (endMs - startMs) / 2;
 }
 
 function totalTime(periods: readonly Period[], window: Period): string {

@@ -178,6 +178,23 @@ test("a new event is in the timeline and the incidents of the very next page", a
   assert.match((await get("/")).body, outage);
 });
 
+test("the timeline of a node that was cut off shows that node in red, and not the others", async (t) => {
+  const others = [2, 3, 4];
+  const events = [
+    observing(900),
+    ...vanishes(800, 5),
+    ...others.flatMap((nodeId) => vanishes(100, nodeId).slice(-1)),
+    event(99.9, { kind: "quorum-lost" }),
+    ...others.flatMap((nodeId) => returns(40, nodeId).slice(-1)),
+    event(39.9, { kind: "quorum-gained" }),
+  ];
+  const { get } = await serve(t, {}, scene({ events, missing: [5] }));
+  const { body } = await get("/");
+  assert.match(body, /aria-label="node1: No quorum 1×"/);
+  assert.match(body, /aria-label="node2: Out of reach 1×"/);
+  assert.match(body, /aria-label="node5: [^"]*Missing 1×"/);
+});
+
 test("an event of a newer version is shown with its fields, up to a limit", async (t) => {
   const newer = {
     id: 1,

@@ -144,3 +144,16 @@ test("a quorum loss stays visible if the clock is set back during it", async () 
   });
   assert.equal(down("quorum"), "600-600");
 });
+
+test("a new node does not show the past of the node whose ID it has", async () => {
+  const added = { nodeId: 2, nodeName: "fresh", isMember: false };
+  const { up, down } = await replay({
+    events: [
+      observing(900),
+      ...vanishes(800, 2),
+      event(100, { kind: "node-added", ...added }),
+      ...returns(90, 2),
+    ],
+  });
+  assert.deepEqual([down("node 2"), up("node 2")], ["100-90", "90-0"]);
+});
