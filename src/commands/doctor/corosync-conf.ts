@@ -4,6 +4,8 @@ export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
 
 export interface CorosyncConf {
   readonly clusterName: string | undefined;
+  /** 0 if it is not set. */
+  readonly configVersion: number;
   readonly logFile: string | undefined;
   readonly nodes: readonly ListedNode[];
 }
@@ -19,6 +21,7 @@ export function parseCorosyncConf(text: string): CorosyncConf {
   const sections = text.matchAll(/^[ \t]*node\s*\{([^]*?)^[ \t]*\}/gm);
   return {
     clusterName: valuesOf(text, "cluster_name").at(-1),
+    configVersion: Number(valuesOf(text, "config_version").at(-1)) || 0,
     logFile: valuesOf(text, "logfile")[0],
     nodes: [...sections].map(([, section = ""]) => ({
       nodeId: valuesOf(section, "nodeid")

@@ -1,5 +1,7 @@
 // corosync on this host: its configuration file and its shared memory.
 import type { StatusDocument } from "../../api/status.ts";
+import { listNames } from "../../text.ts";
+import { type NodeStatus, type View, viewsOf } from "../cluster/compare.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
 import type { Host } from "./host.ts";
@@ -11,6 +13,7 @@ const CONNECTION_BYTES = 3.1 * MIB;
 /** Why it does not answer. */
 export async function checkCorosyncStart(
   host: Host,
+  nodes: readonly NodeStatus[] = [],
 ): Promise<readonly Check[]> {
   const { state, text } = await host.read(COROSYNC_CONF);
   // Administrators of Proxmox VE remove the file to separate a node from its cluster.
@@ -34,7 +37,30 @@ export async function checkCorosyncStart(
   const showLog = logFile ? `tail ${logFile}` : "journalctl -eu corosync";
   return [
     ...(await testConfiguration(host)),
+    ...(await checkConfigVersion(host, nodes)),
     passed("corosync-log", `To see corosync's log, run "${showLog}"`),
+  ];
+}
+
+/** A node that was off during an edit exits at its first contact with the others, and that looks like a clean stop. */
+export async function checkConfigVersion(
+  host: Host,
+  nodes: readonly NodeStatus[],
+): Promise<readonly Check[]> {
+  const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
+  const peers = viewsOf(nodes).filter(
+    ({ status }) => status.clusterName === conf.clusterName,
+  );
+  const versionOf = ({ status }: View) => status.config?.version ?? 0;
+  const newest = Math.max(...peers.map(versionOf));
+  // corosync does not compare a version of 0.
+  if (conf.configVersion === 0 || conf.configVersion >= newest) return [];
+  const names = listNames(peers.filter((peer) => versionOf(peer) === newest));
+  return [
+    failed(
+      "config-version",
+      `${COROSYNC_CONF} has config_version ${conf.configVersion}, but corosync runs with ${newest} on ${names}, so it exits here at each start. If the file there still lists this node, copy it to this node and start corosync. If not, this node was removed from the cluster.`,
+    ),
   ];
 }
 

@@ -20,6 +20,7 @@ export function checkDesign({
     defaultClusterName(clusterName),
     singleLink(config),
     evenSplit(quorum),
+    noAuthentication(config, quorum),
   ].filter((check) => check !== undefined);
 }
 
@@ -41,7 +42,8 @@ function defaultClusterName(name: string | null): Check | undefined {
   );
 }
 
-function singleLink({ nodes }: StatusConfig): Check | undefined {
+function singleLink(config: StatusConfig): Check | undefined {
+  const nodes = config.discoveredNodes ?? config.nodes;
   if (nodes.length < 2 || nodes.some(({ addresses }) => addresses.length !== 1))
     return undefined;
   return warning(
@@ -55,8 +57,12 @@ function evenSplit({
   flags,
   qdevice,
   quorumVotes,
+  unknownVotes = 0,
 }: StatusQuorum): Check | undefined {
-  const votes = nodes.reduce((sum, node) => sum + (node.votes ?? 1), 0);
+  const votes = nodes.reduce(
+    (sum, node) => sum + (node.votes ?? 1),
+    unknownVotes,
+  );
   const hasTieBreaker =
     qdevice !== null ||
     flags.includes("two_node") ||
@@ -66,5 +72,16 @@ function evenSplit({
   return warning(
     "even-split",
     `If the ${votes} votes split evenly, neither side has quorum. Add a quorum device, or set auto_tie_breaker, but never both: corosync does not start with both. A reload does not activate auto_tie_breaker: it takes a restart of the whole cluster.`,
+  );
+}
+
+function noAuthentication(
+  { totem }: StatusConfig,
+  { expectedVotes }: StatusQuorum,
+): Check | undefined {
+  if (totem?.authenticated !== false || expectedVotes < 2) return undefined;
+  return warning(
+    "no-authentication",
+    "corosync's traffic is neither authenticated nor encrypted, so any host on the ring's network can read and forge it. To change that, set crypto_hash and crypto_cipher with the same authkey on all nodes, and restart the whole cluster. corosync 3 needs the transport knet for it.",
   );
 }

@@ -24,7 +24,7 @@ export interface Host {
 }
 
 export interface FileContent {
-  readonly state: "read" | "missing" | "unreadable";
+  readonly state: "read" | "missing" | "unreadable" | "timeout";
   /** Empty unless it was read. */
   readonly text: string;
 }
@@ -35,13 +35,12 @@ export type ToolResult =
   | { readonly state: "failed" | "not-run"; readonly error: string };
 
 const TIMEOUT_MS = 3_000;
-const UNREADABLE: FileContent = { state: "unreadable", text: "" };
 
 export function thisHost(env: Environment): Host {
   return {
     env,
     name: hostname(),
-    read: (path) => orElse(read(path), UNREADABLE),
+    read: (path) => orElse(read(path), { state: "timeout", text: "" }),
     run: (program, args) => run(program, args, env),
     freeBytes: (path) => orElse(freeBytes(path), undefined),
     resolve: (name) => orElse(resolve(name), []),
@@ -53,9 +52,8 @@ async function read(path: string): Promise<FileContent> {
   try {
     return { state: "read", text: await readFile(path, "utf8") };
   } catch (error) {
-    return codeOf(error) === "ENOENT"
-      ? { state: "missing", text: "" }
-      : UNREADABLE;
+    const state = codeOf(error) === "ENOENT" ? "missing" : "unreadable";
+    return { state, text: "" };
   }
 }
 

@@ -1,4 +1,4 @@
-// Whether corosync decides before a watchdog resets the node.
+// Whether corosync decides, and pmxcfs answers, before a watchdog resets the node.
 import type { StatusDocument } from "../../api/status.ts";
 import { type Check, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
@@ -11,27 +11,29 @@ const PROXMOX_SUGGESTED_SECONDS = 30;
 const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
 const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
 const SBD_MARGIN_SECONDS = 5;
-const RESTART =
-  'restart corosync on one node at a time, each after a YES from "votequorum-exporter ok-to-stop"';
+
+/** corosync shows nothing of this. */
+const pmxcfsHangs = warning(
+  "proxmox-files",
+  '/etc/pve hangs: pmxcfs does not answer, and nodes with active HA can be reset. The cause can be on another node, so check "systemctl status pve-cluster" and "journalctl -eu pve-cluster" on all of them.',
+);
 
 export async function checkWatchdogs(
   host: Host,
   status: StatusDocument,
 ): Promise<readonly Check[]> {
+  const { state } = await host.read("/etc/pve");
   return [
-    ...(await checkProxmox(host, status)),
+    ...(state === "timeout" ? [pmxcfsHangs] : []),
+    ...(state === "missing" ? [] : checkProxmox(status)),
     ...checkPingTimeout(status),
     ...(await checkSbd(host, status)),
   ];
 }
 
 /** On Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
-async function checkProxmox(
-  host: Host,
-  { config }: StatusDocument,
-): Promise<readonly Check[]> {
-  if (!config?.totem || (await host.read("/etc/pve")).state === "missing")
-    return [];
+function checkProxmox({ config }: StatusDocument): readonly Check[] {
+  if (!config?.totem) return [];
   const { tokenTimeoutSeconds, consensusTimeoutSeconds } = config.totem;
   const seconds = Number(
     (tokenTimeoutSeconds + consensusTimeoutSeconds).toFixed(1),
@@ -48,12 +50,12 @@ async function checkProxmox(
   return [
     warning(
       "proxmox-watchdog",
-      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in /etc/pve/corosync.conf, and increase config_version. A reload leaves knet_ping_timeout at its old value, so then ${RESTART}.`,
+      `${fact}, ${risk}. Bring it down to ${PROXMOX_SUGGESTED_SECONDS} s: lower token_coefficient or token in /etc/pve/corosync.conf, and increase config_version. Then run this again.`,
     ),
   ];
 }
 
-/** A reload derives it from the token timeout that was in force before. */
+/** A reload derives it from the token timeout that was in force before, except in Proxmox VE's builds since 3.1.10-pve1. */
 function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
   if (!config?.totem) return [];
   const { knetPingTimeoutSeconds = 0, tokenTimeoutSeconds } = config.totem;
@@ -61,7 +63,7 @@ function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
   return [
     warning(
       "ping-timeout",
-      `knet_ping_timeout (${knetPingTimeoutSeconds} s) is longer than the token timeout (${tokenTimeoutSeconds} s), so the token is lost before knet gives up a dead link. If corosync.conf sets it, lower it. Otherwise it is left over from before a reload: ${RESTART}.`,
+      `knet_ping_timeout (${knetPingTimeoutSeconds} s) is longer than the token timeout (${tokenTimeoutSeconds} s), so the token is lost before knet gives up a dead link. If corosync.conf sets it, lower it. Otherwise it is left over from before a reload: restart corosync on one node at a time, each after a YES from "votequorum-exporter ok-to-stop".`,
     ),
   ];
 }

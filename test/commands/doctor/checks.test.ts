@@ -3,9 +3,11 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { ReceiverStatus } from "../../../src/api/status.ts";
+import { checkBonds } from "../../../src/commands/doctor/bonds.ts";
 import type { Check } from "../../../src/commands/doctor/check.ts";
 import { COROSYNC_CONF } from "../../../src/commands/doctor/corosync-conf.ts";
 import {
+  checkConfigVersion,
   checkCorosyncStart,
   checkNodeList,
 } from "../../../src/commands/doctor/corosync.ts";
@@ -156,10 +158,90 @@ test("token + consensus is checked against the watchdog on Proxmox VE only", asy
   assert.match(await checked(proxmox, 13.4), /^passed: .* 29.5 s/);
   assert.match(
     await checked(proxmox, 14.05),
-    /^warning: .* 30.9 s, more than half .*token_coefficient.*config_version.*restart corosync/,
+    /^warning: .* 30.9 s, more than half .*token_coefficient.*config_version/,
   );
+  assert.doesNotMatch(await checked(proxmox, 14.05), /restart/);
   assert.match(await checked(proxmox, 21), /^warning: .* 46.2 s, too long/);
   assert.equal(await checked({}, 30), "");
+});
+
+test("a /etc/pve that does not answer is a warning", async () => {
+  const host: Host = {
+    ...hostWith({}),
+    read: () => Promise.resolve({ state: "timeout", text: "" }),
+  };
+  assert.match(
+    textOf(await checkWatchdogs(host, seenBy(1))),
+    /^warning: \/etc\/pve hangs/,
+  );
+});
+
+test("a cluster without authentication gets a warning, unless that is not known", () => {
+  const checked = (totem: { authenticated?: boolean }) =>
+    textOf(
+      checkDesign(withConfig(seenBy(1), { totem: { ...TOTEM, ...totem } })),
+    );
+  assert.match(
+    checked({ authenticated: false }),
+    /^warning: .*neither authenticated/m,
+  );
+  assert.doesNotMatch(
+    checked({ authenticated: true }) + checked({}),
+    /authenticated/,
+  );
+});
+
+test("a bond that can cut a node off in part is found under the ring's VLAN and bridge, and only there", async () => {
+  async function checked(info_data: object, ringAddress = "10.0.0.1") {
+    const devices = [
+      { ifname: "eno1", master: "bond0" },
+      { ifname: "eno2", master: "bond0" },
+      { ifname: "eno3", addr_info: [{ local: "10.0.1.1" }] },
+      {
+        ifname: "bond0",
+        master: "vmbr0",
+        linkinfo: { info_kind: "bond", info_data },
+      },
+      { ifname: "veth0", master: "vmbr0", link: "veth1" },
+      { ifname: "veth1", link: "veth0" },
+      { ifname: "sit0", link: null },
+      { ifname: "vmbr0", linkinfo: { info_kind: "bridge", info_data: {} } },
+      { ifname: "vmbr0.7", link: "vmbr0", addr_info: [{ local: "10.0.0.1" }] },
+    ];
+    const output = JSON.stringify(devices);
+    const host: Host = {
+      ...hostWith({}),
+      run: () => Promise.resolve({ state: "succeeded", output }),
+    };
+    const status = withConfig(seenBy(1), { boundAddresses: [ringAddress] });
+    return textOf(await checkBonds(host, status));
+  }
+  const slow = { ad_lacp_rate: "slow" };
+  assert.match(
+    await checked({ mode: "balance-xor" }),
+    /^warning: .* bond0 in mode balance-xor/,
+  );
+  assert.match(
+    await checked({ mode: "802.3ad", ...slow }),
+    /^warning: .* slow LACP/,
+  );
+  assert.equal(await checked({ mode: "802.3ad", ad_lacp_rate: "fast" }), "");
+  assert.equal(await checked({ mode: "active-backup", ...slow }), "");
+  assert.equal(await checked({ mode: "balance-rr" }, "10.0.1.1"), "");
+});
+
+test("only a config_version below that of the running nodes keeps corosync from starting", async () => {
+  async function checked(line: string) {
+    const conf = `totem {\n  cluster_name: shop\n  ${line}\n}\n`;
+    const host = hostWith({ [COROSYNC_CONF]: conf });
+    return textOf(await checkConfigVersion(host, clusterOf(seenBy).slice(3)));
+  }
+  assert.match(
+    await checked("config_version: 6"),
+    /^failed: .* 6, but corosync runs with 7 on pve4 and pve5/,
+  );
+  for (const line of ["config_version: 7", "config_version: 8", ""])
+    assert.equal(await checked(line), "");
 });
 
 test("diskless SBD must wait longer than the quorum device", async () => {

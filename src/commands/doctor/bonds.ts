@@ -1,0 +1,97 @@
+// Bonds under the ring. If a port stops sending while its link stays up, a bond that balances its traffic loses the
+// packets to some nodes only. corosync then forms no stable membership, and watchdogs can reset every node.
+import * as v from "valibot";
+import type { StatusDocument } from "../../api/status.ts";
+import { type Check, warning } from "./check.ts";
+import type { Host } from "./host.ts";
+
+/** An item of `ip -json -details address`. */
+const deviceSchema = v.object({
+  ifname: v.string(),
+  /** The device under a VLAN, or the other end of a veth pair. */
+  link: v.nullish(v.string()),
+  /** The bridge or bond that it is a port of. */
+  master: v.optional(v.string()),
+  addr_info: v.optional(
+    v.array(v.object({ local: v.optional(v.string()) })),
+    [],
+  ),
+  linkinfo: v.optional(
+    v.object({
+      info_kind: v.optional(v.string()),
+      info_data: v.optional(
+        v.object({
+          mode: v.optional(v.unknown()),
+          ad_lacp_rate: v.optional(v.unknown()),
+        }),
+      ),
+    }),
+  ),
+});
+const devicesSchema = v.pipe(v.string(), v.parseJson(), v.array(deviceSchema));
+
+type Device = v.InferOutput<typeof deviceSchema>;
+
+const RISK =
+  "If one of its ports stops sending while its link stays up, the nodes reach each other only in part";
+
+export async function checkBonds(
+  host: Host,
+  { config }: StatusDocument,
+): Promise<readonly Check[]> {
+  const ringAddresses = config?.boundAddresses ?? [];
+  if (ringAddresses.length === 0) return [];
+  const devices = await readDevices(host);
+  const ringDevices = devices.filter(({ addr_info }) =>
+    addr_info.some(({ local = "" }) => ringAddresses.includes(local)),
+  );
+  return withLowerDevices(ringDevices, devices)
+    .filter((device) => device.linkinfo?.info_kind === "bond")
+    .filter((bond) => portsOf(bond, devices).length > 1)
+    .flatMap((bond) => checkBond(bond) ?? []);
+}
+
+/** Empty if `ip` is not installed, or too old to print JSON. */
+async function readDevices(host: Host): Promise<readonly Device[]> {
+  const result = await host.run("ip", ["-json", "-details", "address"]);
+  if (result.state !== "succeeded") return [];
+  const parsed = v.safeParse(devicesSchema, result.output);
+  return parsed.success ? parsed.output : [];
+}
+
+/** Follows VLANs, bridges and bonds down to their ports. */
+function withLowerDevices(
+  upper: readonly Device[],
+  devices: readonly Device[],
+): readonly Device[] {
+  // The loop also visits what it adds to the set, and each device only once.
+  const found = new Set(upper);
+  for (const device of found) {
+    const parents = devices.filter(({ ifname }) => ifname === device.link);
+    for (const lower of [...parents, ...portsOf(device, devices)])
+      found.add(lower);
+  }
+  return [...found];
+}
+
+function portsOf(
+  { ifname }: Device,
+  devices: readonly Device[],
+): readonly Device[] {
+  return devices.filter(({ master }) => master === ifname);
+}
+
+function checkBond({ ifname, linkinfo }: Device): Check | undefined {
+  const { mode, ad_lacp_rate: lacpRate } = linkinfo?.info_data ?? {};
+  if (typeof mode === "string" && mode.startsWith("balance-")) {
+    return warning(
+      "bond",
+      `The ring runs over ${ifname} in mode ${mode}. ${RISK}, and the whole cluster can be fenced. Give corosync a link on an interface of its own, or use active-backup.`,
+    );
+  }
+  if (mode !== "802.3ad" || lacpRate !== "slow") return undefined;
+  return warning(
+    "bond",
+    `The ring runs over ${ifname} with the slow LACP rate. ${RISK} for 90 s, and the whole cluster can be fenced. Set the LACP rate to fast on the node and on the switch.`,
+  );
+}
