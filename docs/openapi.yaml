@@ -180,6 +180,22 @@ components:
                       - nodeId
                       - name
                       - addresses
+                discoveredNodes:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      nodeId:
+                        type: integer
+                        minimum: 0
+                      addresses:
+                        type: array
+                        items:
+                          type: string
+                    required:
+                      - nodeId
+                      - addresses
+                  description: "Only if corosync.conf lists no node IDs: the nodes that corosync has seen since its start"
                 quorum:
                   type: object
                   propertyNames:
@@ -664,12 +680,19 @@ components:
                   - type: integer
                     minimum: 0
                   - type: "null"
+              stopped:
+                type: boolean
+                description: Set if it is missing, and left as after a clean stop
             required:
               - nodeId
               - name
               - state
               - votes
               - expectedVotes
+        unknownVotes:
+          type: integer
+          minimum: 0
+          description: Expected votes that belong to none of `nodes`. Without a node list, corosync knows only the nodes that it has seen
         observedSeconds:
           type: number
           minimum: 0

@@ -1,8 +1,20 @@
 // Sets of nodes.
-import type { StatusQuorum } from "./status.ts";
+import type { StatusDocument, StatusQuorum } from "./status.ts";
 
 export function memberIds({ nodes }: StatusQuorum): readonly number[] {
   return nodes
     .filter(({ state }) => state === "member")
+    .map(({ nodeId }) => nodeId);
+}
+
+/** The nodes that one of these saw leave as after a clean stop, and that none of them has as a member. */
+export function stoppedIds(
+  answers: readonly { readonly status: StatusDocument | null }[],
+): readonly number[] {
+  const quorums = answers.flatMap(({ status }) => status?.quorum ?? []);
+  const members = new Set(quorums.flatMap(memberIds));
+  return quorums
+    .flatMap(({ nodes }) => nodes)
+    .filter(({ nodeId, stopped }) => stopped === true && !members.has(nodeId))
     .map(({ nodeId }) => nodeId);
 }

@@ -18,7 +18,7 @@ export interface NamedNode {
 }
 
 /**
- * The nodes of corosync's node list, and the node of `status` itself.
+ * The nodes of corosync's node list, or else those that corosync has seen, and the node of `status` itself.
  * @param hostnames by node ID, as the exporters of other nodes report them
  */
 export function namedNodes(
@@ -66,10 +66,23 @@ export function withoutDomain(hostname: string): string {
 }
 
 function listNodes(status: StatusDocument): StatusConfig["nodes"] {
-  const listed = status.config?.nodes ?? [];
+  const configured = status.config?.nodes ?? [];
+  const listed = configured.length > 0 ? configured : seenNodes(status);
   const nodeId = ownNodeId(status);
   if (!nodeId || listed.some((node) => node.nodeId === nodeId)) return listed;
   // A node keeps running after it was removed from corosync.conf, or got another ID there.
   const name = status.nodeName ?? String(nodeId);
   return [...listed, { nodeId, name, addresses: [] }];
+}
+
+/** An address is missing until it has been read, and from the status of an older version. */
+function seenNodes({ config, quorum }: StatusDocument): StatusConfig["nodes"] {
+  const discovered = config?.discoveredNodes ?? [];
+  const nodes = config === null ? [] : (quorum?.nodes ?? discovered);
+  return nodes.map(({ nodeId }) => ({
+    nodeId,
+    name: String(nodeId),
+    addresses:
+      discovered.find((node) => node.nodeId === nodeId)?.addresses ?? [],
+  }));
 }

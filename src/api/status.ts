@@ -39,6 +39,12 @@ const nodeSchema = v.looseObject({
   state: oneOf(["member", "dead", "leaving", "unknown"], "unknown"),
   votes: v.nullable(count),
   expectedVotes: v.nullable(count),
+  stopped: v.exactOptional(
+    described(
+      "Set if it is missing, and left as after a clean stop",
+      v.boolean(),
+    ),
+  ),
 });
 
 const tokenSchema = v.looseObject({
@@ -79,6 +85,12 @@ export const quorumSchema = v.looseObject({
     null,
   ),
   nodes: v.array(nodeSchema),
+  unknownVotes: v.exactOptional(
+    described(
+      "Expected votes that belong to none of `nodes`. Without a node list, corosync knows only the nodes that it has seen",
+      count,
+    ),
+  ),
   observedSeconds: v.exactOptional(
     described(
       "How long the exporter has been connected to this corosync process",
@@ -92,6 +104,12 @@ const configSchema = v.looseObject({
   version: v.nullable(count),
   nodes: v.array(
     v.looseObject({ nodeId: count, name: v.string(), addresses: texts }),
+  ),
+  discoveredNodes: v.exactOptional(
+    described(
+      "Only if corosync.conf lists no node IDs: the nodes that corosync has seen since its start",
+      v.array(v.looseObject({ nodeId: count, addresses: texts })),
+    ),
   ),
   quorum: v.optional(
     described(

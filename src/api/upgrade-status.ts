@@ -92,7 +92,8 @@ function completeFindings(
         isVoter: votes !== 0,
       })),
       links,
-      whyMissing: [],
+      absences: [],
+      unknownVotes: quorum.unknownVotes ?? 0,
     }),
   ];
   const isNew = ({ code }: Finding<FindingCode>) =>

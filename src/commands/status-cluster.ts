@@ -8,7 +8,7 @@ import {
 } from "./cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
 import { findingNotes } from "./cluster/findings.ts";
-import { memberIds } from "../api/members.ts";
+import { memberIds, stoppedIds } from "../api/members.ts";
 import type { NodeAnswer } from "../peers/peers.ts";
 import type { Check } from "./doctor/check.ts";
 import { bullets, type Row, table } from "./help/layout.ts";
@@ -31,12 +31,15 @@ export function clusterDetails({
   const notes = [
     ...conclusionNotes(state),
     ...hostChecks.map(({ text }) => `On ${ownName(first)}: ${text}`),
-    ...explainFailures(nodes),
     ...explainMissingViews(nodes),
   ];
   if (nodes.length === 0) notes.push(`On ${ownName(first)}: ${first.summary}.`);
   return [
-    ...bullets([...notes, ...findingNotes(state.findings, notes)]),
+    ...bullets([
+      ...notes,
+      ...findingNotes(state.findings, notes),
+      ...explainFailures(nodes),
+    ]),
     ...(nodes.length === 0 ? [] : ["", ...table(nodeRows(nodes))]),
   ];
 }
@@ -45,11 +48,13 @@ function conclusionNotes({
   headline,
   conclusions,
 }: ClusterState): readonly string[] {
-  return conclusions.flatMap((conclusion) =>
-    conclusion.text === headline
-      ? (conclusion.advice ?? [])
-      : conclusionText(conclusion),
-  );
+  return conclusions.flatMap((conclusion) => {
+    if (conclusion.text === headline) return conclusion.advice ?? [];
+    // It is only a headline: the findings say who is missing, and why.
+    return conclusion.code === "nodes-missing"
+      ? []
+      : conclusionText(conclusion);
+  });
 }
 
 /** The last column lists the members that a node sees, such as "1 2 - 4", or why that is unknown. */
@@ -57,13 +62,17 @@ function nodeRows(nodes: readonly NodeAnswer[]): readonly Row[] {
   const seenByAny = new Set(
     viewsOf(nodes).flatMap(({ quorum }) => memberIds(quorum)),
   );
+  const stopped = stoppedIds(nodes);
+  const noteOn = (nodeId: number) => {
+    if (seenByAny.has(nodeId)) return " (others see it)";
+    return stopped.includes(nodeId) ? " (left cleanly)" : "";
+  };
   return [
     ["ID", "NODE", "QUORUM", "VOTES", "CONFIG", "SEES"],
     ...nodes.map(({ nodeId, name, status, failure }) => {
       if (!status?.quorum) {
         const reason = failure?.reason ?? "no answer from corosync";
-        const note = seenByAny.has(nodeId) ? " (others see it)" : "";
-        return [nodeId, name, "?", "", "", reason + note];
+        return [nodeId, name, "?", "", "", reason + noteOn(nodeId)];
       }
       const { quorum, config } = status;
       const members = memberIds(quorum);

@@ -7,7 +7,7 @@ import { askNodes } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { checkRingAddresses } from "./doctor/ring-addresses.ts";
-import { checkSharedMemory } from "./doctor/corosync.ts";
+import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
 import { thisHost } from "./doctor/host.ts";
 import { bullets } from "./help/layout.ts";
 import { printable } from "../text.ts";
@@ -75,6 +75,7 @@ async function clusterReport(
       ? [
           ...(await checkRingAddresses(host, status, nodes)),
           ...(await checkSharedMemory(host)),
+          ...(status.up ? [] : await checkConfigVersion(host, nodes)),
         ]
       : [];
   return {

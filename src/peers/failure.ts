@@ -230,9 +230,15 @@ export function explainFailures(
   });
 }
 
-function withPort({ code, reason, port }: Failure): string {
-  if (port === undefined) return reason;
+/** Whether it is what a host that is off, or an exporter that is not running, looks like. */
+export function isSilence({ code }: Failure): boolean {
   const { stage } = kinds[code];
-  if (stage === "route" || stage === "port") return `${reason} on port ${port}`;
-  return stage === "protocol" ? `${reason} (port ${port})` : reason;
+  return stage === "route" || stage === "port";
+}
+
+function withPort(failure: Failure): string {
+  const { code, reason, port } = failure;
+  if (port === undefined) return reason;
+  if (isSilence(failure)) return `${reason} on port ${port}`;
+  return kinds[code].stage === "protocol" ? `${reason} (port ${port})` : reason;
 }

@@ -6,11 +6,12 @@ import {
   namedNodes,
   ownNodeId,
 } from "../api/node-names.ts";
+import { stoppedIds } from "../api/members.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client/client-file.ts";
 import type { Answer } from "./ask.ts";
 import { type Exporter, reachExporter } from "./exporter.ts";
-import { type Failure, failureOf, mostUseful } from "./failure.ts";
+import { type Failure, failureOf, isSilence, mostUseful } from "./failure.ts";
 import type { FirstExporter } from "./find-exporter.ts";
 import { type Address, failureAt, LOCALHOST, portTarget } from "./target.ts";
 
@@ -51,7 +52,19 @@ export async function askNodes(
     answers.map(({ nodeId, status }) => [nodeId, status?.hostname]),
   );
   const named = namedNodes(first.status, hostnames);
-  return answers.map((answer, index) => ({ ...answer, ...named[index] }));
+  const stopped = stoppedIds(answers);
+  return answers.map((answer, index) => ({
+    ...(stopped.includes(answer.nodeId)
+      ? withoutNetworkAdvice(answer)
+      : answer),
+    ...named[index],
+  }));
+}
+
+/** That a node which was shut down does not answer is no reason to check the firewall. */
+function withoutNetworkAdvice(answer: NodeAnswer): NodeAnswer {
+  if (answer.failure === null || !isSilence(answer.failure)) return answer;
+  return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
 /** Tries all addresses of a node at once, because a dead ring must not delay the answer. */

@@ -23,11 +23,15 @@ import {
 } from "../state/health/explain.ts";
 import { judgeLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
+import {
+  type Absence,
+  isStopped,
+} from "../state/health/redundancy-findings.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
 import { type Flag, flagBits, hasFlag } from "../state/quorum/flags.ts";
 import { identity, nodeName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
-import { explainMissing } from "../why/alone.ts";
+import { missingFaults } from "../why/alone.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
@@ -59,7 +63,9 @@ export function statusDocument(
   const { version, state, isRestored, alertmanagers, problems } = sources;
   const quorum = current(state, now);
   const { clusterName, nodeName: ownName } = identity(state);
-  const found = quorum === undefined ? [] : allFindings(sources, quorum, now);
+  const absences = quorum === undefined ? [] : absencesOf(sources, quorum);
+  const found =
+    quorum === undefined ? [] : findings(state, quorum, now, absences);
   return {
     version,
     time: new Date(now.realtimeMs).toISOString(),
@@ -68,7 +74,10 @@ export function statusDocument(
     nodeName: ownName || null,
     up: quorum !== undefined,
     summary: quorum === undefined ? whyUnknown(state) : summary(quorum),
-    quorum: quorum === undefined ? null : statusQuorum(state, quorum, found),
+    quorum:
+      quorum === undefined
+        ? null
+        : statusQuorum(state, quorum, found, absences),
     config: state.config === undefined ? null : statusConfig(state.config),
     links: statusLinks(state, now),
     counters: isRestored
@@ -105,13 +114,18 @@ export function whyUnknown({ connection, isUndeclared }: State): string {
   }
 }
 
-function allFindings(
+function absencesOf(
   { state, history }: StatusSources,
   quorum: Current,
-  now: Instant,
-): readonly Finding[] {
-  const whyMissing = explainMissing(missingIds(quorum), state, history);
-  return findings(state, quorum, now, whyMissing);
+): readonly Absence[] {
+  const allIds = missingIds(quorum);
+  return missingFaults(allIds, state, history).map(
+    ({ cause, nodeIds, message }) => ({
+      nodeIds: cause === "alone" ? allIds : nodeIds,
+      message,
+      isStopped: cause === "seems-stopped",
+    }),
+  );
 }
 
 function statusLinks(state: State, now: Instant): readonly StatusLink[] {
@@ -134,6 +148,7 @@ function statusQuorum(
   state: State,
   quorum: Current,
   found: readonly Finding[],
+  absences: readonly Absence[],
 ): StatusQuorum {
   const { qdevice, ringNodeId, flags } = quorum;
   return {
@@ -163,7 +178,10 @@ function statusQuorum(
       state: nodeState(node),
       votes: node.votes ?? null,
       expectedVotes: node.expectedVotes ?? null,
+      ...(!isMember(node) &&
+        isStopped(absences, node.nodeId) && { stopped: true }),
     })),
+    unknownVotes: quorum.unknownVotes,
   };
 }
 
@@ -178,6 +196,7 @@ function statusConfig(config: ClusterConfig): StatusConfig {
     isAuthenticated = false,
     isReloaded,
     boundAddresses,
+    discoveredNodes,
     knetPingTimeoutSeconds,
   } = config;
   const totem = totemSettings(config);
@@ -188,6 +207,7 @@ function statusConfig(config: ClusterConfig): StatusConfig {
       name,
       addresses,
     })),
+    ...(discoveredNodes !== undefined && { discoveredNodes }),
     quorum: config.quorum,
     totem:
       totem === undefined

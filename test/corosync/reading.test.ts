@@ -120,6 +120,24 @@ test("all nodes and addresses are found, also after a gap in their numbers", asy
   assert.equal(nodes.at(-1)?.addresses.at(-1), "last");
 });
 
+test("corosync 2 without node IDs in its file: the nodes are those that votequorum knows, also one that joins later", async () => {
+  const totem = "runtime.totem.pg.mrp.srp";
+  const ask = asking(() => ({
+    [`${totem}.mtt_rx_token`]: 0,
+    "runtime.votequorum.this_node_id": 167772161,
+    "nodelist.node.0.ring0_addr": "a",
+    "nodelist.node.1.ring0_addr": "b",
+    [`${totem}.members.167772161.ip`]: "r(0) ip(10.0.0.1) ",
+    [`${totem}.members.167772162.ip`]: "r(0) ip(10.0.0.2) r(1) ip(10.0.1.2) ",
+  }));
+  const alone = await readConfig(ask, undefined, true, [167772161]);
+  const joined = await readConfig(ask, alone, true, [167772161, 167772162]);
+  assert.deepEqual(clusterConfig(joined?.values ?? {}).discoveredNodes, [
+    { nodeId: 167772161, addresses: ["10.0.0.1"] },
+    { nodeId: 167772162, addresses: ["10.0.0.2", "10.0.1.2"] },
+  ]);
+});
+
 test("a corosync that encrypts by default needs an authkey", async () => {
   for (const packets of [0, 7]) {
     const config = await configOf(() => ({

@@ -14,13 +14,16 @@ import {
   type View,
   viewsOf,
 } from "./compare.ts";
+import { hasNode } from "./stop-votes.ts";
 import { memberIds } from "../../api/members.ts";
+import { listNames } from "../../text.ts";
 
 export type ClusterCode =
   | SettingsCode
   | "split-brain"
   | "partitioned"
   | "membership-changing"
+  | "nodes-missing"
   | "no-answer";
 
 export interface ClusterState {
@@ -49,7 +52,14 @@ export function compareViews(
   }
   const findings = findingsOfViews(views, nodes);
   const split = splitBrain(views);
-  const aboutMembers = [differentMembers(views), noAnswer(nodes, views)];
+  const silent = nodes.filter(({ status }) => !status?.quorum);
+  const missing = silent.filter((node) => isMissing(node, views));
+  const unknown = silent.filter((node) => !missing.includes(node));
+  const aboutMembers = [
+    differentMembers(views),
+    nodesMissing(missing, views),
+    noAnswer(unknown, views),
+  ];
   const aboutSettings = compareSettings(nodes);
   const conclusions = bySeverity([split, ...aboutMembers, ...aboutSettings]);
   const found = worstFound(findings);
@@ -145,11 +155,45 @@ export function differentMembers(views: readonly View[]): Concluded {
   };
 }
 
-function noAnswer(
-  nodes: readonly NodeStatus[],
+/** Whether there is quorum without this node. Otherwise it may be the nodes that answer who are cut off. */
+function isMissing({ nodeId }: NodeStatus, views: readonly View[]): boolean {
+  return (
+    views.some(({ quorum }) => quorum.quorate) &&
+    views.every(({ quorum }) => !memberIds(quorum).includes(nodeId))
+  );
+}
+
+function nodesMissing(
+  missing: readonly NodeStatus[],
   views: readonly View[],
 ): Concluded {
-  const silent = nodes.filter(({ status }) => !status?.quorum);
+  const quorate = views.find(({ quorum }) => quorum.quorate);
+  if (missing.length === 0 || quorate === undefined) return undefined;
+  // A node that was removed still has itself in its own node list.
+  const listed = quorate.status.config?.nodes ?? [];
+  const removed = missing.filter(
+    (node) => listed.length > 0 && !hasNode(listed, node),
+  );
+  const away = missing.filter((node) => !removed.includes(node));
+  const clause = (nodes: readonly NodeStatus[], state: string) =>
+    nodes.length === 0
+      ? []
+      : [`${listNames(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`];
+  return {
+    code: "nodes-missing",
+    severity: "warning",
+    text: [
+      quorate.status.summary,
+      ...clause(away, "missing"),
+      ...clause(removed, `not in the node list of ${quorate.name}`),
+    ].join("; "),
+  };
+}
+
+function noAnswer(
+  silent: readonly NodeStatus[],
+  views: readonly View[],
+): Concluded {
   if (silent.length === 0) return undefined;
   const mayBeQuorate =
     views.every(({ quorum }) => !quorum.quorate) &&

@@ -1,4 +1,5 @@
 // The findings of single nodes, in the light of what the other nodes answer.
+import { stoppedIds } from "../../api/members.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { hasCode, worstFirst } from "../../state/health/table.ts";
@@ -25,8 +26,16 @@ export function findingsNotRuledOut(
   const isKnownBetter = (quorum?.nodes ?? []).some(
     ({ nodeId, state }) => state !== "member" && answering.has(nodeId),
   );
-  return isKnownBetter
-    ? findings.filter((each) => !hasCode(each, "node-missing", "never-joined"))
+  if (isKnownBetter)
+    return findings.filter(
+      (each) => !hasCode(each, "node-missing", "never-joined"),
+    );
+  // A node that started later does not know what the others saw.
+  const stopped = stoppedIds(nodes);
+  const unseen = (quorum?.nodes ?? []).filter(({ votes }) => votes === null);
+  return unseen.length > 0 &&
+    unseen.every(({ nodeId }) => stopped.includes(nodeId))
+    ? findings.filter((each) => !hasCode(each, "never-joined"))
     : findings;
 }
 

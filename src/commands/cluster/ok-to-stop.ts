@@ -1,7 +1,7 @@
 // May these nodes be stopped? YES needs proof: whatever no exporter can confirm counts against it.
 import { findNodes, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { listNames } from "../../text.ts";
+import { listNames, listText } from "../../text.ts";
 import { hasCode, hasEffect, meaningOf } from "../../state/health/table.ts";
 import { viewsOf } from "./compare.ts";
 import { findingNotes } from "./findings.ts";
@@ -198,7 +198,8 @@ function requireEnoughNodes(
 ): Verdict | undefined {
   const others = partition.nodes.filter((node) => !stopping.includes(node));
   if (couldBeQuorate(partition, others)) return undefined;
-  const votes = `${sumVotes(others)} of ${partition.quorum.expectedVotes} votes`;
+  const { expectedVotes, unknownVotes = 0 } = partition.quorum;
+  const votes = `${sumVotes(others) + unknownVotes} of ${expectedVotes} votes`;
   const reason = `without ${listNames(stopping)}, at most ${votes} would remain.`;
   return { code: "too-few-votes", reason };
 }
@@ -214,13 +215,21 @@ function requireQuorum(
   const silent = missing.filter((node) => !hasNode(answering, node));
   const elsewhere = silent.filter((node) => !stopping.includes(node));
   if (couldBeQuorate(partition, elsewhere)) {
-    const reason = `no quorum here, and no answer from ${listNames(silent)}.`;
+    const reason = `no quorum here, and no answer from ${listAbsent(partition, silent)}.`;
     return { code: "maybe-quorum-elsewhere", reason };
   }
   const where =
     silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
-  const reason = `there is no quorum${where}. Missing: ${listNames(missing) || "no node"}.`;
+  const reason = `there is no quorum${where}. Missing: ${listAbsent(partition, missing) || "no node"}.`;
   return { code: "no-quorum", reason };
+}
+
+/** These nodes, and those that corosync expects but does not know. */
+function listAbsent({ quorum }: Partition, nodes: readonly Voter[]): string {
+  const unknown = quorum.unknownVotes
+    ? ["the nodes that have not joined yet"]
+    : [];
+  return listText([...nodes.map(({ name }) => name), ...unknown]);
 }
 
 /** corosync counts a failed member for token + consensus. Its links go down earlier. */
@@ -349,16 +358,17 @@ function judgeVotes(
 }
 
 function adviseOnNo(
-  { nodes, views }: Partition,
+  partition: Partition,
   leaving: readonly Voter[],
   { possibleVotes, neededVotes }: VoteCount,
 ): string {
+  const { nodes, views, quorum } = partition;
   const missing = nodes.filter(({ isMember }) => !isMember);
-  if (sumVotes(missing) > 0) {
+  if (sumVotes(missing) + (quorum.unknownVotes ?? 0) > 0) {
     const enough = missing.filter(
       ({ votes }) => possibleVotes + votes >= neededVotes,
     );
-    return `First bring back ${listNames(enough, "or") || listNames(missing)}.`;
+    return `First bring back ${listNames(enough, "or") || listAbsent(partition, missing)}.`;
   }
   const withoutDevice = views.filter(
     ({ quorum }) => quorum.qdevice?.voting === false,
@@ -394,5 +404,5 @@ function explainDoubt(
     return 'With lms and wait_for_all, the quorum device keeps its last vote even if qnetd is gone. Check that "corosync-qnetd-tool -l" on the qnetd host lists the remaining nodes.';
   }
   const missing = partition.nodes.filter(({ isMember }) => !isMember);
-  return `qnetd may vote for ${listNames(missing)}.`;
+  return `qnetd may vote for ${listAbsent(partition, missing)}.`;
 }

@@ -70,7 +70,7 @@ export function countRemainingVotes(
   const isDeviceVoting = deciding.every((view) => view.quorum.qdevice?.voting);
   const deviceVotes = isDeviceVoting ? (quorum.qdevice?.votes ?? 0) : 0;
   // Any other node may be running in a rival partition.
-  const rivals = nodes.length - leaving.length - confirmed.length;
+  const rivals = nodeCount(partition) - leaving.length - confirmed.length;
   const isDeviceSure =
     !mayHoldLastVote(partition) &&
     winsDevice(partition, confirmed.length, rivals);
@@ -97,12 +97,13 @@ export function mayHoldLastVote(partition: Partition): boolean {
   return algorithmOf(partition) === "lms" && waitsForAll;
 }
 
-/** Whether these nodes could have quorum without any other, unless expected votes were lowered by hand. */
+/** Whether these nodes and those of unknown votes could have quorum without any other, unless expected votes were lowered by hand. */
 export function couldBeQuorate(
   { quorum }: Partition,
   nodes: readonly Voter[],
 ): boolean {
-  if (nodes.length === 0) return false;
+  const { unknownVotes = 0 } = quorum;
+  if (nodes.length === 0 && unknownVotes === 0) return false;
   const exceptions = [
     "two_node",
     "last_man_standing",
@@ -111,7 +112,10 @@ export function couldBeQuorate(
   ];
   if (quorum.flags.some((flag) => exceptions.includes(flag))) return true;
   // The votes of a quorum device are unknown while corosync-qdevice is not running.
-  return quorum.qdevice !== null || sumVotes(nodes) * 2 > quorum.expectedVotes;
+  return (
+    quorum.qdevice !== null ||
+    (sumVotes(nodes) + unknownVotes) * 2 > quorum.expectedVotes
+  );
 }
 
 export function sumVotes(nodes: readonly Voter[]): number {
@@ -132,8 +136,13 @@ function winsDevice(
   rivalSize: number,
 ): boolean {
   return algorithmOf(partition) === "ffsplit"
-    ? size * 2 >= partition.nodes.length
+    ? size * 2 >= nodeCount(partition)
     : size > rivalSize;
+}
+
+/** Without a node list, any unknown vote can be a node. */
+function nodeCount({ nodes, quorum }: Partition): number {
+  return nodes.length + (quorum.unknownVotes ?? 0);
 }
 
 function algorithmOf({ settings }: Partition): string {

@@ -12,7 +12,11 @@ import { displayName, distinctName } from "../quorum/names.ts";
 import { quorumFindings } from "./quorum-findings.ts";
 import { ringFindings } from "./ring-findings.ts";
 import { outages } from "./outages.ts";
-import { type Redundancy, redundancyFindings } from "./redundancy-findings.ts";
+import {
+  type Absence,
+  type Redundancy,
+  redundancyFindings,
+} from "./redundancy-findings.ts";
 import { type FindingCode, worstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -50,18 +54,18 @@ export function missingIds({ nodes }: Current): readonly number[] {
 
 /**
  * Everything that this node has noticed, the worst first.
- * @param whyMissing what the journal says about the missing nodes
+ * @param absences what the journal says about the missing nodes
  */
 export function findings(
   state: State,
   quorum: Current,
   now: Instant,
-  whyMissing: readonly string[] = [],
+  absences: readonly Absence[] = [],
 ): readonly Finding<FindingCode>[] {
   return worstFirst([
     ...outages(quorum),
-    ...redundancyFindings({ ...redundancyOf(state, quorum, now), whyMissing }),
-    ...findingsAboutQuorum(state, quorum, now),
+    ...redundancyFindings({ ...redundancyOf(state, quorum, now), absences }),
+    ...findingsAboutQuorum(state, quorum, now, absences),
     ...ringFindings(state, quorum, now),
   ]);
 }
@@ -72,24 +76,25 @@ export function causes(
   quorum: Current,
   now: Instant,
 ): readonly string[] {
-  return findingsAboutQuorum(state, quorum, now).map(findingText);
+  return findingsAboutQuorum(state, quorum, now, []).map(findingText);
 }
 
 function findingsAboutQuorum(
   state: State,
   quorum: Current,
   now: Instant,
+  absences: readonly Absence[],
 ): readonly Finding<FindingCode>[] {
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);
-  return quorumFindings({ state, quorum, config, stats });
+  return quorumFindings({ state, quorum, config, stats, absences });
 }
 
 function redundancyOf(
   state: State,
   quorum: Current,
   now: Instant,
-): Omit<Redundancy, "whyMissing"> {
+): Omit<Redundancy, "absences"> {
   const { config } = state;
   // corosync does not know the votes of a node that never joined.
   const configuredVotes = new Map(
@@ -105,6 +110,7 @@ function redundancyOf(
       isMember: isMember(node),
       isVoter: (node.votes ?? configuredVotes.get(node.nodeId)) !== 0,
     })),
+    unknownVotes: quorum.unknownVotes,
     links: currentStats(state, now)?.links ?? [],
   };
 }

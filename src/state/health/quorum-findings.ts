@@ -3,10 +3,15 @@ import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { type Current, isMember } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
+import { type Absence, isStopped } from "./redundancy-findings.ts";
 import { transportSteps } from "./transport.ts";
 import { type Detected, type FindingCode, toFindings } from "./table.ts";
-import { hasFlag, isQdeviceVoting } from "../quorum/flags.ts";
-import { listedVotes } from "../quorum/margin.ts";
+import {
+  adaptsExpectedVotes,
+  hasFlag,
+  isQdeviceVoting,
+} from "../quorum/flags.ts";
+import { configuredVotes, listedVotes } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -16,6 +21,7 @@ interface Facts {
   /** These two are undefined unless they are current. */
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
+  readonly absences: readonly Absence[];
 }
 
 type Found = Detected | undefined;
@@ -36,6 +42,7 @@ export function quorumFindings(facts: Facts): readonly Finding<FindingCode>[] {
     boundToLoopback(facts),
     neverJoined(facts),
     expectedVotesOverridden(facts),
+    expectedVotesLowered(facts),
     twoNodeMisused(facts),
     quorumRaised(facts),
     corosyncPaused(facts),
@@ -95,9 +102,13 @@ function boundToLoopback({ config, quorum }: Facts): Found {
   };
 }
 
-function neverJoined({ state: { config }, quorum }: Facts): Found {
+/** The journal can be older than this corosync process, and know that a node was stopped. */
+function neverJoined({ state: { config }, quorum, absences }: Facts): Found {
   const names = quorum.nodes
-    .filter(({ votes }) => votes === undefined)
+    .filter(
+      ({ nodeId, votes }) =>
+        votes === undefined && !isStopped(absences, nodeId),
+    )
     .map(({ nodeId }) => displayName(config, nodeId));
   if (names.length === 0) return undefined;
   const files =
@@ -118,7 +129,7 @@ function neverJoined({ state: { config }, quorum }: Facts): Found {
 function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
   if (config === undefined || config.hasQdevice) return undefined;
   const listed = listedVotes(config);
-  const expected = Number(config.quorum["quorum.expected_votes"] ?? listed);
+  const expected = configuredVotes(config);
   if (listed === 0 || expected === listed) return undefined;
   const needed = hasFlag(flags, "wait_for_all")
     ? expected
@@ -134,6 +145,24 @@ function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
     nextSteps: canSplit
       ? ["While all nodes are members, remove expected_votes on all nodes."]
       : [],
+  };
+}
+
+/** The votes of a quorum device are left out, because corosync may not expect them until they have been cast. */
+function expectedVotesLowered({ state, config, quorum }: Facts): Found {
+  const { expectedVotes, flags } = quorum;
+  if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
+  const configured = configuredVotes(config);
+  // After a node was removed, expected votes drop before the shorter node list is read.
+  const { expectedVotesAtConfig = configured } = state;
+  if (Math.max(expectedVotes, expectedVotesAtConfig) >= configured)
+    return undefined;
+  return {
+    code: "expected-votes-lowered",
+    message: `Expected votes are ${expectedVotes} instead of the ${configured} in corosync.conf, as after "corosync-quorumtool -e" or "pvecm expected". If the missing nodes run without a connection to this one, both sides can run the services.`,
+    nextSteps: [
+      "Keep them off until the network works: expected votes rise again as they join.",
+    ],
   };
 }
 

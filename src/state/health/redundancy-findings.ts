@@ -1,6 +1,6 @@
 // Which nodes and links are missing, and what that leaves in reserve.
 import { groupBy } from "../../groups.ts";
-import { listText } from "../../text.ts";
+import { listNames } from "../../text.ts";
 import type { Finding } from "./finding.ts";
 import { type Detected, type FindingCode, toFindings } from "./table.ts";
 
@@ -21,7 +21,26 @@ export interface Redundancy {
     readonly connected: boolean;
   }[];
   /** What the journal says about the missing nodes, if anything. */
-  readonly whyMissing: readonly string[];
+  readonly absences: readonly Absence[];
+  /** Expected votes of nodes that are not in `nodes`. Each counts as one voter. */
+  readonly unknownVotes: number;
+}
+
+/** Why some nodes are missing. */
+export interface Absence {
+  readonly nodeIds: readonly number[];
+  readonly message: string;
+  /** Whether they left as after a clean stop, so that the network is no suspect. */
+  readonly isStopped: boolean;
+}
+
+export function isStopped(
+  absences: readonly Absence[],
+  nodeId: number,
+): boolean {
+  return absences.some(
+    (each) => each.isStopped && each.nodeIds.includes(nodeId),
+  );
 }
 
 /** As in the alert CorosyncQuorumAtRisk. One missing voter is ordinary maintenance. */
@@ -37,13 +56,25 @@ export function redundancyFindings(
   ]);
 }
 
-function nodesMissing({ nodes, whyMissing }: Redundancy): readonly Detected[] {
-  const names = nodes
-    .filter(({ isMember }) => !isMember)
-    .map(({ name }) => name);
-  if (names.length === 0) return [];
-  const fact = `${listText(names)} ${names.length === 1 ? "is" : "are"} missing.`;
-  return (whyMissing.length > 0 ? whyMissing : [fact]).map((message) => ({
+function nodesMissing(facts: Redundancy): readonly Detected[] {
+  const { nodes, absences, unknownVotes } = facts;
+  const explainedIds = absences.flatMap(({ nodeIds }) => nodeIds);
+  const unexplained = nodes.filter(
+    ({ nodeId, isMember }) => !isMember && !explainedIds.includes(nodeId),
+  );
+  const messages = absences.map(({ message }) => message);
+  if (unexplained.length > 0) {
+    const verb = unexplained.length === 1 ? "is" : "are";
+    messages.push(`${listNames(unexplained)} ${verb} missing.`);
+  }
+  if (unknownVotes > 0) {
+    const votes =
+      unknownVotes === 1
+        ? "1 expected vote belongs to a node that has"
+        : `${unknownVotes} expected votes belong to nodes that have`;
+    messages.push(`${votes} not joined since corosync started on this node.`);
+  }
+  return messages.map((message) => ({
     code: "node-missing",
     message,
     nextSteps: [],
@@ -55,6 +86,7 @@ function noMargin(facts: Redundancy): Detected | undefined {
   if (!quorate || nodeFailuresTolerated > 0) return undefined;
   const missingVoters =
     nodes.filter(({ isMember, isVoter }) => isVoter && !isMember).length +
+    facts.unknownVotes +
     Number(isQdeviceMissing);
   if (missingVoters >= MISSING_VOTERS_AT_RISK) {
     return {
@@ -85,7 +117,7 @@ function linksDown({ nodes, links }: Redundancy): readonly Detected[] {
   });
   return [...groupBy(down, ({ link }) => link)].map(([link, peers]) => ({
     code: "link-down",
-    message: `Link ${link} to ${listText(peers.map(({ name }) => name))} is down, while another link still works.`,
+    message: `Link ${link} to ${listNames(peers)} is down, while another link still works.`,
     nextSteps: ["Check its cables, switch ports and firewall."],
   }));
 }

@@ -66,6 +66,11 @@ export const healthTable = {
     headline: "messages are not getting through",
     runbook: "CorosyncRetransmitting",
   },
+  "expected-votes-lowered": {
+    effect: "risk",
+    headline: "expected votes were lowered",
+    runbook: null,
+  },
   "quorum-at-risk": {
     effect: "risk",
     headline: "quorum is at risk",

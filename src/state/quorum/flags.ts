@@ -26,3 +26,10 @@ export function isQdeviceVoting(flags: number): boolean {
     hasFlag(flags, "qdevice_registered") && hasFlag(flags, "qdevice_cast_vote")
   );
 }
+
+/** Whether corosync itself lowers the expected votes to the nodes that are left. */
+export function adaptsExpectedVotes(flags: number): boolean {
+  return (
+    hasFlag(flags, "last_man_standing") || hasFlag(flags, "allow_downscale")
+  );
+}

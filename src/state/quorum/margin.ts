@@ -39,3 +39,9 @@ export function nodeFailuresTolerated(
 export function listedVotes({ nodes }: ClusterConfig): number {
   return nodes.reduce((sum, { votes }) => sum + votes, 0);
 }
+
+/** The votes that corosync.conf expects. 0 if that is not known, because its nodes have no IDs. */
+export function configuredVotes(config: ClusterConfig): number {
+  const expected = Number(config.quorum["quorum.expected_votes"] ?? 0);
+  return expected || listedVotes(config);
+}

@@ -216,3 +216,21 @@ test("the manual lists every code with its answer", () => {
     assert.match(manual, new RegExp(`^\\| \`${answer}\` .*\`${code}\``, "m"));
   }
 });
+
+test("without a node list, the nodes that corosync has seen are asked, and those that it has not seen count as away", () => {
+  const seen = (size: number, quorum: Seen["quorum"] = {}): Seen => ({
+    size,
+    config: { nodes: [] },
+    quorum,
+  });
+  assert.match(ask("1", seen(3)), /^yes:/);
+  assert.match(
+    ask("1", seen(2, { expectedVotes: 3, unknownVotes: 1 })),
+    /^no: .* First bring back the nodes that have not joined yet\.$/,
+  );
+  // The two unknown nodes can have quorum.
+  assert.match(
+    ask("1", seen(1, { quorate: false, expectedVotes: 3, unknownVotes: 2 })),
+    /^unknown: no quorum here/,
+  );
+});

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthOf, healthSummary } from "../../../src/api/health.ts";
-import type { StatusDocument } from "../../../src/api/status.ts";
+import type { StatusDocument, StatusNode } from "../../../src/api/status.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import {
   clusterOf,
@@ -84,6 +84,53 @@ test("it is a split brain only if quorate nodes have no member in common, not if
     "split brain: several partitions have quorum",
     "2 partitions: pve1, pve2 / pve3, pve4, pve5",
   ]);
+});
+
+test("a node that does not answer is missing if there is quorum without it, and else unknown", () => {
+  function headline(members: readonly number[]): string {
+    const nodes = clusterOf((id) => seenBy(id, members));
+    const answers = nodes.map((node) =>
+      node.nodeId === 5 ? { ...node, status: null } : node,
+    );
+    return compareViews(answers, seenBy(1, members)).headline;
+  }
+  assert.match(headline([1, 2, 3, 4]), /^quorate, .*; pve5 is missing$/);
+  assert.match(headline(NODE_IDS), /^no answer from pve5: .*not down$/);
+});
+
+test("a node that was removed is told so, because nobody misses it", () => {
+  const nodes = nodeList(String).slice(0, 4);
+  const removed = { ...seenBy(5), up: false, quorum: null };
+  const cluster = clusterOf((id) =>
+    id === 5 ? removed : withConfig(seenBy(id, [1, 2, 3, 4]), { nodes }),
+  );
+  assert.match(
+    compareViews(cluster, removed).headline,
+    /; pve5 is not in the node list of pve1$/,
+  );
+});
+
+test("a node that one node saw leave cleanly is no case for the network on another that started later", () => {
+  const seeing = (id: number, fifth: Partial<StatusNode>) =>
+    withQuorum(seenBy(id), {
+      nodes: (seenBy(id).quorum?.nodes ?? []).map((node) =>
+        node.nodeId === 5 ? { ...node, state: "dead", ...fifth } : node,
+      ),
+    });
+  const late = {
+    ...seeing(1, { votes: null }),
+    findings: [findingOf("never-joined", "info")],
+  };
+  for (const stopped of [true, false]) {
+    const nodes = clusterOf((id) =>
+      id === 1 ? late : seeing(id, { stopped }),
+    );
+    const { findings } = compareViews(nodes.slice(0, 4), late);
+    assert.equal(
+      findings.some(({ code }) => code === "never-joined"),
+      !stopped,
+    );
+  }
 });
 
 test("different timeouts are named, but what a node does not report is no difference", () => {

@@ -39,7 +39,11 @@ test("status and doctor report a healthy cluster, a quorum loss and a frozen cor
   await other.cut();
   // Two of three nodes tolerate no failure.
   await says(node, "status", /^VOTEQUORUM WARNING: quorate, 2 of 3 votes.* 1$/);
-  await says(node, "status --cluster", /no answer from node3.* 1$/);
+  await says(
+    node,
+    "status --cluster",
+    /^VOTEQUORUM WARNING: quorate, 2 of 3 .*; node3 is missing .* 1$/,
+  );
   await other.heal();
   await becomes("status", 0);
   node.corosync.freeze();

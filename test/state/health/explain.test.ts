@@ -134,7 +134,8 @@ test("another node that expects more votes explains why more are needed", () => 
 test("expected votes that differ from the node list are reported, and whether they give quorum to both halves", () => {
   const saidOf = (expected?: number, flags: number = flagBits.quorate) => {
     const options = expected ? { "quorum.expected_votes": expected } : {};
-    return said({ options, own: { flags } });
+    const expectedVotes = Math.max(3, expected ?? 3);
+    return said({ options, own: { flags, expectedVotes } });
   };
   const isRisk = (...given: Parameters<typeof saidOf>) =>
     saidOf(...given).includes("two halves");

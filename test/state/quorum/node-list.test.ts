@@ -1,0 +1,159 @@
+// What administrators do to the node list, as node 1 of three sees it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseSamples } from "../../../lab/samples.ts";
+import type {
+  ClusterConfig,
+  ConfiguredNode,
+} from "../../../src/state/cmap/cluster-config.ts";
+import { findings } from "../../../src/state/health/explain.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { current, isRemoved } from "../../../src/state/quorum/current.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import type { State } from "../../../src/state/quorum/state.ts";
+import { metricsOf } from "../../metrics/metrics-of.ts";
+import {
+  cmap,
+  config,
+  connected,
+  healthy,
+  kinds,
+  membership,
+  nodelist,
+  poll,
+  quorum,
+  restarted,
+  run,
+} from "./events.ts";
+
+function node(nodeId: number, name: string, host = nodeId): ConfiguredNode {
+  return { nodeId, name, votes: 1, addresses: [`10.0.0.${host}`] };
+}
+
+const [one, two, three] = [node(1, "a"), node(2, "b"), node(3, "c")];
+
+function read(
+  ms: number,
+  nodes: readonly ConfiguredNode[],
+  more: Partial<ClusterConfig> = {},
+): CorosyncEvent {
+  return { ...cmap(ms), config: { ...config([]), nodes, ...more } };
+}
+
+function findingsOf(state: State): string {
+  const seen = current(state, state.countedUntil);
+  assert.ok(seen);
+  return findings(state, seen, state.countedUntil)
+    .map(({ code, message }) => `${code}: ${message}`)
+    .join("\n");
+}
+
+const listed = run([read(1000, [one, two, three])], healthy).state;
+const withoutTwo = run(membership(2000, [1, 3]), listed).state;
+
+test("a new node does not inherit the counters of the removed node whose ID it gets", () => {
+  const fresh = node(2, "fresh", 9);
+  const removed = run([read(3000, [one, three])], withoutTwo).state;
+  assert.deepEqual(removed.counters.nodes[2], { joins: 0, leaves: 1 });
+  // The exporter can restart in between, or miss the removal.
+  for (const before of [removed, restarted(removed, 3500), withoutTwo]) {
+    const { state, changes } = run([read(4000, [one, fresh, three])], before);
+    assert.deepEqual(state.counters.nodes[2], { joins: 0, leaves: 0 });
+    assert.ok(kinds(changes).includes("node-added"));
+  }
+});
+
+test("a new node that joins before the list is read again has one join, and never the old name", () => {
+  const { state, changes } = run(
+    [
+      read(3000, [one, three]),
+      ...membership(3500, [1, 2, 3]),
+      read(3600, [one, node(2, "fresh", 9), three]),
+    ],
+    withoutTwo,
+  );
+  assert.deepEqual(state.counters.nodes[2], { joins: 1, leaves: 0 });
+  assert.deepEqual(
+    changes.flatMap((change) => ("nodeName" in change ? change.nodeName : [])),
+    ["2", "fresh"],
+  );
+});
+
+test("a node that is renamed or gets another address keeps its past", () => {
+  for (const same of [node(2, "renamed"), node(2, "b", 9)]) {
+    const { state, changes } = run(
+      [read(3000, [one, same, three])],
+      withoutTwo,
+    );
+    assert.deepEqual(changes, []);
+    assert.equal(state.counters.nodes[2]?.leaves, 1);
+  }
+});
+
+test("what a refused reload deletes from cmap stays in force, also after a restart of the exporter", () => {
+  const remainder = [{ ...two, name: "2", addresses: [] }, three];
+  const refused = read(3000, remainder, {
+    isReloadFailed: true,
+    configVersion: undefined,
+    quorum: {},
+  });
+  for (const before of [listed, restarted(listed, 2000)]) {
+    const { state } = run([refused], before);
+    assert.deepEqual(state.config?.nodes, [one, two, three]);
+    assert.deepEqual(state.config.quorum, config([]).quorum);
+    assert.equal(state.config.configVersion, 1);
+    assert.equal(state.config.isReloadFailed, true);
+    assert.equal(state.isUnlisted, false);
+  }
+});
+
+test("a reload that was accepted just before a refused one counts", () => {
+  for (const [nodes, configVersion] of [
+    [[one, two], 2],
+    [[one, node(2, "renamed")], 1],
+  ] as const) {
+    const refused = read(3000, nodes, { isReloadFailed: true, configVersion });
+    assert.deepEqual(run([refused], listed).state.config?.nodes, nodes);
+  }
+});
+
+test("without a node list, a node that corosync has not seen is missing, and not removed", async () => {
+  const { nodes, ...polled } = poll(1000, [1, 2]);
+  const { state } = run([
+    connected(1000),
+    nodelist(1000, [1, 2]),
+    quorum(1000, true),
+    { ...polled, nodes: [nodes[0], ...nodes.slice(1, 2)] },
+    read(1001, []),
+  ]);
+  assert.match(findingsOf(state), /^node-missing: 1 expected vote belongs/);
+  assert.doesNotMatch(findingsOf(state), /Nothing has failed/);
+  const scrape = parseSamples(await metricsOf(() => state, 1001).render());
+  assert.equal(scrape.value("votequorum_missing_voters"), 1);
+  assert.equal(isRemoved(state, 3), false);
+  assert.equal(isRemoved(run([read(1002, [one, two])], state).state, 3), true);
+});
+
+test("lowered expected votes are reported while they last, unless corosync or a reload has lowered them", () => {
+  const lowered = { expectedVotes: 2 };
+  const after = (...events: CorosyncEvent[]) =>
+    findingsOf(run(events, withoutTwo).state);
+  const reread = read(2200, [one, two, three]);
+  const forced = [poll(2100, [1, 3], lowered), reread];
+  assert.match(after(...forced), /^expected-votes-lowered: .* 2 .* 3 /);
+  for (const events of [
+    [...forced, ...membership(2300, [1, 2, 3])],
+    // A reload has removed a node: before and after the list is read.
+    [poll(2100, [1, 3], lowered)],
+    [poll(2100, [1, 3], lowered), read(2200, [one, three])],
+    [
+      poll(2100, [1, 3], {
+        ...lowered,
+        flags: flagBits.quorate | flagBits.last_man_standing,
+      }),
+      reread,
+    ],
+  ]) {
+    assert.doesNotMatch(after(...events), /lowered/);
+  }
+});
