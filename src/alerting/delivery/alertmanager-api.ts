@@ -1,14 +1,25 @@
-// The requests to version 2 of Alertmanager's API. Only the start of each response is read.
+// The requests to version 2 of Alertmanager's API. Only the start of each response is read. Callers pass the node's own
+// labels, and `alert_relabel_configs` is applied here.
+import type { RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels, Notification } from "../rules/alert.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
+import { Rejection } from "./answer.ts";
 import type { Endpoint } from "./endpoint.ts";
 import type { ReceiverDeps } from "./receiver.ts";
+import { createRelabelling, type Relabelling } from "./relabelling.ts";
 
 /** `endsAt` of an open alert. Long, so that the alert of a node that was powered off does not resolve. */
 const FIRES_FOR_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
+const DROPPED_BY_RULES =
+  "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
 
-export interface AlertmanagerApi {
+export interface AlertmanagerApi extends Pick<
+  Relabelling,
+  "saved" | "restore"
+> {
+  /** Whether `alert_relabel_configs` drops an alert with these labels. `post` rejects such an alert. */
+  readonly drops: (labels: Labels) => boolean;
   readonly post: (notification: Notification) => Promise<void>;
   /** Whether an alert with these labels is firing. @param ignored a label that may have any value */
   readonly hasAlert: (labels: Labels, ignored?: string) => Promise<boolean>;
@@ -21,7 +32,9 @@ export interface AlertmanagerApi {
 export function connectAlertmanager(
   endpoint: Endpoint,
   { log, now, generatorUrl }: ReceiverDeps,
+  rules: () => readonly RelabelRule[] = () => [],
 ): AlertmanagerApi {
+  const relabelling = createRelabelling(rules);
   let clockSkewSeconds: number | null = null;
 
   async function request(
@@ -53,34 +66,49 @@ export function connectAlertmanager(
     }
   }
 
+  async function isFiring(labels: Labels | undefined): Promise<boolean> {
+    if (labels === undefined) return false;
+    const query = new URLSearchParams();
+    for (const [name, value] of Object.entries(labels))
+      query.append("filter", `${name}=${JSON.stringify(value)}`);
+    const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
+    if (!alerts.startsWith("[")) throw new Error("is not an Alertmanager");
+    return !/^\[\s*\]/.test(alerts);
+  }
+
   return {
-    async post({ labels, annotations, startsAtMs, endsAtMs }) {
+    drops: (own) => relabelling.labelsOf(own) === undefined,
+    async post({ labels: own, annotations, startsAtMs, endsAtMs }) {
+      const labels = relabelling.labelsOf(own);
+      if (labels === undefined) throw new Rejection(DROPPED_BY_RULES);
       const untilMs = endsAtMs ?? now().realtimeMs + FIRES_FOR_MS;
       const alert = {
         labels,
         annotations,
-        // The clock may have been set back.
+        // Alertmanager refuses an alert that ends before it starts, as it would after the clock was set back.
         startsAt: new Date(Math.min(startsAtMs, untilMs)),
         endsAt: new Date(untilMs),
         generatorURL: generatorUrl(),
       };
       await request("POST", "/api/v2/alerts", JSON.stringify([alert]));
+      if (endsAtMs === undefined) relabelling.pin(own, labels);
+      else relabelling.unpin(own);
     },
-    async hasAlert(labels, ignored) {
-      const query = new URLSearchParams();
-      for (const [name, value] of Object.entries(labels)) {
-        if (name === ignored) continue;
-        query.append("filter", `${name}=${JSON.stringify(value)}`);
-      }
-      const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
-      if (!alerts.startsWith("[")) throw new Error("is not an Alertmanager");
-      return !/^\[\s*\]/.test(alerts);
+    async hasAlert(own, ignored) {
+      if (ignored !== undefined)
+        return isFiring(relabelling.labelsExcept(own, ignored));
+      const isOpen = await isFiring(relabelling.labelsOf(own));
+      // It has expired, or Alertmanager has lost it in a restart.
+      if (!isOpen) relabelling.unpin(own);
+      return isOpen;
     },
     async processName() {
       const status = await request("GET", "/api/v2/status").catch(() => "");
       return /^\{"cluster":\{"name":"([\dA-Z]{26})"/.exec(status)?.[1];
     },
     clockSkewSeconds: () => clockSkewSeconds,
+    saved: relabelling.saved,
+    restore: relabelling.restore,
   };
 }
 

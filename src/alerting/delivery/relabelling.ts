@@ -1,0 +1,70 @@
+// The labels under which one Alertmanager knows the alerts of this node. The rest of the program knows only the node's
+// own labels.
+import * as v from "valibot";
+import { relabel, type RelabelRule } from "../../config/receivers/relabel.ts";
+import type { Labels } from "../rules/alert.ts";
+
+/** The labels of the alerts that are open in an Alertmanager, for the journal. */
+export type OpenLabels = Readonly<Record<string, Labels>>;
+
+export interface Relabelling {
+  /** undefined if the rules drop the alert. */
+  readonly labelsOf: (own: Labels) => Labels | undefined;
+  /** Like `labelsOf`, but without one label and those that the rules derive from it. */
+  readonly labelsExcept: (own: Labels, name: string) => Labels | undefined;
+  /**
+   * Call when Alertmanager has accepted an open alert. It keeps these labels even if the rules change, because under
+   * others it would page again, and the first page would never resolve.
+   */
+  readonly pin: (own: Labels, sent: Labels) => void;
+  /** Call when the alert is no longer open in Alertmanager. */
+  readonly unpin: (own: Labels) => void;
+  readonly saved: () => OpenLabels;
+  /** @param saved whatever the journal holds */
+  readonly restore: (saved: unknown) => void;
+}
+
+const openLabelsSchema = v.fallback(
+  v.record(v.string(), v.record(v.string(), v.string())),
+  {},
+);
+
+/** @param rules those in force, which a reload can replace */
+export function createRelabelling(
+  rules: () => readonly RelabelRule[],
+): Relabelling {
+  let pinned = new Map<string, Labels>();
+
+  function labelsOf(own: Labels): Labels | undefined {
+    return pinned.get(subjectOf(own)) ?? relabel(own, rules());
+  }
+
+  function labelsExcept(own: Labels, name: string): Labels | undefined {
+    const labels = labelsOf(own);
+    if (labels === undefined) return undefined;
+    // What is derived from a label changes with it.
+    const before = relabel(own, rules()) ?? {};
+    const after = relabel({ ...own, [name]: "?" }, rules()) ?? before;
+    return Object.fromEntries(
+      Object.entries(labels).filter(
+        ([each]) => each !== name && before[each] === after[each],
+      ),
+    );
+  }
+
+  return {
+    labelsOf,
+    labelsExcept,
+    pin: (own, sent) => void pinned.set(subjectOf(own), sent),
+    unpin: (own) => void pinned.delete(subjectOf(own)),
+    saved: () => Object.fromEntries(pinned),
+    restore(saved) {
+      pinned = new Map(Object.entries(v.parse(openLabelsSchema, saved)));
+    },
+  };
+}
+
+/** A node has at most one open alert with the same name and peers. */
+function subjectOf({ alertname, peer_name }: Labels): string {
+  return [alertname, peer_name].filter(Boolean).join("/");
+}

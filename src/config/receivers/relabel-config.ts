@@ -1,0 +1,226 @@
+// `alert_relabel_configs`, as in prometheus.yml. What cannot be applied as Prometheus applies it is refused.
+import { isDeepStrictEqual } from "node:util";
+import type { RE2JS } from "re2js";
+import { errorText, printable } from "../../text.ts";
+import {
+  entriesOf,
+  type Item,
+  type Items,
+  keysOf,
+  listOf,
+  refusal,
+  textOf,
+} from "../files/item.ts";
+import {
+  type LabelSet,
+  relabel,
+  type RelabelAction,
+  relabelActions,
+  type RelabelRule,
+} from "./relabel.ts";
+
+const ruleKeys = [
+  "action",
+  "source_labels",
+  "separator",
+  "regex",
+  "modulus",
+  "target_label",
+  "replacement",
+] as const;
+
+type RuleItems = Items<(typeof ruleKeys)[number]>;
+type Compile = (regex: string) => RE2JS;
+
+/** RE2 takes time in proportion to the length of the text and the size of the program. This is for all rules together. */
+const MAX_INSTRUCTIONS = 20_000;
+/** RE2 copies what a count such as {500} repeats, so compiling even a short expression can fill the heap. */
+const MAX_EXPANDED_LENGTH = 100_000;
+/** RE2 refuses nested counts whose product is larger. */
+const MAX_COUNT = 1_000;
+
+/** The labels of an alert as a node raises it, before the external labels are added. */
+const sampleAlert: LabelSet = {
+  alertname: "CorosyncPeerVanished",
+  severity: "warning",
+  cluster_name: "cluster",
+  node_name: "node1",
+  peer_name: "node2",
+  source: "node",
+};
+
+/** The labels that tell the alerts of one cluster apart, each with a value other than that of the sample. */
+const distinguishingLabels: LabelSet = {
+  alertname: "CorosyncQuorumLost",
+  node_name: "node3",
+  peer_name: "node3",
+};
+
+/** Rejects with a `UsageError`. */
+export async function readRelabelRules(
+  item: Item | undefined,
+): Promise<readonly RelabelRule[]> {
+  const entries = listOf(item);
+  if (item === undefined || entries.length === 0) return [];
+  // Loaded only if there are rules, because it takes memory.
+  const { RE2JS } = await import("re2js");
+  const compile: Compile = (regex) => RE2JS.compile(regex, RE2JS.DOTALL);
+  let instructions = 0;
+  const rules = entries.map((entry) => {
+    const rule = readRule(entry, compile);
+    instructions += rule.regex.programSize();
+    if (instructions <= MAX_INSTRUCTIONS) return rule;
+    throw refusal(entry, "fewer rules, or simpler regular expressions");
+  });
+  assertAlertsStayDistinct(item, rules);
+  return rules;
+}
+
+/** One warning for each external label that never reaches a receiver. */
+export function externalLabelWarnings(labels: LabelSet): readonly string[] {
+  // `cluster_name` and `peer_name` do apply to alerts that lack them.
+  return ["alertname", "severity", "node_name", "source"]
+    .filter((name) => Object.hasOwn(labels, name))
+    .map(
+      (name) =>
+        `The external label ${name} has no effect, because each alert has its own: to change it, use alert_relabel_configs`,
+    );
+}
+
+function readRule(item: Item, compile: Compile): RelabelRule {
+  if (item.value === undefined) throw refusal(item, "a rule after the dash");
+  const map = keysOf(item, ruleKeys);
+  // For Prometheus, a key without a value is an empty text, not the default.
+  const textOr = (key: keyof RuleItems, byDefault: string) =>
+    entriesOf(item).has(key) ? textOf(map[key]) : byDefault;
+  const rule: RelabelRule = {
+    action: readAction(map.action ?? item, textOr("action", "replace")),
+    sourceLabels: listOf(map.source_labels).map(textOf),
+    separator: textOr("separator", ";"),
+    regex: readRegex(map.regex ?? item, textOr("regex", "(.*)"), compile),
+    modulus: readModulus(map.modulus),
+    targetLabel: textOf(map.target_label),
+    replacement: textOr("replacement", "$1"),
+  };
+  assertFitsAction(item, map, rule);
+  return rule;
+}
+
+function readAction(item: Item, word: string): RelabelAction {
+  const action = relabelActions.find((each) => each === word.toLowerCase());
+  if (action !== undefined) return action;
+  throw refusal(item, relabelActions.join(", "), printable(word));
+}
+
+function readRegex(item: Item, text: string, compile: Compile): RE2JS {
+  if (text.length * repetitions(text) > MAX_EXPANDED_LENGTH)
+    throw refusal(item, "a shorter regular expression, or smaller counts");
+  try {
+    return compile(text);
+  } catch (error) {
+    const reason = errorText(error).replace("error parsing regexp: ", "");
+    throw refusal(item, `RE2 syntax, as in Prometheus (${printable(reason)})`);
+  }
+}
+
+/** At most this many copies are made of any part of the expression. */
+function repetitions(regex: string): number {
+  const counts = [...regex.matchAll(/\{(?:\d+,)?(\d+),?\}/g)];
+  const product = counts.reduce(
+    (soFar, [, count]) => soFar * Math.max(Number(count), 1),
+    1,
+  );
+  return Math.min(product, MAX_COUNT);
+}
+
+function readModulus(item: Item | undefined): bigint {
+  if (item === undefined) return 0n;
+  const text = textOf(item);
+  // Prometheus reads a number with a leading zero as octal.
+  if (/^(?:0|[1-9]\d{0,18})$/.test(text)) return BigInt(text);
+  throw refusal(item, "a whole number without a leading zero", printable(text));
+}
+
+/** Prometheus refuses the same rules, because they cannot do what they seem to say. */
+function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
+  const { action } = rule;
+  const isSet: Readonly<Record<Exclude<keyof RuleItems, "action">, boolean>> = {
+    source_labels: map.source_labels !== undefined,
+    separator: rule.separator !== ";",
+    regex: map.regex !== undefined,
+    modulus: rule.modulus !== 0n,
+    target_label: rule.targetLabel !== "",
+    replacement: rule.replacement !== "$1",
+  };
+
+  function forbid(...keys: readonly (keyof typeof isSet)[]): void {
+    const key = keys.find((each) => isSet[each]);
+    if (key !== undefined)
+      throw refusal(map[key] ?? item, `no ${key} with the action ${action}`);
+  }
+
+  // Prometheus 2 and 3 disagree on other names, and on targets with variables.
+  function requireTarget(): void {
+    if (/^[a-zA-Z_]\w*$/.test(rule.targetLabel)) return;
+    throw refusal(
+      map.target_label ?? item,
+      `a target_label of letters, digits and _ for the action ${action}`,
+      printable(rule.targetLabel),
+    );
+  }
+
+  switch (action) {
+    case "keep":
+    case "drop":
+      return;
+    case "replace":
+      requireTarget();
+      return;
+    case "hashmod":
+      requireTarget();
+      if (isSet.modulus) return;
+      throw refusal(item, "a modulus above 0 for the action hashmod");
+    case "lowercase":
+    case "uppercase":
+      requireTarget();
+      forbid("replacement");
+      return;
+    case "keepequal":
+    case "dropequal":
+      requireTarget();
+      forbid("separator", "regex", "modulus", "replacement");
+      return;
+    case "labeldrop":
+    case "labelkeep":
+      forbid("source_labels", "separator", "modulus");
+      forbid("target_label", "replacement");
+      return;
+    case "labelmap":
+      if (/^(?!\d)(?:\w|\$\w|\$\{\w+\})+$/.test(rule.replacement)) return;
+      throw refusal(
+        map.replacement ?? item,
+        "a replacement of letters, digits, _ and variables such as ${1} for the action labelmap",
+        printable(rule.replacement),
+      );
+  }
+}
+
+/**
+ * Alertmanager identifies an alert by its labels, and a node resolves each alert of its own that is no longer true. If
+ * two alerts got the same labels, a healthy node would resolve the page of another.
+ */
+function assertAlertsStayDistinct(
+  item: Item,
+  rules: readonly RelabelRule[],
+): void {
+  const sample = relabel(sampleAlert, rules);
+  if (sample === undefined) return;
+  for (const [name, value] of Object.entries(distinguishingLabels)) {
+    const other = relabel({ ...sampleAlert, [name]: value }, rules);
+    if (!isDeepStrictEqual(other, sample)) continue;
+    throw refusal(
+      item,
+      `rules that keep the label ${name} or copy it to another, because without it one alert would resolve another`,
+    );
+  }
+}

@@ -1,0 +1,145 @@
+// Prometheus' relabelling. Where its versions differ, this follows Prometheus 3.
+// https://prometheus.io/docs/prometheus/latest/configuration/configuration/#relabel_config
+import { createHash } from "node:crypto";
+import type { RE2JS } from "re2js";
+
+export const relabelActions = [
+  "replace",
+  "keep",
+  "drop",
+  "keepequal",
+  "dropequal",
+  "hashmod",
+  "labelmap",
+  "labeldrop",
+  "labelkeep",
+  "lowercase",
+  "uppercase",
+] as const;
+
+export type RelabelAction = (typeof relabelActions)[number];
+
+/** An entry of `alert_relabel_configs`, with its defaults filled in. */
+export interface RelabelRule {
+  readonly action: RelabelAction;
+  readonly sourceLabels: readonly string[];
+  readonly separator: string;
+  /** Has to match the whole text. */
+  readonly regex: RE2JS;
+  readonly modulus: bigint;
+  readonly targetLabel: string;
+  readonly replacement: string;
+}
+
+export type LabelSet = Readonly<Record<string, string>>;
+type LabelMap = ReadonlyMap<string, string>;
+
+/** Each rule can multiply the size of the labels, so a rule whose result would be longer than this is skipped. */
+const MAX_CHARACTERS = 8_192;
+
+/** Returns undefined if a rule drops the alert. */
+export function relabel(
+  labels: LabelSet,
+  rules: readonly RelabelRule[],
+): LabelSet | undefined {
+  if (rules.length === 0) return labels;
+  let result = withValues(new Map(), Object.entries(labels));
+  for (const rule of rules) {
+    const next = apply(rule, result);
+    if (next === undefined) return undefined;
+    if ([...next].flat().join("").length <= MAX_CHARACTERS) result = next;
+  }
+  return Object.fromEntries(result);
+}
+
+function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
+  const { action, regex, targetLabel } = rule;
+  const valueOf = (name: string) => labels.get(name) ?? "";
+  const source = rule.sourceLabels.map(valueOf).join(rule.separator);
+  const withTarget = (value: string) =>
+    withValues(labels, [[targetLabel, value]]);
+  switch (action) {
+    case "replace": {
+      const value = substitute(rule, source);
+      return value === undefined ? labels : withTarget(value);
+    }
+    case "keep":
+      return regex.matches(source) ? labels : undefined;
+    case "drop":
+      return regex.matches(source) ? undefined : labels;
+    case "keepequal":
+      return source === valueOf(targetLabel) ? labels : undefined;
+    case "dropequal":
+      return source === valueOf(targetLabel) ? undefined : labels;
+    case "hashmod":
+      return withTarget(String(hashOf(source) % rule.modulus));
+    case "labelmap":
+      return withValues(labels, mappedLabels(rule, labels));
+    case "labeldrop":
+      return new Map([...labels].filter(([name]) => !regex.matches(name)));
+    case "labelkeep":
+      return new Map([...labels].filter(([name]) => regex.matches(name)));
+    case "lowercase":
+      return withTarget(Array.from(source, lowerCase).join(""));
+    case "uppercase":
+      return withTarget(Array.from(source, upperCase).join(""));
+  }
+}
+
+/** In Prometheus, a label with an empty value does not exist. */
+function withValues(
+  labels: LabelMap,
+  values: readonly (readonly [string, string])[],
+): LabelMap {
+  const all = new Map([...labels, ...values]);
+  return new Map([...all].filter(([, value]) => value !== ""));
+}
+
+/** If two labels get the same new name, the last one in alphabetical order wins. */
+function mappedLabels(
+  rule: RelabelRule,
+  labels: LabelMap,
+): readonly (readonly [string, string])[] {
+  return [...labels]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([name, value]) => {
+      const newName = substitute(rule, name);
+      return newName === undefined ? [] : [[newName, value] as const];
+    });
+}
+
+/** In Go's templates, a name is as long as possible: `$1x` means `${1x}`, not `${1}x`. */
+const VARIABLE = /\$(?:\$|\{([\p{L}\p{Nd}_]+)\}|([\p{L}\p{Nd}_]+))/gu;
+
+/** The replacement with its variables expanded. Returns undefined if the text does not match. */
+function substitute(
+  { regex, replacement }: RelabelRule,
+  text: string,
+): string | undefined {
+  const match = regex.matcher(text);
+  if (!match.matches()) return undefined;
+  const groups = new Map(Object.entries(match.getNamedGroups()));
+  for (let index = 0; index <= match.groupCount(); index += 1)
+    groups.set(String(index), match.group(index));
+  return replacement.replace(VARIABLE, (_, braced?: string, plain?: string) => {
+    const name = braced ?? plain;
+    return name === undefined ? "$" : (groups.get(name) ?? "");
+  });
+}
+
+/** The last 8 bytes of the MD5 digest. */
+function hashOf(text: string): bigint {
+  return createHash("md5").update(text).digest().readBigUInt64BE(8);
+}
+
+/** Go maps one letter to one letter, whereas JavaScript turns İ into an i and a combining dot. */
+function lowerCase(letter: string): string {
+  const [first = letter] = letter.toLowerCase();
+  return first;
+}
+
+/** Go keeps a letter that has no single capital, whereas JavaScript turns ß into SS. */
+function upperCase(letter: string): string {
+  const [first = letter, second] = letter.toUpperCase();
+  return second === undefined ? first : letter;
+}
