@@ -3,12 +3,14 @@ import { join } from "node:path";
 import {
   readAlertmanagerFile,
   type ReceiversConfig,
+  type ReceiversSource,
 } from "./receivers/alertmanager-config.ts";
 import { type Environment, readCommandLine } from "./flags/command-line.ts";
 import { distinct } from "./receivers/endpoint-config.ts";
 import { type FlagsOf, flagTable } from "./flags/flag-table.ts";
 import { readServerFlags, type ServerConfig } from "./flags/server-flags.ts";
 import { formatListenAddress } from "./flags/listen-address.ts";
+import { externalLabelWarnings } from "./receivers/relabel-config.ts";
 import { webhookMisfit } from "./receivers/services.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
@@ -45,7 +47,11 @@ export async function readExporterFlags(
     journalPath: flags["journal.path"] ?? defaultJournalPath(env),
     receiverFiles,
     ...receivers,
-    warnings: [...server.warnings, ...misfits(receivers)],
+    warnings: [
+      ...server.warnings,
+      ...misfits(receivers),
+      ...externalLabelWarnings(receivers.externalLabels),
+    ],
   };
 }
 
@@ -60,9 +66,16 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
 }
 
 /** For the same URL or label, the last source wins. */
-function merged(sources: readonly ReceiversConfig[]): ReceiversConfig {
+function merged(sources: readonly ReceiversSource[]): ReceiversConfig {
+  const commonRules = sources.flatMap((each) => each.relabelRules ?? []);
+  const alertmanagers = distinct(sources.map((each) => each.alertmanagers)).map(
+    (each) => ({
+      ...each,
+      relabelRules: [...commonRules, ...(each.relabelRules ?? [])],
+    }),
+  );
   return {
-    alertmanagers: distinct(sources.map((each) => each.alertmanagers)),
+    alertmanagers,
     notifiers: distinct(sources.map((each) => each.notifiers)),
     webhooks: distinct(sources.map((each) => each.webhooks)),
     heartbeats: distinct(sources.map((each) => each.heartbeats)),

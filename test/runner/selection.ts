@@ -25,7 +25,8 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "lab", files: /^test\/(commands|corosync)\/cluster\.test/ },
   {
     need: "lab",
-    files: /^test\/alerting\/delivery\/(alertmanager|webhook)\.test/,
+    files:
+      /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/,
   },
   { need: "lab", files: /^test\/journal\/size\./ },
   { need: "addon", files: /^test\/native\// },
@@ -34,7 +35,8 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
   {
     need: "prometheus",
-    files: /^test\/alerting\/delivery\/(alertmanager|webhook)\.test/,
+    files:
+      /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/,
   },
   { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
   { need: "prometheus", files: /^test\/dashboards\/queries\./ },

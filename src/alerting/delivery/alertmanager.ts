@@ -69,7 +69,11 @@ export function startAlertmanager(
 ): Alertmanager {
   const { now, onAccepted } = deps;
   const endpoint = connectEndpoint("alertmanager", config, deps);
-  const api = connectAlertmanager(endpoint, deps);
+  const api = connectAlertmanager(
+    endpoint,
+    deps,
+    () => config.relabelRules ?? [],
+  );
   const deliveries: Delivery[] = [];
   const running = new Set<Promise<void>>();
   let isClosed = false;
@@ -84,6 +88,7 @@ export function startAlertmanager(
     if (known !== undefined) known.hasRelapsed = hasRelapsed;
     if (latest === undefined || isDeepStrictEqual(latest, known?.latest))
       return undefined;
+    if (api.drops(latest.labels)) return undefined;
     if (known !== undefined)
       return Object.assign(known, { latest, isPending: true });
     const delivery: Delivery = {

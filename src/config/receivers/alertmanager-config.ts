@@ -23,6 +23,8 @@ import {
   wordOf,
 } from "../files/item.ts";
 import { type NotifierConfig, readNotifier } from "./notify-config.ts";
+import { readRelabelRules } from "./relabel-config.ts";
+import type { RelabelRule } from "./relabel.ts";
 import {
   readHeartbeat,
   readWebhook,
@@ -41,8 +43,17 @@ export interface ReceiversConfig {
   readonly externalLabels: Readonly<Record<string, string>>;
 }
 
+/** What the flags or one file contribute. */
+export interface ReceiversSource extends ReceiversConfig {
+  /** For the Alertmanagers of all sources, before their own rules. */
+  readonly relabelRules?: readonly RelabelRule[];
+}
+
 /** Its URL has no credentials, and is also its name: `http://10.0.0.9:9093/prefix`. */
-export type AlertmanagerConfig = EndpointConfig;
+export interface AlertmanagerConfig extends EndpointConfig {
+  /** `alert_relabel_configs` */
+  readonly relabelRules?: readonly RelabelRule[];
+}
 
 /** `--alertmanager.url` */
 export const alertmanagerUrl: Format<AlertmanagerConfig> = {
@@ -93,7 +104,7 @@ const ignoredKeys = [
 export async function readAlertmanagerFile(
   path: string,
   env: Environment,
-): Promise<ReceiversConfig> {
+): Promise<ReceiversSource> {
   const map = keysOf(
     await readYaml(path),
     [
@@ -107,7 +118,10 @@ export async function readAlertmanagerFile(
     ],
     ignoredKeys,
   );
-  const alerting = keysOf(map.alerting, ["alertmanagers"]);
+  const alerting = keysOf(map.alerting, [
+    "alertmanagers",
+    "alert_relabel_configs",
+  ]);
   const items = [map.alertmanagers, alerting.alertmanagers].flatMap(listOf);
   // Each Prometheus release adds keys here, so only a misspelt `external_labels` is refused.
   const global = entriesOf(map.global);
@@ -124,6 +138,7 @@ export async function readAlertmanagerFile(
       ...readLabels(global.get("external_labels"), env),
       ...readLabels(map.external_labels, env),
     },
+    relabelRules: await readRelabelRules(alerting.alert_relabel_configs),
   };
 }
 
@@ -137,15 +152,18 @@ async function readAlertmanager(
     "scheme",
     "path_prefix",
     "api_version",
+    "alert_relabel_configs",
     ...httpClientKeys,
   ]);
   wordOf(map.api_version, { v2: true });
   const urls = urlsOf(item, map);
   const client = await readHttpClient(map);
+  const relabelRules = await readRelabelRules(map.alert_relabel_configs);
   return urls.map((url) => ({
     name: url,
     url,
     client,
+    relabelRules,
     reload: async () => ({ name: url, url, client: await readHttpClient(map) }),
   }));
 }
