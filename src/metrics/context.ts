@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
 import type { KnetLink } from "../state/cmap/cmap-stats.ts";
 import type { Current } from "../state/quorum/current.ts";
-import { hasFlag } from "../state/quorum/flags.ts";
-import { listedVotes } from "../state/quorum/margin.ts";
+import { adaptsExpectedVotes } from "../state/quorum/flags.ts";
+import { configuredVotes } from "../state/quorum/margin.ts";
 import { nodeName } from "../state/quorum/names.ts";
 import { peerLabelNames, peerLabels } from "./nodes.ts";
 import type { Metric, Metrics, Scrape, Section, Value } from "./section.ts";
@@ -159,8 +159,5 @@ function configHash({ config, quorum }: Scrape): number | undefined {
 /** Where corosync adapts them to the nodes that are left, those of corosync.conf, which are the same everywhere. */
 function expectedVotes(config: ClusterConfig, quorum: Current): number {
   const { flags, expectedVotes } = quorum;
-  const isAdapted =
-    hasFlag(flags, "last_man_standing") || hasFlag(flags, "allow_downscale");
-  const configured = Number(config.quorum["quorum.expected_votes"] ?? 0);
-  return isAdapted ? configured || listedVotes(config) : expectedVotes;
+  return adaptsExpectedVotes(flags) ? configuredVotes(config) : expectedVotes;
 }
