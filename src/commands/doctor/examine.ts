@@ -4,6 +4,7 @@ import type { NodeStatus } from "../cluster/compare.ts";
 import { failureText } from "../../peers/failure.ts";
 import type { Found } from "../../peers/find-exporter.ts";
 import { askNodes } from "../../peers/peers.ts";
+import { checkBonds } from "./bonds.ts";
 import { type Check, failed, passed } from "./check.ts";
 import {
   checkCorosyncStart,
@@ -57,8 +58,12 @@ async function checkHost(
     checkRingAddresses(host, status, nodes),
     checkSharedMemory(host),
     ...(status?.up
-      ? [checkNodeList(host, status), checkWatchdogs(host, status)]
-      : [checkCorosyncStart(host)]),
+      ? [
+          checkNodeList(host, status),
+          checkWatchdogs(host, status),
+          checkBonds(host, status),
+        ]
+      : [checkCorosyncStart(host, nodes)]),
     checkServiceFiles(host),
   ]);
   return checks.flat();
