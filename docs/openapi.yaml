@@ -528,6 +528,13 @@ components:
                       type: boolean
                     wasAnnounced:
                       type: boolean
+                    stopped:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 256
+                      description: The subjects of the nodes that were stopped cleanly while this one had no quorum.
                   required:
                     - subject
                     - name
@@ -566,14 +573,46 @@ components:
                     serial:
                       type: integer
                       minimum: 0
-                      description: The number of the message in its incident.
+                      description: Always 1. Version 0.3.0 requires it, and counts the messages of an incident in it.
                   required:
                     - subject
                     - topic
                     - atMs
                     - serial
                 maxItems: 256
-                description: The last message about each subject that any node is known to have delivered.
+                description: The last message of each topic about each subject that any node is known to have delivered.
+              unconfirmed:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: That of a problem, or `warning/CODE`.
+                    topic:
+                      enum:
+                        - outage
+                        - fault
+                        - all-clear
+                        - warning
+                      type: string
+                    atMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    attempts:
+                      type: integer
+                      minimum: 0
+                  required:
+                    - subject
+                    - topic
+                    - atMs
+                    - attempts
+                maxItems: 256
+                description: The last attempt for each message that the receiver may have stored without confirming it.
+                default: []
             required:
               - receiver
               - sending

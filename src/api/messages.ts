@@ -45,13 +45,27 @@ const problemSchema = v.object({
   ),
   wasReset: v.boolean(),
   wasAnnounced: v.boolean(),
+  stopped: v.optional(
+    described(
+      "The subjects of the nodes that were stopped cleanly while this one had no quorum.",
+      v.pipe(v.array(shortText), v.maxLength(MAX_SUBJECTS)),
+    ),
+  ),
 });
 
 const sentSchema = v.object({
   subject: described("That of a problem, or `warning/CODE`.", shortText),
   topic: v.picklist(topics),
   atMs: time,
-  serial: described("The number of the message in its incident.", count),
+  serial: described(
+    "Always 1. Version 0.3.0 requires it, and counts the messages of an incident in it.",
+    count,
+  ),
+});
+
+const unconfirmedSchema = v.object({
+  ...v.omit(sentSchema, ["serial"]).entries,
+  attempts: count,
 });
 
 export const messageLogSchema = v.object({
@@ -60,8 +74,15 @@ export const messageLogSchema = v.object({
     v.pipe(v.array(problemSchema), v.maxLength(MAX_SUBJECTS)),
   ),
   sent: described(
-    "The last message about each subject that any node is known to have delivered.",
+    "The last message of each topic about each subject that any node is known to have delivered.",
     v.pipe(v.array(sentSchema), v.maxLength(MAX_SUBJECTS)),
+  ),
+  unconfirmed: v.optional(
+    described(
+      "The last attempt for each message that the receiver may have stored without confirming it.",
+      v.pipe(v.array(unconfirmedSchema), v.maxLength(MAX_SUBJECTS)),
+    ),
+    [],
   ),
 });
 

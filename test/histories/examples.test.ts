@@ -153,6 +153,12 @@ const forgeries: Readonly<
     historyOf(3, ["reboot", [3], 10, 700]),
     (word) => [{ ...word, ms: word.ms - 60_000 }],
   ],
+  "urgent means now": [longCut, (word) => [{ ...word, ms: word.ms + 3_000 }]],
+  "nothing urgent about a node that works": [
+    longCut,
+    (word) => [{ ...word, isOpen: true }],
+  ],
+  "no flood": [longCut, (word) => Array.from({ length: 7 }, () => word)],
 };
 
 for (const [rule, [history, forge]] of Object.entries(forgeries)) {

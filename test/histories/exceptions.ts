@@ -5,6 +5,52 @@ import type { Recording, Told, Word } from "./recording.ts";
 /** For a node to notice that it has become one of the two. */
 const HANDOVER_MS = 15_000;
 
+/** The fourth attempt comes after 3 minutes, and the fifth a quarter of an hour later. */
+const PROMPT_ATTEMPTS = 4;
+const LONGEST_RETRY_AFTER_MS = 120_000;
+/** A request to a receiver that has hung ends this much later, and the next one waits for it. */
+const REQUEST_TIMEOUT_MS = 10_000;
+
+/** What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly, and then no more. */
+export function isRepeatedSlowly(
+  { lost }: Told,
+  isMeant: (word: Word) => boolean,
+  ms: number,
+): boolean {
+  const attempts = lost.filter((word) => word.ms <= ms && isMeant(word));
+  return attempts.length >= PROMPT_ATTEMPTS;
+}
+
+/** A node honours `Retry-After`, and lets a request for the same message end before it makes the next. */
+export function isWaitingForReceiver(
+  recording: Recording,
+  { name }: Told,
+  ms: number,
+): boolean {
+  return (
+    during(recording, ms - REQUEST_TIMEOUT_MS, ms).some(({ failing }) =>
+      failing.includes(name),
+    ) ||
+    during(recording, ms - LONGEST_RETRY_AFTER_MS, ms).some(({ throttling }) =>
+      throttling.includes(name),
+    )
+  );
+}
+
+/** A resolved alert from a node whose clock is ahead ends in Alertmanager's future, so it fires until then. */
+export function isFiredByClock(
+  recording: Recording,
+  { kind }: Told,
+  { sender, ms }: Word,
+): boolean {
+  return (
+    kind === "alertmanager" &&
+    during(recording, ms - REQUEST_TIMEOUT_MS, ms).some(
+      (moment) => factsOf(moment, sender).isClockWrong,
+    )
+  );
+}
+
 /** Only the two members of a partition with the lowest IDs report to webhooks. */
 export function isLeftToLowerIds(
   recording: Recording,

@@ -2,5 +2,5 @@
 import { test } from "node:test";
 import { assertHistories, assertRules } from "./property.ts";
 
-test("in any history nobody is left untold, no all-clear is false, everything ends, and planned work is silent", () =>
+test("alerts follow the rules of every history", () =>
   assertHistories(assertRules, 40));

@@ -85,6 +85,32 @@ function upTo(...limits: readonly number[]): fc.Arbitrary<number> {
   return fc.oneof(...limits.map((max) => fc.integer({ min: 1, max })));
 }
 
+/** On both sides of one of these times, half of them within a few token timeouts. */
+function around(...thresholds: readonly number[]): fc.Arbitrary<number> {
+  return fc.oneof(
+    ...thresholds.flatMap((seconds) =>
+      [Math.min(15, seconds / 2), seconds / 2].map((spread) =>
+        fc.integer({ min: seconds - spread, max: seconds + spread }),
+      ),
+    ),
+  );
+}
+
+const HOUR = 3_600;
+const DAY = 24 * HOUR;
+
+/** Seconds. The thresholds are those of the manual. Long times are rare, because they take long to play. */
+function time(usual: fc.Arbitrary<number>): fc.Arbitrary<number> {
+  return fc.oneof(
+    { withCrossShrink: true },
+    { weight: 600, arbitrary: usual },
+    { weight: 280, arbitrary: around(10, 30, 60, 120, 180) },
+    { weight: 100, arbitrary: around(300, 600, 900) },
+    { weight: 19, arbitrary: around(HOUR, 2 * HOUR, 4 * HOUR) },
+    { weight: 1, arbitrary: around(DAY, 2 * DAY) },
+  );
+}
+
 function fault(
   kinds: readonly FaultKind[],
   targets: fc.Arbitrary<readonly number[]>,
@@ -92,22 +118,50 @@ function fault(
   const common = {
     kind: fc.constantFrom(...kinds),
     targets,
-    afterSeconds: upTo(10, 30, 60, 240),
+    afterSeconds: time(upTo(10, 30, 60, 240)),
   };
   const once = fc.record({
     ...common,
-    forSeconds: upTo(15, 90, 300, 500, 800),
+    forSeconds: time(upTo(15, 90, 300, 500, 800)),
     pausesSeconds: fc.constant([]),
   });
   const flapping = fc.record({
     ...common,
     forSeconds: upTo(30),
-    pausesSeconds: fc.array(upTo(40, 90), { maxLength: 5 }),
+    pausesSeconds: fc.array(upTo(40, 90, 150), { maxLength: 5 }),
+  });
+  const relapsing = fc.record({
+    ...common,
+    forSeconds: around(120, 600, 900),
+    pausesSeconds: fc.tuple(around(30, 60, 120)),
   });
   return fc.oneof(
     { weight: 5, arbitrary: once },
     { weight: 1, arbitrary: flapping },
+    { weight: 1, arbitrary: relapsing },
   );
+}
+
+/** Adds a node that goes off during the first faults, and stays off until all others have ended. */
+function withNodeOff(
+  faults: readonly Fault[],
+  kind: FaultKind,
+  targets: readonly number[],
+  position: number,
+): readonly Fault[] {
+  const later = faults.slice(position);
+  const forSeconds = later.reduce(
+    (sum, { afterSeconds, forSeconds }) => sum + afterSeconds + forSeconds,
+    900,
+  );
+  const off = {
+    kind,
+    targets,
+    afterSeconds: 30,
+    forSeconds,
+    pausesSeconds: [],
+  };
+  return [...faults.slice(0, position), off, ...later];
 }
 
 function listOf(...faults: readonly fc.Arbitrary<Fault>[]) {
@@ -121,6 +175,9 @@ const others = [
 ];
 const failure = fault(failures, some);
 const anything = listOf(failure, failure, ...others);
+const besideNodeOff = fc
+  .tuple(anything, fc.constantFrom("reset", "reboot"), one, fc.nat(3))
+  .map((drawn) => withNodeOff(...drawn));
 
 export const histories: fc.Arbitrary<History> = fc
   .record({
@@ -129,7 +186,8 @@ export const histories: fc.Arbitrary<History> = fc
     ),
     mode: fc.constantFrom(...modes),
     faults: fc.oneof(
-      { weight: 5, arbitrary: anything },
+      { weight: 4, arbitrary: anything },
+      { weight: 1, arbitrary: besideNodeOff },
       { weight: 1, arbitrary: listOf(fault(plannedWork, one), ...others) },
     ),
   })

@@ -1,12 +1,15 @@
 // The rules that hold in every history. It imports nothing from src/: its figures are those of the manual.
 import {
+  isFiredByClock,
   isForgotten,
   isLeftToLowerIds,
   isLeftToPrometheus,
   isMistakenForReset,
+  isRepeatedSlowly,
   isReturnUnseen,
+  isWaitingForReceiver,
 } from "./exceptions.ts";
-import { during, factsOf, periods } from "./periods.ts";
+import { during, factsOf, periods, unchangedSinceMs } from "./periods.ts";
 import type { Moment, NodeFacts, Recording, Told, Word } from "./recording.ts";
 
 export interface Violation {
@@ -26,7 +29,14 @@ const SAME_INCIDENT_MS = 25_000;
 const KEEPS_COMING_BACK_MS = 100_000;
 const MAX_INCIDENTS_IN_A_ROW = 3;
 /** How old the facts behind a word may be: a token timeout, and Alertmanager's `group_interval`. */
-const LAG_MS = { webhook: 4_000, alertmanager: 10_000 };
+const LAG_MS = { webhook: 4_000, phone: 4_000, alertmanager: 10_000 };
+const URGENT_WITHIN_MS = { webhook: 2_000, phone: 2_000, alertmanager: 7_000 };
+/** Nodes that notice the same outage after its first message share a second one. */
+const SAME_OUTAGE_WITHIN_MS = 13_000;
+/** Membership counts as stuck until the members have stayed together for a while. */
+const SETTLES_MS = 20_000;
+/** A first attempt and five repetitions. */
+const MAX_COPIES = 6;
 
 type Rule = (recording: Recording, receiver: Told) => readonly string[];
 
@@ -37,6 +47,9 @@ const rules = {
   "everything ends": leftOpen,
   "the next loss pages again": unpagedLosses,
   "planned work is silent": noise,
+  "urgent means now": latePages,
+  "nothing urgent about a node that works": falsePages,
+  "no flood": floods,
 } satisfies Record<string, Rule>;
 
 export function judge(recording: Recording): readonly Violation[] {
@@ -64,7 +77,8 @@ function untold(recording: Recording, receiver: Told): readonly string[] {
       (ms) =>
         !hasOpenPage(recording, receiver, nodeId, ms) &&
         !isLeftToLowerIds(recording, receiver, nodeId, ms) &&
-        !isLeftToPrometheus(recording, receiver, nodeId, ms),
+        !isLeftToPrometheus(recording, receiver, nodeId, ms) &&
+        !isRepeatedSlowly(receiver, isPage, ms),
     );
     return untoldMs === undefined
       ? []
@@ -91,9 +105,15 @@ function falseAllClears(
   { kind, words }: Told,
 ): readonly string[] {
   return words
-    .filter(({ isOpen, ms, sender, peers, text }) => {
+    .filter(({ id, isOpen, ms, sender, peers, text }) => {
       if (isOpen) return false;
-      const hasWorked = during(recording, ms - LAG_MS[kind], ms)
+      const moments = during(recording, ms - LAG_MS[kind], ms);
+      if (
+        id.endsWith("CorosyncQdeviceNotVoting") &&
+        moments.every(({ isQnetdDown }) => isQnetdDown)
+      )
+        return true;
+      const hasWorked = moments
         .map((moment) => factsOf(moment, sender))
         .some(
           ({ corosync, members }) =>
@@ -157,6 +177,14 @@ function leftOpen(recording: Recording, receiver: Told): readonly string[] {
         return untilMs - fromMs >= limitMs;
       })
       .filter((word) => !isForgotten(recording, receiver, word))
+      .filter(
+        ({ id }) =>
+          !isRepeatedSlowly(
+            receiver,
+            (word) => word.id === id && !word.isOpen,
+            untilMs,
+          ),
+      )
       .map(({ id }) => `${id} is still open ${at(untilMs)}`),
   );
 }
@@ -220,6 +248,107 @@ function noise(recording: Recording, { words }: Told): readonly string[] {
         !isReturnUnseen(recording, word),
     )
     .map(({ id, ms }) => `${id} ${at(ms)}`);
+}
+
+function latePages(recording: Recording, receiver: Told): readonly string[] {
+  // What was sent and never answered may be the receiver's last word.
+  const words = [...receiver.words, ...receiver.lost.filter(isPage)];
+  const told = { ...receiver, words: words.sort((a, b) => a.ms - b.ms) };
+  return nodeIds(recording).flatMap((nodeId) =>
+    lossesOf(recording, nodeId).flatMap(({ workedMs, lostMs }) => {
+      const withinMs = URGENT_WITHIN_MS[receiver.kind];
+      const isReportedByOthers = told.words.some(
+        (word) =>
+          isPage(word) && word.ms >= workedMs && word.ms <= lostMs + withinMs,
+      );
+      const dueMs =
+        lostMs + (isReportedByOthers ? SAME_OUTAGE_WITHIN_MS : withinMs);
+      const isOwed = during(recording, lostMs, dueMs).every((moment) => {
+        const node = factsOf(moment, nodeId);
+        return node.corosync === "no quorum" && canTell(moment, node, receiver);
+      });
+      const members = during(recording, lostMs, dueMs).flatMap(
+        (moment) => factsOf(moment, nodeId).members,
+      );
+      const isTold = openAt(told, dueMs).some(
+        ({ isCritical, sender, peers }) =>
+          isCritical &&
+          (peers.length > 0
+            ? peers.includes(nodeId)
+            : members.includes(sender)),
+      );
+      const isLate =
+        isOwed &&
+        !isTold &&
+        dueMs < recording.endMs &&
+        !isWaitingForReceiver(recording, receiver, lostMs) &&
+        !isLeftToLowerIds(recording, receiver, nodeId, dueMs);
+      return isLate
+        ? `no page for the loss of node${nodeId} ${at(lostMs)}`
+        : [];
+    }),
+  );
+}
+
+interface Loss {
+  /** Until when the node worked. */
+  readonly workedMs: number;
+  /** When corosync decided. */
+  readonly lostMs: number;
+}
+
+/** Those that one exporter has watched from the beginning. */
+function lossesOf(recording: Recording, nodeId: number): readonly Loss[] {
+  const works = (moment: Moment) =>
+    factsOf(moment, nodeId).corosync === "works";
+  return periods(recording, works).flatMap(({ untilMs: workedMs }) => {
+    const [before, ...after] = during(recording, workedMs - 1, Infinity);
+    const exporter = before && factsOf(before, nodeId).exporter;
+    const outcome = after.find((moment) => {
+      const node = factsOf(moment, nodeId);
+      const isUndecided = ["token lost", "stuck"].includes(node.corosync);
+      return !isUndecided || node.exporter !== exporter;
+    });
+    if (outcome === undefined) return [];
+    const node = factsOf(outcome, nodeId);
+    return node.corosync === "no quorum" && node.exporter === exporter
+      ? { workedMs, lostMs: outcome.ms }
+      : [];
+  });
+}
+
+function falsePages(recording: Recording, receiver: Told): readonly string[] {
+  const { kind, words } = receiver;
+  return words
+    .filter(isPage)
+    .filter((word) => !isFiredByClock(recording, receiver, word))
+    .filter(({ id, ms, sender, peers: [nodeId = sender] }) => {
+      // A node that writes about itself, straight to the receiver, knows the present.
+      const isFirstHand = nodeId === sender && kind !== "alertmanager";
+      const lagMs =
+        (isFirstHand ? 1 : LAG_MS[kind]) +
+        (id.endsWith("Stuck") ? SETTLES_MS : 0);
+      return during(recording, ms - lagMs, ms).every(
+        (moment) => factsOf(moment, nodeId).corosync === "works",
+      );
+    })
+    .map(({ id, ms, text }) => `${id} ${at(ms)}: ${text}`);
+}
+
+/** Counts what one exporter says again and again while nothing changes on the nodes. */
+function floods(recording: Recording, { words }: Told): readonly string[] {
+  const copies = new Map<string, number>();
+  return words.flatMap(({ id, isOpen, sender, ms }) => {
+    const key = [id, isOpen, sender, unchangedSinceMs(recording, ms)].join();
+    copies.set(key, (copies.get(key) ?? 0) + 1);
+    return copies.get(key) === MAX_COPIES + 1
+      ? `node${sender} has sent ${id} ${MAX_COPIES + 1} times ${at(ms)}`
+      : [];
+  });
+}
+
+function isPage({ isOpen, isCritical }: Word): boolean {
+  return isOpen && isCritical;
 }
 
 function isBroken({ corosync }: NodeFacts): boolean {

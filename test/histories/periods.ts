@@ -1,5 +1,6 @@
 // Questions about the moments of a recording.
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import type { Moment, NodeFacts, Recording } from "./recording.ts";
 
 export interface Period {
@@ -39,4 +40,15 @@ export function periods(
     else found.push({ fromMs: moment.ms, untilMs });
   }
   return found;
+}
+
+/** When something last changed on a node or the quorum device. */
+export function unchangedSinceMs({ moments }: Recording, ms: number): number {
+  const change = moments.findLast(
+    (moment, index) =>
+      moment.ms <= ms &&
+      (moment.isQnetdDown !== moments[index - 1]?.isQnetdDown ||
+        !isDeepStrictEqual(moment.nodes, moments[index - 1]?.nodes)),
+  );
+  return change?.ms ?? 0;
 }

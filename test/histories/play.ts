@@ -17,9 +17,7 @@ import { type Injection, schedule } from "./schedule.ts";
 import { createWorld, type Setup } from "./world.ts";
 
 /** Polls cost most of the time, so there are only a few: this long after a fault begins or ends, and before the next. */
-const POLLS_AFTER_MS = [0, 19, 39, 70, 100, 130, 170, 610].map(
-  (s) => s * 1_000,
-);
+const POLLS_AFTER_SECONDS = [19, 39, 70, 100, 130, 170, 610, 3_660, 3_700];
 const POLLS_BEFORE_MS = [60_000, 20_000];
 /** For the ring to form after the last fault. */
 const REFORM_MS = 10_000;
@@ -41,6 +39,7 @@ const webhookAndAlertmanager: Setup = ({ clock }) => ({
 export async function play(
   history: History,
   setup = webhookAndAlertmanager,
+  pollsAfterSeconds: readonly number[] = POLLS_AFTER_SECONDS,
 ): Promise<Recording> {
   using clock = startClock();
   const world = createWorld(history, clock, setup);
@@ -52,19 +51,26 @@ export async function play(
   for (const nextMs of [...times].sort((a, b) => a - b)) {
     const ms = clock.nowMs();
     world.inject(all.filter((each) => each.fromMs <= ms && ms < each.untilMs));
-    for (const pollMs of pollsBetween(ms, nextMs)) {
+    for (const pollMs of pollsBetween(ms, nextMs, pollsAfterSeconds)) {
       await clock.runUntil(pollMs);
       world.poll();
     }
     await clock.runUntil(nextMs);
+    world.poll();
   }
   return world.recording();
 }
 
-function pollsBetween(fromMs: number, untilMs: number): readonly number[] {
+function pollsBetween(
+  fromMs: number,
+  untilMs: number,
+  afterSeconds: readonly number[],
+): readonly number[] {
   const isLong = untilMs - fromMs > TOLD_WITHIN_MS;
   return [
-    ...POLLS_AFTER_MS.map((ms) => fromMs + ms).filter((ms) => ms < untilMs),
+    ...afterSeconds
+      .map((seconds) => fromMs + seconds * 1_000)
+      .filter((ms) => ms < untilMs),
     ...(isLong ? POLLS_BEFORE_MS.map((ms) => untilMs - ms) : []),
   ].sort((a, b) => a - b);
 }

@@ -24,11 +24,17 @@ export async function startReceivers(
   cluster: Cluster,
   nowMs: () => number,
 ): Promise<RealReceivers> {
-  const told = names.map((name) => ({ name, kind: name, words: [] as Word[] }));
+  const told = names.map((name) => ({
+    name,
+    kind: name,
+    words: [] as Word[],
+    lost: [] as Word[],
+  }));
   let failure: Failure | undefined;
   const server = createServer((request, response) => {
-    if (request.url === "/webhook" && failure !== undefined) {
-      if (failure === "rejects") response.writeHead(404).end();
+    const failsBy = request.url === "/webhook" ? failure : undefined;
+    if (failsBy === "rejects") {
+      response.writeHead(404).end();
       return;
     }
     json(request).then(
@@ -36,10 +42,9 @@ export async function startReceivers(
         const words = (body as Notification).alerts.map((alert) =>
           wordOf(alert, nowMs()),
         );
-        told
-          .find(({ name }) => request.url === `/${name}`)
-          ?.words.push(...words);
-        response.end();
+        const receiver = told.find(({ name }) => request.url === `/${name}`);
+        receiver?.[failsBy === "hangs" ? "lost" : "words"].push(...words);
+        if (failsBy === undefined) response.end();
       },
       // The sender was killed.
       () => undefined,

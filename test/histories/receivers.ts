@@ -14,6 +14,8 @@ export interface SimulatedReceiver {
     request: HttpRequest,
     sender: number,
   ) => Partial<HttpResponse>;
+  /** Called for each request that it reads, but neither acts on nor answers. */
+  readonly lose?: (request: HttpRequest, sender: number) => void;
   readonly restart?: () => void;
   /** Missing if it has a judge of its own. */
   readonly told?: Told;
@@ -25,14 +27,19 @@ const GROUP_INTERVAL_MS = 5_000;
 export function simulateWebhook({ nowMs }: Clock): SimulatedReceiver {
   const name = "webhook";
   const words: Word[] = [];
+  const lost: Word[] = [];
+  const wordsOf = ({ body = "" }: HttpRequest) =>
+    (JSON.parse(body) as Notification).alerts.map((alert) =>
+      wordOf(alert, nowMs()),
+    );
   return {
     name,
-    told: { name, kind: name, words },
-    answer({ body = "" }) {
-      const { alerts } = JSON.parse(body) as Notification;
-      words.push(...alerts.map((alert) => wordOf(alert, nowMs())));
+    told: { name, kind: name, words, lost },
+    answer(request) {
+      words.push(...wordsOf(request));
       return {};
     },
+    lose: (request) => void lost.push(...wordsOf(request)),
   };
 }
 
@@ -82,7 +89,7 @@ export function simulateAlertmanager({ nowMs }: Clock): SimulatedReceiver {
 
   return {
     name,
-    told: { name, kind: name, words },
+    told: { name, kind: name, words, lost: [] },
     answer({ method, url, body = "" }) {
       if (method === "POST") {
         for (const alert of JSON.parse(body) as Posted[]) put(alert);
@@ -102,18 +109,20 @@ export function simulateAlertmanager({ nowMs }: Clock): SimulatedReceiver {
 
 export function exchange(
   request: HttpRequest,
+  sender: number,
+  receiver: SimulatedReceiver,
   outage: Outage | undefined,
-  answer: () => Partial<HttpResponse>,
 ): Promise<HttpResponse> {
   if (outage === "refuses" || outage === "restarts")
     return Promise.reject(new Error("connection refused"));
   request.onSent?.();
   switch (outage) {
     case undefined:
-      return respond(answer());
+      return respond(receiver.answer(request, sender));
     case "swallows":
     case "hangs":
-      if (outage === "swallows") answer();
+      if (outage === "swallows") receiver.answer(request, sender);
+      else receiver.lose?.(request, sender);
       return new Promise((_, reject) =>
         setTimeout(reject, TIMEOUT_MS, new Error("no answer")),
       );

@@ -32,6 +32,9 @@ export interface Moment {
   readonly nodes: readonly NodeFacts[];
   /** Names of the receivers that do not work. */
   readonly failing: readonly string[];
+  /** Those of them that ask for a pause with `Retry-After`. */
+  readonly throttling: readonly string[];
+  readonly isQnetdDown: boolean;
   /** Whether something is being done to the cluster that is not planned work. */
   readonly hasFailure: boolean;
 }
@@ -51,9 +54,11 @@ export interface Word {
 
 export interface Told {
   readonly name: string;
-  readonly kind: "webhook" | "alertmanager";
+  readonly kind: "webhook" | "alertmanager" | "phone";
   /** Oldest first. */
   readonly words: readonly Word[];
+  /** What it has received, but neither stored nor answered. A sender cannot tell these from words without an answer. */
+  readonly lost: readonly Word[];
 }
 
 export interface Recording {

@@ -16,6 +16,7 @@ export interface Surroundings {
   readonly clock: Clock;
   /** undefined while it does not run. */
   readonly exporterOf: (nodeId: number) => Exporter | undefined;
+  readonly isUnplugged: (nodeId: number) => boolean;
   /** Whether two nodes reach each other on corosync's network. */
   readonly canReach: (from: number, to: number) => boolean;
 }
@@ -43,6 +44,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   const { receivers, createPager } = setup({
     clock,
     exporterOf,
+    isUnplugged,
     canReach: (from, to) =>
       ring.nodes[from - 1]?.circumstances.segment ===
       ring.nodes[to - 1]?.circumstances.segment,
@@ -65,6 +67,10 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     return kindsOf(active, nodeId - 1, layout.nodes);
   }
 
+  function isUnplugged(nodeId: number): boolean {
+    return faultsOf(nodeId).includes("unplug");
+  }
+
   function outageOf(receiver: SimulatedReceiver): Outage | undefined {
     const kinds = kindsOf(
       active,
@@ -78,9 +84,8 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     const receiver =
       receivers.find(({ name }) => request.url.includes(`//${name}`)) ??
       assert.fail(request.url);
-    const isUnplugged = faultsOf(nodeId).includes("unplug");
-    const outage = isUnplugged ? "refuses" : outageOf(receiver);
-    return exchange(request, outage, () => receiver.answer(request, nodeId));
+    const outage = isUnplugged(nodeId) ? "refuses" : outageOf(receiver);
+    return exchange(request, nodeId, receiver, outage);
   }
 
   function factsOf(node: Corosync): NodeFacts {
@@ -107,6 +112,10 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
         ms: clock.nowMs(),
         nodes: ring.nodes.map(factsOf),
         failing: receivers.filter(outageOf).map(({ name }) => name),
+        throttling: receivers
+          .filter((each) => outageOf(each) === "answers 429")
+          .map(({ name }) => name),
+        isQnetdDown: active.some(({ kind }) => kind === "stop qnetd"),
         hasFailure: active.some(({ kind }) => isFailure(kind)),
       });
     });

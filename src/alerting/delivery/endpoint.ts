@@ -13,8 +13,14 @@ import {
   isSuccess,
 } from "../../net/client.ts";
 import { errorText } from "../../text.ts";
-import { assertAccepted, type Objection, Rejection } from "./answer.ts";
-import { createOutageLog } from "./outage-log.ts";
+import {
+  assertAccepted,
+  type Objection,
+  Rejection,
+  unanswered,
+  Unconfirmed,
+} from "./answer.ts";
+import { createFailureLog } from "./failure-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
 /** A proxy that asks for an hour must not hold back a page once the receiver is back. */
@@ -24,7 +30,7 @@ const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
   notify: 120_000,
   heartbeat: 120_000,
 };
-/** A disk can be stuck. */
+/** A disk can be stuck, and a page must not wait for it. */
 const RELOAD_TIMEOUT_MS = 250;
 
 /** What is wrong although the receiver has accepted a message. */
@@ -32,12 +38,17 @@ export type Caveat = string | undefined;
 
 export type Outcome =
   | { readonly kind: "accepted"; readonly reason?: Caveat }
-  /** "rejected" stands for a `Rejection`. */
-  | { readonly kind: "failed" | "rejected"; readonly reason: string };
+  /** "rejected" stands for a `Rejection`, and "unconfirmed" for an `Unconfirmed`. */
+  | {
+      readonly kind: "failed" | "rejected" | "unconfirmed";
+      readonly reason: string;
+    };
 
 export interface Endpoint<To extends Target = Target> {
   /** Identifies the current URL without revealing it. The same on every node. */
   readonly id: () => string;
+  /** Takes new settings and returns true, if they are those of the same destination. */
+  readonly adopt: (config: EndpointConfig<To>) => boolean;
   /** Reads the files of the receiver again, so that a renewed secret needs no restart. */
   readonly reload: () => Promise<To>;
   /** Rejects unless the receiver accepts it. */
@@ -49,6 +60,8 @@ export interface Endpoint<To extends Target = Target> {
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
   /** Logs and shows what is wrong, or that nothing is. */
   readonly report: (error: string | null) => void;
+  /** Stops showing an error that no longer says anything about the receiver. */
+  readonly forgetError: () => void;
   /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
   readonly deliver: (send: (target: To) => Promise<Caveat>) => Promise<Outcome>;
   /** How much longer `Retry-After` applies. */
@@ -58,10 +71,11 @@ export interface Endpoint<To extends Target = Target> {
 
 export function connectEndpoint<To extends Target>(
   kind: ReceiverKind,
-  config: EndpointConfig<To>,
+  firstConfig: EndpointConfig<To>,
   { log, now, createClient }: ReceiverDeps,
 ): Endpoint<To> {
-  const outageLog = createOutageLog(log, kind);
+  const failureLog = createFailureLog(log, kind);
+  let config = firstConfig;
   let target: To = config;
   let send = createClient(target);
   let reloading: Promise<void> | undefined;
@@ -74,10 +88,15 @@ export function connectEndpoint<To extends Target>(
   async function readFiles(read: () => Promise<To>): Promise<void> {
     // The last valid settings stay in use.
     const next = await read().catch(() => target);
+    // A slow read must not undo settings that were adopted meanwhile.
+    if (read === config.reload) use(next);
+    reloading = undefined;
+  }
+
+  function use(next: To): void {
     if (!isDeepStrictEqual(next.client, target.client))
       send = createClient(next);
     target = next;
-    reloading = undefined;
   }
 
   async function reload(): Promise<To> {
@@ -109,21 +128,39 @@ export function connectEndpoint<To extends Target>(
 
   function report(latest: string | null): void {
     error = latest;
-    if (error === null) outageLog.recovered(target.name);
-    else outageLog.failed(target.name, error);
+    if (error === null) failureLog.recovered(target.name);
+    else failureLog.failed(target.name, error);
   }
 
   return {
-    id: () => idOf(target.url),
+    id: () => idOf(target.url, config.copy),
+    adopt(next) {
+      if (next.url !== target.url || next.copy !== config.copy) return false;
+      config = next;
+      use(next);
+      return true;
+    },
     reload,
     async request(request, objection) {
-      const response = await send(request);
+      let wasSent = false;
+      const onSent = () => {
+        wasSent = true;
+        request.onSent?.();
+      };
+      const response = await send({ ...request, onSent }).catch(
+        (failure: unknown) => {
+          throw unanswered(failure, wasSent);
+        },
+      );
       if (!isSuccess(response)) noteRetryAfter(response);
       assertAccepted(response, objection);
       return response;
     },
     count,
     report,
+    forgetError() {
+      error = null;
+    },
     async deliver(sendTo) {
       try {
         const reason = await count(reload().then(sendTo));
@@ -132,13 +169,17 @@ export function connectEndpoint<To extends Target>(
       } catch (failure) {
         const reason = errorText(failure);
         report(reason);
-        const isRejected = failure instanceof Rejection;
-        return { kind: isRejected ? "rejected" : "failed", reason };
+        return { kind: kindOf(failure), reason };
       }
     },
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
     status: () => ({ kind, name: target.name, error, sent, failed }),
   };
+}
+
+function kindOf(failure: unknown): "failed" | "rejected" | "unconfirmed" {
+  if (failure instanceof Rejection) return "rejected";
+  return failure instanceof Unconfirmed ? "unconfirmed" : "failed";
 }
 
 /** For `test-alert`, which also fails on a caveat. */
@@ -147,8 +188,9 @@ export function assertFlawless({ reason }: Outcome): void {
 }
 
 /** The digest is too short to reveal the secret part of the URL. */
-function idOf(url: string): string {
+function idOf(url: string, copy: number | undefined): string {
   const { protocol, host } = new URL(url);
   const digest = createHash("sha256").update(url).digest("hex");
-  return `${protocol}//${host} ${digest.slice(0, 4)}`;
+  const id = `${protocol}//${host} ${digest.slice(0, 4)}`;
+  return copy === undefined ? id : `${id} ${copy}`;
 }

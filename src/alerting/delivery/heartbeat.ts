@@ -4,12 +4,16 @@ import { outages } from "../../state/health/outages.ts";
 import { meaningOf } from "../../state/health/table.ts";
 import type { HttpResponse } from "../../net/client.ts";
 import type { Current } from "../../state/quorum/current.ts";
+import { startDispatcher } from "./dispatcher.ts";
 import { assertFlawless, connectEndpoint, type Outcome } from "./endpoint.ts";
-import { backoffMs, type Receiver, type ReceiverDeps } from "./receiver.ts";
+import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
-/** How often to check whether an overdue heartbeat may be sent. */
-const CHECK_MS = 1_000;
+
+export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
+  /** Call after each batch of events. */
+  readonly update: () => void;
+}
 
 export interface HeartbeatDeps extends ReceiverDeps {
   /** undefined while corosync does not answer. */
@@ -19,16 +23,30 @@ export interface HeartbeatDeps extends ReceiverDeps {
 export function startHeartbeat(
   config: EndpointConfig,
   deps: HeartbeatDeps,
-): Receiver {
+): Heartbeat {
   const endpoint = connectEndpoint("heartbeat", config, deps);
-  let timer: NodeJS.Timeout | undefined;
-  let failures = 0;
-  let isClosed = false;
-
-  function schedule(delayMs: number): void {
-    if (isClosed) return;
-    timer = setTimeout(() => void beat().then(schedule), delayMs).unref();
-  }
+  const nowMs = () => deps.now().monotonicMs;
+  let nextMs = -Infinity;
+  let hasFailed = false;
+  const dispatcher = startDispatcher(
+    {
+      due() {
+        // A timer does not wait for the next update, so the cluster is checked when the time has come.
+        const isDue =
+          nowMs() < nextMs || reasonForSilence(deps.quorum()) === undefined;
+        return isDue
+          ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }]
+          : [];
+      },
+      send: ping,
+      record({ atMs }, { kind }) {
+        hasFailed = kind === "failed" || kind === "unconfirmed";
+        if (!hasFailed) nextMs = atMs + INTERVAL_MS;
+      },
+    },
+    endpoint,
+    nowMs,
+  );
 
   function ping(): Promise<Outcome> {
     return endpoint.deliver(async ({ url }) => {
@@ -40,33 +58,17 @@ export function startHeartbeat(
     });
   }
 
-  /** Resolves with the time until the next attempt. */
-  async function beat(): Promise<number> {
-    if (reasonForSilence(deps.quorum()) !== undefined) return CHECK_MS;
-    const nextMs = deps.now().monotonicMs + INTERVAL_MS;
-    const outcome = await ping();
-    if (outcome.kind === "failed") {
-      failures += 1;
-      return Math.max(endpoint.waitMs(), backoffMs(failures));
-    }
-    failures = 0;
-    return Math.max(0, nextMs - deps.now().monotonicMs);
-  }
-
-  schedule(CHECK_MS);
   return {
-    status: () => ({ ...endpoint.status(), pending: Math.min(failures, 1) }),
+    adopt: endpoint.adopt,
+    update: dispatcher.wake,
+    status: () => ({ ...endpoint.status(), pending: hasFailed ? 1 : 0 }),
     async test() {
       // Even a test must not claim that the cluster works.
       const reason = reasonForSilence(deps.quorum());
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
       assertFlawless(await ping());
     },
-    close() {
-      isClosed = true;
-      clearTimeout(timer);
-      return Promise.resolve();
-    },
+    close: dispatcher.close,
   };
 }
 
@@ -87,6 +89,6 @@ function reasonForSilence(quorum: Current | undefined): string | undefined {
   const [outage] = outages(quorum);
   if (outage !== undefined)
     return `the cluster does not work here: ${meaningOf(outage).headline}`;
-  // Stricter than the table of health: the change may turn out to cost quorum.
+  // A membership change is no outage yet, but it may turn out to cost quorum.
   return quorum.isSyncing ? "membership is changing" : undefined;
 }

@@ -9,6 +9,7 @@ import {
   keyOf,
   type Notification,
 } from "../rules/alert.ts";
+import { routeOf, type Routes } from "../rules/routes.ts";
 import { labelsSchema, timeSchema } from "../rules/saved.ts";
 import type { Parsed } from "../../api/schema.ts";
 import type { Instant } from "../../instant.ts";
@@ -23,7 +24,7 @@ const announcedSchema = v.object({
   startsAtMs: timeSchema,
   /** Receivers match the resolved message by them, even if cluster or node are renamed. */
   labels: labelsSchema,
-  /** Its end may have been sent as well, by a process that could not record that. */
+  /** An end may have arrived after it, so it has to be sent again. */
   isInDoubt: v.optional(v.boolean()),
 });
 
@@ -54,7 +55,7 @@ export const outboxSchema = v.object({
 export type Outbox = Parsed<typeof outboxSchema>;
 export type ResolvedMessage = Parsed<typeof resolvedSchema>;
 
-export interface Message extends Notification {
+export interface WebhookMessage extends Notification {
   /** `keyOf` its alert. */
   readonly key: string;
 }
@@ -69,13 +70,14 @@ export const emptyOutbox: Outbox = {
 export function dueMessages(
   outbox: Outbox,
   alerts: readonly Alert[],
+  routes: Routes,
   now: Instant,
-): readonly Message[] {
+): readonly WebhookMessage[] {
   const firing = alerts.flatMap((alert) => {
     const { text, openedAtMs: startsAtMs } = alert;
     const announcement = announcementOf(alert, outbox);
     const isDue =
-      alert.isForWebhooks &&
+      routeOf(alert, routes).toWebhooks &&
       isWorthTelling(alert.phase, now) &&
       (announcement === undefined || announcement.isInDoubt === true);
     if (!isDue || text === undefined) return [];
@@ -89,10 +91,6 @@ export function dueMessages(
 function isStillOver(key: string, alerts: readonly Alert[]): boolean {
   const [name, ...peerIds] = key.split("/");
   if (name === "test") return true;
-  const isWorking = alerts.every(
-    ({ name, condition }) =>
-      name !== "CorosyncQuorumLost" || condition === "gone",
-  );
   const active = alerts.filter(
     (alert) => isOpen(alert) || alert.phase.kind === "pending",
   );
@@ -100,7 +98,15 @@ function isStillOver(key: string, alerts: readonly Alert[]): boolean {
   const hasFailedAgain =
     active.some((alert) => keyOf(alert) === key) ||
     (peerIds.length > 0 && peerIds.every((id) => awayIds.includes(Number(id))));
-  return isWorking && !hasFailedAgain;
+  return isWorking(alerts) && !hasFailedAgain;
+}
+
+/** The condition of CorosyncQuorumLost is gone only while the cluster works on this node. */
+export function isWorking(alerts: readonly Alert[]): boolean {
+  return alerts.every(
+    ({ name, condition }) =>
+      name !== "CorosyncQuorumLost" || condition === "gone",
+  );
 }
 
 function announcementOf(
@@ -113,19 +119,30 @@ function announcementOf(
   );
 }
 
-export function markAttempted(outbox: Outbox, { key }: Message): Outbox {
+export function markAttempted(outbox: Outbox, { key }: WebhookMessage): Outbox {
   return { ...outbox, attempted: [...new Set([...outbox.attempted, key])] };
+}
+
+/** Whether a message with this key has been sent, or is still to be, without being done. */
+export function isAwaitingAnswer(key: string, outbox: Outbox): boolean {
+  return (
+    outbox.attempted.includes(key) ||
+    outbox.resolved.some((each) => each.key === key)
+  );
 }
 
 /** Records that a message needs no further attempt. */
 export function markDone(
   { announced, attempted, resolved }: Outbox,
-  message: Message,
+  message: WebhookMessage,
 ): Outbox {
   const { key, startsAtMs, endsAtMs, labels } = message;
   if (endsAtMs !== undefined) {
     return {
-      announced,
+      // The next page does not wait for this end, so the end may have arrived after it.
+      announced: announced.map((each) =>
+        each.key === key ? { ...each, isInDoubt: true } : each,
+      ),
       attempted,
       resolved: resolved.filter((each) => each !== message),
     };
@@ -142,8 +159,10 @@ export function markDone(
 export function resolvedMessage(
   outbox: Outbox,
   alert: Alert,
+  routes: Routes,
 ): ResolvedMessage | undefined {
-  const { text, phase, isForWebhooks, coveredBy } = alert;
+  const { text, phase } = alert;
+  const { toWebhooks, coveredBy } = routeOf(alert, routes);
   if (text === undefined || phase.kind !== "resolved") return undefined;
   const { labels, annotations } = text;
   const { endsAtMs } = phase;
@@ -152,7 +171,7 @@ export function resolvedMessage(
     return { ...announcement, annotations, endsAtMs };
   const isCovered =
     coveredBy !== undefined && !outbox.attempted.includes(keyOf(alert));
-  if (!isForWebhooks || isCovered) return undefined;
+  if (!toWebhooks || isCovered) return undefined;
   const description = `${LATE} ${annotations.description}`;
   return {
     key: keyOf(alert),

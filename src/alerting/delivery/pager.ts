@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
 import { type Explainer, failSafe } from "../rules/explainer.ts";
-import { markAccepted, noAlerts, updatePaging } from "../rules/paging.ts";
-import { savePaging } from "../rules/saved.ts";
+import { markAccepted, noAlerts, evaluate } from "../rules/evaluation.ts";
+import { saveEvaluation } from "../rules/saved.ts";
 import { nodeLabels, testText } from "../rules/text.ts";
 import type { Report } from "../../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
@@ -17,16 +17,24 @@ import { current } from "../../state/quorum/current.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { errorText } from "../../text.ts";
-import { startAlertmanager } from "./alertmanager.ts";
-import { startHeartbeat } from "./heartbeat.ts";
-import { type MessengerDeps, startMessenger } from "./messenger.ts";
+import { type Alertmanager, startAlertmanager } from "./alertmanager.ts";
+import { type Heartbeat, startHeartbeat } from "./heartbeat.ts";
+import {
+  type NotifyDeps,
+  type NotifyReceiver,
+  startNotifyReceiver,
+} from "./notify.ts";
 import { emptyOutbox } from "./outbox.ts";
-import type { Receiver, ReceiverDeps } from "./receiver.ts";
-import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
-import { startWebhook } from "./webhook.ts";
+import type { ConfiguredReceiver, Receiver, ReceiverDeps } from "./receiver.ts";
+import {
+  type RestoreOptions,
+  restorePager,
+  savedForAlertmanager,
+  type SavedPager,
+} from "./saved.ts";
+import { startWebhook, type Webhook } from "./webhook.ts";
 
-export interface PagerDeps
-  extends ReceiverDeps, Pick<MessengerDeps, "askPeer"> {
+export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
   /** It may throw. */
@@ -36,6 +44,8 @@ export interface PagerDeps
 export interface Pager {
   /** Call after each batch of events. Requests to Alertmanagers start in the same tick. */
   readonly update: (changes: readonly Change[], state: State) => void;
+  /** A receiver that stays keeps its record and its requests in flight. A new one is told what is open. */
+  readonly reconfigure: (config: ReceiversConfig) => void;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager & SavedMessages;
   /** Call before the first `update`, with whatever the journal holds. */
@@ -57,10 +67,13 @@ const CLOSE_TIMEOUT_MS = 2_000;
 const NO_NAMES =
   "not sent, because corosync has not reported the names of cluster and node yet";
 
-export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
-  const { externalLabels } = config;
+export function createPager(
+  firstConfig: ReceiversConfig,
+  deps: PagerDeps,
+): Pager {
   const { now, onChange } = deps;
-  let paging = noAlerts;
+  let externalLabels: Labels = {};
+  let evaluation = noAlerts;
   let warnings = noWarnings;
   let latestState: State | undefined;
   let hasExplainerFailed = false;
@@ -74,26 +87,64 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
     );
   });
 
-  const alertmanagers = config.alertmanagers.map((each) =>
-    startAlertmanager(each, { ...deps, onAccepted }),
-  );
-  const webhooks = config.webhooks.map((each) => startWebhook(each, deps));
   const quorum = () => latestState && current(latestState, now());
-  const heartbeats = config.heartbeats.map((each) =>
-    startHeartbeat(each, { ...deps, quorum }),
-  );
-  const messengers = config.notifiers.map((each) => startMessenger(each, deps));
-  const receivers = [
+  let alertmanagers: readonly Alertmanager[] = [];
+  let webhooks: readonly Webhook[] = [];
+  let notifyReceivers: readonly NotifyReceiver[] = [];
+  let heartbeats: readonly Heartbeat[] = [];
+  const receivers = () => [
     ...alertmanagers,
     ...webhooks,
-    ...messengers,
+    ...notifyReceivers,
     ...heartbeats,
   ];
 
-  function updateMessengers(changes: readonly Change[], state: State): void {
+  function configure(config: ReceiversConfig): void {
+    ({ externalLabels } = config);
+    alertmanagers = reconcile(alertmanagers, config.alertmanagers, (each) =>
+      startAlertmanager(each, { ...deps, onAccepted }),
+    );
+    webhooks = reconcile(webhooks, config.webhooks, (each) =>
+      startWebhook(each, deps),
+    );
+    notifyReceivers = reconcile(notifyReceivers, config.notifiers, (each) =>
+      startNotifyReceiver(each, deps),
+    );
+    heartbeats = reconcile(heartbeats, config.heartbeats, (each) =>
+      startHeartbeat(each, { ...deps, quorum }),
+    );
+  }
+
+  function update(changes: readonly Change[], state: State): void {
+    latestState = state;
+    const before = evaluation;
+    const updated = evaluate(before, {
+      changes,
+      state,
+      now: now(),
+      explainer,
+      externalLabels,
+      exporterUrl: deps.generatorUrl(),
+      hasAlertmanagers: alertmanagers.length > 0,
+    });
+    ({ evaluation } = updated);
+    const { alerts, routes } = evaluation;
+    const hasChanged = alerts !== before.alerts || routes !== before.routes;
+    if (hasChanged) updateAlertmanagers();
+    for (const each of webhooks) each.update(alerts, routes, updated.resolved);
+    if (notifyReceivers.length > 0) updateMessages(changes, state);
+    for (const each of heartbeats) each.update();
+    if (hasChanged) onChange();
+  }
+
+  function updateAlertmanagers(): void {
+    for (const each of alertmanagers)
+      each.update(evaluation.alerts, evaluation.routes);
+  }
+
+  function updateMessages(changes: readonly Change[], state: State): void {
     const view = viewOf({
-      alerts: paging.alerts,
-      outage: paging.outage,
+      ...evaluation,
       changes,
       state,
       quorum: quorum(),
@@ -102,13 +153,13 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
     });
     if (view === undefined) return;
     warnings = followWarnings(warnings, state, view.quorum, now());
-    for (const each of messengers) each.update(view, warnings.present);
+    for (const each of notifyReceivers) each.update(view, warnings.present);
   }
 
   function onAccepted(key: string, labels: Labels): void {
-    const before = paging;
-    paging = markAccepted(before, key, labels);
-    if (paging !== before) onChange();
+    const before = evaluation;
+    evaluation = markAccepted(before, key, labels);
+    if (evaluation !== before) onChange();
   }
 
   async function test(
@@ -131,55 +182,64 @@ export function createPager(config: ReceiversConfig, deps: PagerDeps): Pager {
     }
   }
 
+  configure(firstConfig);
   return {
-    update(changes, state) {
-      latestState = state;
-      const updated = updatePaging(paging, {
-        changes,
-        state,
-        now: now(),
-        explainer,
-        externalLabels,
-        exporterUrl: deps.generatorUrl(),
-        hasAlertmanagers: alertmanagers.length > 0,
-      });
-      const hasChanged = updated.paging.alerts !== paging.alerts;
-      paging = updated.paging;
-      for (const each of webhooks) each.update(paging.alerts, updated.resolved);
-      if (messengers.length > 0) updateMessengers(changes, state);
-      if (!hasChanged) return;
-      for (const each of alertmanagers) each.update(paging.alerts);
-      onChange();
+    update,
+    reconfigure(config) {
+      configure(config);
+      if (latestState === undefined) return;
+      update([], latestState);
+      updateAlertmanagers();
     },
     saved: () => ({
-      ...savePaging(paging),
+      ...saveEvaluation(evaluation),
       webhooks: Object.fromEntries(
-        webhooks.map(({ id, saved }) => [id, saved()]),
+        webhooks.map(({ id, saved }) => [id(), saved()]),
       ),
-      ...(messengers.length > 0 && {
+      ...(alertmanagers.length > 0 && {
+        alertmanagers: Object.fromEntries(
+          alertmanagers.map(({ details, saved }) => [details().url, saved()]),
+        ),
+      }),
+      ...(notifyReceivers.length > 0 && {
         messages: Object.fromEntries(
-          messengers.map(({ id, saved }) => [id(), saved()]),
+          notifyReceivers.map(({ id, saved }) => [id(), saved()]),
         ),
       }),
     }),
     restore(saved, options) {
       const restored = restorePager(saved, options, now());
-      paging = restored.paging;
+      evaluation = restored.evaluation;
       for (const each of webhooks)
-        each.restore(restored.outboxes.get(each.id) ?? emptyOutbox);
-      for (const each of messengers) each.restore(saved);
+        each.restore(restored.outboxes.get(each.id()) ?? emptyOutbox);
+      for (const each of alertmanagers)
+        each.restore(savedForAlertmanager(saved, each.details().url));
+      for (const each of notifyReceivers) each.restore(saved);
     },
-    reports: () => messengers.map((each) => each.report()),
+    reports: () => notifyReceivers.map((each) => each.report()),
     alertmanagers: () => alertmanagers.map((each) => each.details()),
-    receivers: () => receivers.map((each) => each.status()),
-    missed: () => paging.missed,
+    receivers: () => receivers().map((each) => each.status()),
+    missed: () => evaluation.missed,
     test: (severity) =>
-      Promise.all(receivers.map((each) => test(each, severity))),
+      Promise.all(receivers().map((each) => test(each, severity))),
     async close() {
       await Promise.race([
-        Promise.all(receivers.map((each) => each.close())),
+        Promise.all(receivers().map((each) => each.close())),
         sleep(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
       ]);
     },
   };
+}
+
+/** The receivers for these settings, in their order. Closes the running ones that are left over. */
+function reconcile<Config, Kind extends ConfiguredReceiver<Config>>(
+  running: readonly Kind[],
+  configs: readonly Config[],
+  start: (config: Config) => Kind,
+): readonly Kind[] {
+  const next = configs.map(
+    (config) => running.find((each) => each.adopt(config)) ?? start(config),
+  );
+  for (const each of running) if (!next.includes(each)) void each.close();
+  return next;
 }

@@ -7,7 +7,7 @@ import type { Instant } from "../../instant.ts";
 
 export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 
-/** Each receiver has its own requests and timers, so that none can delay another. */
+/** Each receiver has its own dispatcher, so that none can delay another. */
 export interface Receiver {
   readonly status: () => ReceiverStatus;
   /** Makes one attempt. Rejects with the reason if it fails. */
@@ -16,22 +16,15 @@ export interface Receiver {
   readonly close: () => Promise<void>;
 }
 
+export interface ConfiguredReceiver<Config> extends Receiver {
+  /** Takes new settings and returns true, if they are those of the same destination. */
+  readonly adopt: (config: Config) => boolean;
+}
+
 export interface ReceiverDeps {
   readonly log: Log;
   readonly now: () => Instant;
   /** URL of this exporter. */
   readonly generatorUrl: () => string;
   readonly createClient: (source: ClientSource) => Send;
-}
-
-const FIRST_RETRY_MS = 250;
-/** Long enough to stay below the rate limits of public services. */
-const LONGEST_RETRY_MS = 30_000;
-
-/** The delay after this many failures in a row. */
-export function backoffMs(
-  failures: number,
-  longestMs = LONGEST_RETRY_MS,
-): number {
-  return Math.min(FIRST_RETRY_MS * 2 ** (failures - 1), longestMs);
 }

@@ -1,14 +1,17 @@
 // The alerts and the state of their delivery in the journal.
 import * as v from "valibot";
 import { keyOf } from "../rules/alert.ts";
-import type { Paging } from "../rules/paging.ts";
-import { restorePaging, type SavedPaging } from "../rules/saved.ts";
+import type { Evaluation } from "../rules/evaluation.ts";
+import { restoreEvaluation, type SavedEvaluation } from "../rules/saved.ts";
 import type { Instant } from "../../instant.ts";
 import { type Outbox, outboxSchema } from "./outbox.ts";
+import type { OpenLabels } from "./relabelling.ts";
 
-export interface SavedPager extends SavedPaging {
+export interface SavedPager extends SavedEvaluation {
   /** By `id` of the webhook. */
   readonly webhooks: Readonly<Record<string, Outbox>>;
+  /** By URL. */
+  readonly alertmanagers?: Readonly<Record<string, OpenLabels>>;
 }
 
 export interface RestoreOptions {
@@ -17,7 +20,7 @@ export interface RestoreOptions {
 }
 
 export interface Restored {
-  readonly paging: Paging;
+  readonly evaluation: Evaluation;
   readonly outboxes: ReadonlyMap<string, Outbox>;
 }
 
@@ -31,6 +34,16 @@ const webhooksSchema = v.fallback(
   { webhooks: {} },
 );
 
+const alertmanagersSchema = v.fallback(
+  v.object({ alertmanagers: v.record(v.string(), v.unknown()) }),
+  { alertmanagers: {} },
+);
+
+/** What the journal holds for one Alertmanager, if anything. */
+export function savedForAlertmanager(saved: unknown, url: string): unknown {
+  return v.parse(alertmanagersSchema, saved).alertmanagers[url];
+}
+
 export function restorePager(
   saved: unknown,
   { isStale }: RestoreOptions,
@@ -38,26 +51,26 @@ export function restorePager(
 ): Restored {
   const { webhooks } = v.parse(webhooksSchema, saved);
   const restored = {
-    paging: restorePaging(saved, now),
+    evaluation: restoreEvaluation(saved, now),
     outboxes: new Map<string, Outbox>(Object.entries(webhooks)),
   };
   return isStale ? onlyDelivered(restored) : restored;
 }
 
-/** An alert that was still to be sent may be long over. What may have been delivered is kept, so that it resolves. */
-function onlyDelivered({ paging, outboxes }: Restored): Restored {
+/** In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves. */
+function onlyDelivered({ evaluation, outboxes }: Restored): Restored {
   const sentKeys = [...outboxes.values()].flatMap(
     ({ announced, attempted }) => [
       ...announced.map(({ key }) => key),
       ...attempted,
     ],
   );
-  const alerts = paging.alerts.filter(
+  const alerts = evaluation.alerts.filter(
     (alert) =>
       alert.acceptedLabels !== undefined || sentKeys.includes(keyOf(alert)),
   );
   return {
-    paging: { ...paging, alerts },
+    evaluation: { ...evaluation, alerts },
     outboxes: new Map([...outboxes].map(([id, outbox]) => [id, doubt(outbox)])),
   };
 }

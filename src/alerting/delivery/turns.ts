@@ -1,23 +1,48 @@
 // Lets one node at a time send the messages of a topic, by Lamport's one-bit algorithm: a node first shows that it is
 // about to send, and then looks at the others, so of two nodes at least one sees the other. The higher ID gives way.
 // Every wait has a limit, and a node that does not answer is passed over: a duplicate is better than silence.
-import type { Topic } from "../../api/messages.ts";
+import type { Report, Topic } from "../../api/messages.ts";
 import type { View, ViewedNode } from "../messages/view.ts";
 
-/** Lets the side without quorum speak first, and all nodes notice that an incident is over. */
-const GROUP_WAIT_MS = 3_000;
-/** For each member with a lower ID. The first has usually delivered by the time the second asks. */
-const WAIT_IN_LINE_MS = 500;
-const ANSWER_MS = 3_000;
-/** The other side of a partition may never answer, and a node without quorum may be fenced in seconds. */
-const URGENT_ANSWER_MS = 1_000;
-/** One dead exporter must not delay the message. Those further back can afford to wait for a slow answer. */
-const URGENT_POSITIONS = 2;
-const ASK_AGAIN_MS = 200;
-const GIVE_WAY_MS = 1_000;
-/** The route to the receiver may be dead on this node only. */
-const LONGEST_TURN_MS = 5_000;
-const LONGEST_WAIT_MS = 30_000;
+interface Timing {
+  /** Before the first in line asks the others. */
+  readonly groupWaitMs: number;
+  /** For each member with a lower ID. The first has usually claimed the turn by the time the second asks. */
+  readonly stepMs: number;
+  readonly maxSteps: number;
+  readonly answerMs: number;
+  /** For how long to give way to a node that is sending. */
+  readonly giveWayMs: number;
+}
+
+/**
+ * A node without quorum may be fenced in seconds, and the other side of a partition may never answer. So it sends within
+ * 2 s, even if all exporters ahead of it are dead. The first 100 ms are for reading the new votes.
+ */
+const urgent: Timing = {
+  groupWaitMs: 100,
+  stepMs: 250,
+  maxSteps: 3,
+  answerMs: 1_000,
+  giveWayMs: 30_000,
+};
+
+/** The group wait lets the side without quorum speak first. A mail server can take a quarter of an hour. */
+const unhurried: Timing = {
+  groupWaitMs: 3_100,
+  stepMs: 500,
+  maxSteps: Infinity,
+  answerMs: 3_000,
+  giveWayMs: 900_000,
+};
+
+const ASK_HIGHER_ID_AGAIN_MS = 200;
+const ASK_LOWER_ID_AGAIN_MS = 1_000;
+/** The route to the receiver may be dead on this node only, so a claim lapses unless the receiver has been reached. */
+const CONNECT_MS = 5_000;
+
+/** Never rejects. Resolves with no reports if the node cannot be queried. */
+export type AskPeer = (nodeId: number) => Promise<readonly Report[]>;
 
 export interface TurnDeps {
   /** Resolves with the topics that a peer is about to send, and with none if it does not answer. */
@@ -32,10 +57,19 @@ export interface Turns {
   readonly take: <Result>(
     topic: Topic,
     view: View,
-    send: () => Promise<Result>,
+    send: (onSent: () => void) => Promise<Result>,
   ) => Promise<Result>;
   /** For peers. */
   readonly sending: () => readonly Topic[];
+}
+
+/** How long to wait before taking a turn. It only saves questions: the claims alone prevent duplicates. */
+export function waitInLineMs(topic: Topic, { self, nodes }: View): number {
+  const { groupWaitMs, stepMs, maxSteps } = timingOf(topic);
+  const ahead = nodes.filter(
+    ({ nodeId, isMember }) => isMember && nodeId < self.nodeId,
+  );
+  return groupWaitMs + stepMs * Math.min(ahead.length, maxSteps);
 }
 
 export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
@@ -45,25 +79,19 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
   async function waitForTurn(topic: Topic, view: View): Promise<void> {
     const { self, nodes } = view;
     const peers = nodes.filter(({ nodeId }) => nodeId !== self.nodeId);
-    const position = peers.filter((peer) => isAhead(peer, view)).length;
-    const delayMs =
-      (topic === "outage" ? 0 : GROUP_WAIT_MS) + position * WAIT_IN_LINE_MS;
-    const isUrgent = topic === "outage" && position < URGENT_POSITIONS;
-    const timeoutMs = isUrgent ? URGENT_ANSWER_MS : ANSWER_MS;
-    await sleep(delayMs);
-
-    const deadlineMs = nowMs() + LONGEST_WAIT_MS;
+    const { answerMs, giveWayMs } = timingOf(topic);
+    const deadlineMs = nowMs() + giveWayMs;
     let rivals: readonly ViewedNode[] = peers;
     while (isDue(topic) && nowMs() < deadlineMs) {
       claims.set(topic, Infinity);
-      rivals = await whoIsSending(topic, rivals, timeoutMs);
+      rivals = await whoIsSending(topic, rivals, answerMs);
       if (rivals.length === 0) return;
       const mustGiveWay = rivals.some(({ nodeId }) => nodeId < self.nodeId);
       if (mustGiveWay) {
         claims.delete(topic);
         rivals = peers;
       }
-      await sleep(mustGiveWay ? GIVE_WAY_MS : ASK_AGAIN_MS);
+      await sleep(mustGiveWay ? ASK_LOWER_ID_AGAIN_MS : ASK_HIGHER_ID_AGAIN_MS);
     }
   }
 
@@ -82,8 +110,8 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     async take(topic, view, send) {
       try {
         await waitForTurn(topic, view);
-        claims.set(topic, nowMs() + LONGEST_TURN_MS);
-        return await send();
+        claims.set(topic, nowMs() + CONNECT_MS);
+        return await send(() => claims.set(topic, Infinity));
       } finally {
         claims.delete(topic);
       }
@@ -95,8 +123,8 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
   };
 }
 
-function isAhead({ nodeId, isMember }: ViewedNode, { self }: View): boolean {
-  return isMember && nodeId < self.nodeId;
+function timingOf(topic: Topic): Timing {
+  return topic === "outage" ? urgent : unhurried;
 }
 
 function sleep(ms: number): Promise<undefined> {

@@ -1,34 +1,41 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
 import type { Alert, Notification } from "../rules/alert.ts";
+import { addDoubt, type Doubt, nextRepeatMs } from "../rules/repeats.ts";
+import type { Routes } from "../rules/routes.ts";
 import { webhookMisfit } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
-import { assertFlawless, connectEndpoint } from "./endpoint.ts";
+import { type Due, startDispatcher } from "./dispatcher.ts";
+import { assertFlawless, connectEndpoint, type Outcome } from "./endpoint.ts";
 import {
   dueMessages,
   emptyOutbox,
   enqueue,
+  isAwaitingAnswer,
+  isWorking,
   markAttempted,
   markDone,
-  type Message,
   type Outbox,
   prune,
   type ResolvedMessage,
   resolvedMessage,
+  type WebhookMessage,
 } from "./outbox.ts";
-import type { Receiver, ReceiverDeps } from "./receiver.ts";
-import { startSender } from "./sender.ts";
+import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 import { webhookBody } from "./webhook-body.ts";
 
+/** A message cannot be updated, and votes and links are read just after corosync's callback. */
+const WAIT_FOR_DETAILS_MS = 100;
 /** Long enough for a phone to ring. */
 const TEST_MS = 30_000;
 
-export interface Webhook extends Receiver {
+export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
   /** Identifies it in the journal, wherever it is listed. */
-  readonly id: string;
+  readonly id: () => string;
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (
     alerts: readonly Alert[],
+    routes: Routes,
     resolved: readonly Alert[],
   ) => void;
   readonly saved: () => Outbox;
@@ -41,6 +48,11 @@ export interface WebhookDeps extends ReceiverDeps {
   readonly onChange: () => void;
 }
 
+interface DuePost extends Due {
+  readonly version: string;
+  readonly message: WebhookMessage;
+}
+
 export function startWebhook(
   config: WebhookConfig,
   deps: WebhookDeps,
@@ -51,23 +63,59 @@ export function startWebhook(
   const tests = new Map<NodeJS.Timeout, ResolvedMessage>();
   let alerts: readonly Alert[] = [];
   let outbox = emptyOutbox;
-  const sender = startSender({
-    due,
-    send: (message) =>
-      endpoint.deliver(async ({ url }) => {
-        await post(url, message, () => keep(markAttempted(outbox, message)));
-        return undefined;
-      }),
-    onAccepted: (message) => keep(markDone(outbox, message)),
-    waitMs: endpoint.waitMs,
-  });
+  let routes: Routes = new Map();
+  let { sendResolved } = config;
+  /** By key, for the last message that was not confirmed. */
+  const doubts = new Map<string, Doubt & { readonly version: string }>();
+  const dispatcher = startDispatcher(
+    {
+      due,
+      send: ({ message }) =>
+        endpoint.deliver(async ({ url }) => {
+          await post(url, message, () => keep(markAttempted(outbox, message)));
+          return undefined;
+        }),
+      record,
+      isWorking: () => isWorking(alerts),
+    },
+    endpoint,
+    () => now().monotonicMs,
+  );
 
-  function due(): readonly Message[] {
-    return dueMessages(outbox, alerts, now());
+  function due(): readonly DuePost[] {
+    return dueMessages(outbox, alerts, routes, now()).map((message) => {
+      const { key, startsAtMs, endsAtMs } = message;
+      const version = `${startsAtMs} ${endsAtMs}`;
+      return {
+        key,
+        version,
+        message,
+        isFiring: endsAtMs === undefined,
+        groupWaitMs: WAIT_FOR_DETAILS_MS,
+        notBeforeMs: nextRepeatMs(doubtOf(key, version)),
+      };
+    });
+  }
+
+  function doubtOf(key: string, version: string): Doubt | undefined {
+    const doubt = doubts.get(key);
+    return doubt?.version === version ? doubt : undefined;
+  }
+
+  function record({ key, version, message }: DuePost, { kind }: Outcome): void {
+    if (kind === "failed" || kind === "rejected") return;
+    const doubt =
+      kind === "unconfirmed"
+        ? addDoubt(doubtOf(key, version), now().monotonicMs)
+        : undefined;
+    if (doubt === undefined) {
+      doubts.delete(key);
+      keep(markDone(outbox, message));
+    } else doubts.set(key, { ...doubt, version });
   }
 
   function queue(message: ResolvedMessage | undefined): void {
-    if (message !== undefined && config.sendResolved)
+    if (message !== undefined && sendResolved)
       outbox = enqueue(outbox, message);
   }
 
@@ -103,18 +151,25 @@ export function startWebhook(
     clearTimeout(timer);
     tests.delete(timer);
     queue({ ...message, endsAtMs: now().realtimeMs });
-    sender.wake();
+    dispatcher.wake();
   }
 
   return {
-    get id() {
-      return endpoint.id();
+    id: endpoint.id,
+    adopt(next) {
+      const isSame = endpoint.adopt(next);
+      if (isSame) ({ sendResolved } = next);
+      return isSame;
     },
-    update(latest, resolved) {
-      alerts = latest;
-      for (const alert of resolved) queue(resolvedMessage(outbox, alert));
+    update(latestAlerts, latestRoutes, resolved) {
+      alerts = latestAlerts;
+      routes = latestRoutes;
+      for (const alert of resolved)
+        queue(resolvedMessage(outbox, alert, routes));
       outbox = prune(outbox, alerts);
-      sender.wake();
+      for (const key of doubts.keys())
+        if (!isAwaitingAnswer(key, outbox)) doubts.delete(key);
+      dispatcher.wake();
     },
     // If this process is killed during a test, the next one resolves it.
     saved: () => [...tests.values()].reduce(enqueue, outbox),
@@ -125,7 +180,7 @@ export function startWebhook(
     async test(notification) {
       const outcome = await endpoint.deliver(async ({ url }) => {
         await post(url, notification);
-        if (config.sendResolved) endTestLater(notification);
+        if (sendResolved) endTestLater(notification);
         // Only a test says so, because a workflow that converts the format must not count as failing for good.
         return webhookMisfit(url);
       });
@@ -133,7 +188,7 @@ export function startWebhook(
     },
     close() {
       for (const [timer, message] of tests) endTest(timer, message);
-      return sender.close();
+      return dispatcher.close();
     },
   };
 }

@@ -6,38 +6,46 @@ import type {
   Sent,
   Topic,
 } from "../../api/messages.ts";
-import { isAnnouncement, isCleared, lastSent } from "./log.ts";
-import { allClearText, problemText, type Text, warningText } from "./text.ts";
+import type { Priority } from "../formats/message.ts";
+import { CALM_MS, isFlapping } from "../rules/flapping.ts";
+import { nextRepeatMs } from "../rules/repeats.ts";
+import { entryOf, isAnnouncement, isCleared, isFiring } from "./log.ts";
+import {
+  allClearText,
+  flappingText,
+  problemText,
+  type Text,
+  warningText,
+} from "./text.ts";
 import { isWell, type View } from "./view.ts";
 import type { Warning } from "./warnings.ts";
 
-export interface Situation {
+export interface MessageInput {
   readonly view: View;
   readonly warnings: readonly Warning[];
   readonly log: MessageLog;
   /** Those of the peers that have just answered. */
   readonly peerProblems: readonly Problem[];
+  /** The topics that this node or one of those peers is sending. */
+  readonly sending: readonly string[];
   readonly nowMs: number;
 }
 
 export interface DueMessage {
   readonly text: Text;
+  readonly priority: Priority;
+  /** On the monotonic clock. */
+  readonly notBeforeMs: number;
   /** For the log, once it is delivered. */
   readonly entries: readonly Sent[];
 }
 
-type Announcement = Extract<Topic, "outage" | "fault">;
-
 /** Nodes notice a dead switch one after the other. Those that were too late for the first message share the second. */
 const GROUP_INTERVAL_MS = 10_000;
-/** In an incident that comes and goes, a further message is only about something that lasts. */
-const MESSAGES_WHILE_FLAPPING = 3;
-const LASTING_MS = 60_000;
-/** What has begun this often is announced even if it is always over too soon. */
-const FLAPS_TO_ANNOUNCE = 3;
 const WARN_AFTER_MS = 600_000;
 
-const topicOf: Readonly<Record<ProblemKind, Announcement>> = {
+/** An outage stops the services of a node. A fault leaves the cluster working. */
+const topicOf: Readonly<Record<ProblemKind, Topic>> = {
   "no-quorum": "outage",
   "not-answering": "outage",
   stuck: "outage",
@@ -49,91 +57,116 @@ const topicOf: Readonly<Record<ProblemKind, Announcement>> = {
 
 export function dueMessage(
   topic: Topic,
-  situation: Situation,
+  input: MessageInput,
 ): DueMessage | undefined {
   switch (topic) {
     case "outage":
+      return outage(input);
     case "fault":
-      return announcement(topic, situation);
+      return fault(input) ?? flapping(input);
     case "all-clear":
-      return allClear(situation);
+      return allClear(input);
     case "warning":
-      return warning(situation);
+      return warning(input);
   }
 }
 
-function announcement(
-  topic: Announcement,
-  situation: Situation,
-): DueMessage | undefined {
-  const { view, log, peerProblems } = situation;
-  const news = log.problems.filter(
-    (problem) =>
-      topicOf[problem.kind] === topic &&
-      !covers(lastSent(log, problem.subject), topic) &&
-      isWorthAnnouncing(problem, situation),
+/** Whether a message that was written earlier could still be sent. */
+export function isStillTrue({ entries }: DueMessage, log: MessageLog): boolean {
+  return entries.some(({ topic }) => isAnnouncement(topic))
+    ? entries.some(({ subject }) => isFiring(subject, log))
+    : !entries.some(({ subject }) => isFiring(subject, log));
+}
+
+function outage(input: MessageInput): DueMessage | undefined {
+  const { view, log, peerProblems } = input;
+  // Each node speaks for itself first, so that nodes without quorum that find each other again send nothing.
+  const own = unannounced("outage", log).find(
+    ({ kind, subject }) => kind === "stuck" || subject === view.self.subject,
+  );
+  if (own === undefined) return undefined;
+  const alike = [...log.problems, ...peerProblems].filter(
+    ({ kind, phase }) => kind === own.kind && phase === "firing",
+  );
+  // A message that went out before this node was down cannot be about the same outage, and holds nothing back.
+  const groupEndsMs = log.sent
+    .filter(({ topic }) => topic === "outage")
+    .filter(({ atMs }) => atMs >= (view.downSinceMs ?? Infinity))
+    .map(({ atMs }) => atMs + GROUP_INTERVAL_MS);
+  return {
+    text: problemText(own, alike, view),
+    priority: "urgent",
+    notBeforeMs: Math.max(repeatMs("outage", [own], log), ...groupEndsMs),
+    entries: entriesOf("outage", alike, input),
+  };
+}
+
+function fault(input: MessageInput): DueMessage | undefined {
+  const { view, log, nowMs } = input;
+  // A node that has reported its own outage may be fenced next. If it stays away, the others say that they have quorum.
+  const news = unannounced("fault", log).filter(
+    ({ subject, phaseSinceMs }) =>
+      entryOf(log.sent, subject, "outage") === undefined ||
+      nowMs - phaseSinceMs >= CALM_MS,
   );
   const [first] = news;
   if (first === undefined) return undefined;
-  // Only its own node knows that a node has no quorum, whereas "missing" depends on who looks.
-  const known = topic === "outage" ? [...log.problems, ...peerProblems] : news;
-  const alike = known.filter(
-    ({ kind, phase }) => kind === first.kind && phase === first.phase,
-  );
+  const alike = news.filter(({ kind }) => kind === first.kind);
   return {
     text: problemText(first, alike, view),
-    entries: entriesOf(topic, alike, situation),
+    priority: first.kind === "vanished" ? "high" : "normal",
+    notBeforeMs: repeatMs("fault", alike, log),
+    entries: entriesOf("fault", alike, input),
   };
 }
 
-function covers(sent: Sent | undefined, topic: Announcement): boolean {
-  return sent?.topic === "outage" || sent?.topic === topic;
-}
-
-function isWorthAnnouncing(
-  { subject, kind, phase, phaseSinceMs, count }: Problem,
-  { view, log, peerProblems, nowMs }: Situation,
-): boolean {
-  // Nodes without quorum that find each other again are no news.
-  if (kind === "no-quorum" && subject !== view.self.subject) return false;
-  const earlier = log.sent.filter((sent) => covers(sent, topicOf[kind]));
-  if (phase === "recovering")
-    return count >= FLAPS_TO_ANNOUNCE && earlier.length === 0;
-  if (phase !== "firing") return false;
-  if (earlier.length === 0) return true;
-  if (earlier.some(({ atMs }) => nowMs - atMs < GROUP_INTERVAL_MS))
-    return false;
-  const isFlapping = [...log.problems, ...peerProblems].some(
-    (problem) => problem.count > 1,
+/** For failures that are always over before they can be announced. It is not urgent, because the cluster works again. */
+function flapping(input: MessageInput): DueMessage | undefined {
+  const { view, log } = input;
+  const untold = log.problems.filter(
+    ({ phase, count, wasAnnounced }) =>
+      phase === "recovering" && isFlapping(count) && !wasAnnounced,
   );
-  const hasSaidEnough =
-    isFlapping && lastSerial(log) >= MESSAGES_WHILE_FLAPPING;
-  return !hasSaidEnough || nowMs - phaseSinceMs >= LASTING_MS;
+  if (untold.length === 0) return undefined;
+  return {
+    text: flappingText(untold, view),
+    priority: "high",
+    notBeforeMs: repeatMs("fault", untold, log),
+    entries: entriesOf("fault", untold, input),
+  };
 }
 
-function allClear(situation: Situation): DueMessage | undefined {
-  const { view, log, peerProblems } = situation;
+function allClear(input: MessageInput): DueMessage | undefined {
+  const { view, log, peerProblems, sending } = input;
+  if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over"))
+    return undefined;
   const ofPeers = peerProblems.filter((problem) => !isCleared(problem, log));
   const known = [...log.problems, ...ofPeers];
-  const lasting = known.filter(({ phase }) => phase === "firing");
+  // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
+  if (known.some(({ phase }) => phase === "recovering")) return undefined;
+  // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.
+  if (sending.some(isAnnouncement)) return undefined;
+  const lasting = known.filter(
+    ({ subject, phase }) => phase === "firing" || !isWell(subject, view),
+  );
   const isOver = ({ subject, phase }: Problem) =>
-    phase === "over" &&
-    isWell(subject, view) &&
-    !lasting.some((problem) => problem.subject === subject);
-  // A node that still counts on the announcement would be silent about the next failure.
-  const isEarly = known.some(({ phase }) => phase === "recovering");
-  if (isEarly || !view.isSteady || !log.problems.some(isOver)) return undefined;
+    phase === "over" && !lasting.some((each) => each.subject === subject);
+  const own = log.problems.filter(isOver);
+  if (own.length === 0) return undefined;
   const over = known.filter(isOver);
   return {
     text: allClearText(over, lasting, view),
-    entries: entriesOf("all-clear", over, situation),
+    priority: "normal",
+    notBeforeMs: repeatMs("all-clear", own, log),
+    entries: entriesOf("all-clear", over, input),
   };
 }
 
-function warning(situation: Situation): DueMessage | undefined {
-  const { view, warnings, log, nowMs } = situation;
-  // An incident explains the signs that come with it.
-  const lastEventMs = Math.max(
+function warning(input: MessageInput): DueMessage | undefined {
+  const { view, warnings, log, nowMs } = input;
+  if (warnings.length === 0 || !view.isWorking) return undefined;
+  // Late tokens and dead links come with most incidents, so their time counts from the last news of an incident.
+  const lastNewsMs = Math.max(
     ...log.problems.map(({ phaseSinceMs }) => phaseSinceMs),
     ...log.sent.flatMap(({ topic, atMs }) =>
       topic === "all-clear" ? atMs : [],
@@ -141,26 +174,48 @@ function warning(situation: Situation): DueMessage | undefined {
   );
   const first = warnings.find(
     ({ subject, sinceMs }) =>
-      lastSent(log, subject) === undefined &&
-      nowMs - Math.max(sinceMs, lastEventMs) >= WARN_AFTER_MS,
+      entryOf(log.sent, subject, "warning") === undefined &&
+      nowMs - Math.max(sinceMs, lastNewsMs) >= WARN_AFTER_MS,
   );
-  if (first === undefined || !view.isWorking) return undefined;
+  if (first === undefined) return undefined;
   const findings = warnings.map(({ finding }) => finding);
   return {
     text: warningText(first.finding, findings, view),
-    entries: entriesOf("warning", warnings, situation),
+    priority: "quiet",
+    notBeforeMs: repeatMs("warning", [first], log),
+    entries: entriesOf("warning", warnings, input),
   };
+}
+
+function unannounced(topic: Topic, log: MessageLog): readonly Problem[] {
+  return log.problems.filter(
+    ({ subject, kind, phase }) =>
+      phase === "firing" &&
+      topicOf[kind] === topic &&
+      entryOf(log.sent, subject, topic) === undefined,
+  );
+}
+
+type Subjects = readonly { readonly subject: string }[];
+
+/** A message waits only if the receiver may already have all its news from an unconfirmed attempt. */
+function repeatMs(topic: Topic, news: Subjects, log: MessageLog): number {
+  return Math.min(
+    ...news.map(({ subject }) =>
+      nextRepeatMs(entryOf(log.unconfirmed, subject, topic)),
+    ),
+  );
 }
 
 function entriesOf(
   topic: Topic,
-  items: readonly { readonly subject: string }[],
-  { log, nowMs }: Situation,
+  subjects: Subjects,
+  { nowMs }: MessageInput,
 ): readonly Sent[] {
-  const serial = lastSerial(log) + 1;
-  return items.map(({ subject }) => ({ subject, topic, atMs: nowMs, serial }));
-}
-
-function lastSerial({ sent }: MessageLog): number {
-  return Math.max(0, ...sent.filter(isAnnouncement).map((each) => each.serial));
+  return subjects.map(({ subject }) => ({
+    subject,
+    topic,
+    atMs: nowMs,
+    serial: 1,
+  }));
 }

@@ -1,85 +1,115 @@
-// What one receiver has been told by any node, like Alertmanager's notification log. An entry keeps this node silent, so
-// it is dropped as soon as an all-clear of another node may have overtaken it.
+// What one receiver has been told by any node, like Alertmanager's notification log: the last message of each topic about
+// each subject.
 import {
   MAX_SUBJECTS,
   type MessageLog,
   type Problem,
   type Sent,
+  type Topic,
 } from "../../api/messages.ts";
-import { afterGap, CALM_MS, followProblems } from "./problems.ts";
+import { CALM_MS } from "../rules/flapping.ts";
+import { addDoubt } from "../rules/repeats.ts";
+import { afterGap, followProblems } from "./problems.ts";
 import type { View } from "./view.ts";
 
-/** Also how often an early warning is repeated. */
-const KEEP_MS = 86_400_000;
-/** No all-clear follows this soon after something fired. */
-const STILL_OPEN_MS = CALM_MS / 2;
+const REPEAT_WARNING_MS = 86_400_000;
 
-export const emptyLog: MessageLog = { problems: [], sent: [] };
+type Entry = Pick<Sent, "subject" | "topic" | "atMs">;
+
+export const emptyLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
 
 export function updateLog(
-  { problems, sent }: MessageLog,
+  before: MessageLog,
   view: View,
   nowMs: number,
 ): MessageLog {
-  const isBackAfterCalm = ({ subject }: Sent) =>
-    view.sightings.some((each) => each.subject === subject) &&
-    problems.some(
-      (each) => each.subject === subject && nowMs - each.lastSeenMs >= CALM_MS,
-    );
-  return prune(
-    {
-      problems: followProblems(problems, view, nowMs),
-      sent: sent.filter(
-        (each) => !isAnnouncement(each) || !isBackAfterCalm(each),
-      ),
-    },
-    nowMs,
-  );
+  // Prune first, or a new failure would keep alive the announcement of one that may have had its all-clear.
+  const log = prune(before, nowMs);
+  return { ...log, problems: followProblems(log.problems, view, nowMs) };
 }
 
-/** Adds what this node or a peer has delivered. */
-export function recordSent(
+/** Adds the entries of a peer. */
+export function mergeLog(
+  log: MessageLog,
+  theirs: Partial<Omit<MessageLog, "problems">>,
+  nowMs: number,
+): MessageLog {
+  const sent = latest([...log.sent, ...(theirs.sent ?? [])]);
+  const unconfirmed = latest([
+    ...log.unconfirmed,
+    ...(theirs.unconfirmed ?? []),
+  ]);
+  return prune({ ...log, sent, unconfirmed }, nowMs);
+}
+
+/** @param entries dated when the message was written */
+export function recordDelivered(
   log: MessageLog,
   entries: readonly Sent[],
   nowMs: number,
 ): MessageLog {
-  const oldestFirst = [...log.sent, ...entries].sort((a, b) => a.atMs - b.atMs);
-  const latest = new Map(oldestFirst.map((each) => [each.subject, each]));
-  return prune({ ...log, sent: [...latest.values()] }, nowMs);
+  // An announcement does not wait for an all-clear in flight, so the all-clear may have arrived after it. Dating the
+  // all-clear now makes the announcement due again.
+  const sent = entries.map((entry) =>
+    entry.topic === "all-clear" && isFiring(entry.subject, log)
+      ? { ...entry, atMs: nowMs }
+      : entry,
+  );
+  return mergeLog(log, { sent }, nowMs);
 }
 
-export function lastSent(
-  { sent }: MessageLog,
+/** Records an attempt that the receiver may have stored. All nodes share the count, or each would repeat it as often. */
+export function recordUnconfirmed(
+  log: MessageLog,
+  entries: readonly Sent[],
+  nowMs: number,
+): MessageLog {
+  return entries.reduce((result, entry) => {
+    const { subject, topic } = entry;
+    const doubt = addDoubt(entryOf(log.unconfirmed, subject, topic), nowMs);
+    return doubt === undefined
+      ? recordDelivered(result, [entry], nowMs)
+      : mergeLog(
+          result,
+          { unconfirmed: [{ subject, topic, ...doubt }] },
+          nowMs,
+        );
+  }, log);
+}
+
+export function entryOf<Found extends Entry>(
+  entries: readonly Found[],
   subject: string,
-): Sent | undefined {
-  return sent.find((each) => each.subject === subject);
-}
-
-/** Whether an all-clear has to follow it. */
-export function isAnnouncement(sent: Sent | undefined): boolean {
-  return sent?.topic === "outage" || sent?.topic === "fault";
-}
-
-export function isCleared(problem: Problem, log: MessageLog): boolean {
-  const last = lastSent(log, problem.subject);
-  return (
-    problem.phase !== "firing" &&
-    last?.topic === "all-clear" &&
-    last.atMs > problem.lastSeenMs
+  topic: Topic,
+): Found | undefined {
+  return entries.find(
+    (each) => each.subject === subject && each.topic === topic,
   );
 }
 
-/** For peers and the journal, with times relative to now. A node does not vouch for what it has long lost sight of. */
+/** Whether an all-clear has to follow a message of this topic. */
+export function isAnnouncement(topic: string): boolean {
+  return topic === "outage" || topic === "fault";
+}
+
+export function isFiring(subject: string, { problems }: MessageLog): boolean {
+  return problems.some(
+    (each) => each.subject === subject && each.phase === "firing",
+  );
+}
+
+export function isCleared(problem: Problem, { sent }: MessageLog): boolean {
+  const allClear = entryOf(sent, problem.subject, "all-clear");
+  return (
+    problem.phase !== "firing" &&
+    allClear !== undefined &&
+    allClear.atMs > problem.lastSeenMs
+  );
+}
+
+/** For peers and the journal, with times relative to now. */
 export function exportLog(log: MessageLog, nowMs: number): MessageLog {
-  const isOutOfSight = ({ subject }: Sent) =>
-    log.problems.some(
-      (problem) =>
-        problem.subject === subject &&
-        problem.phase === "unclear" &&
-        nowMs - problem.phaseSinceMs > STILL_OPEN_MS,
-    );
-  const sent = log.sent.filter((each) => !isOutOfSight(each));
-  return shiftLog({ ...log, sent }, -nowMs);
+  return shiftLog(prune(log, nowMs), -nowMs);
 }
 
 /**
@@ -91,19 +121,18 @@ export function resumeLog(
   gapMs: number,
   nowMs: number,
 ): MessageLog {
-  const { problems, sent } = shiftLog(saved, nowMs - Math.max(0, gapMs));
-  const isBrief = gapMs >= 0 && gapMs < STILL_OPEN_MS;
-  const wasFiring = ({ subject }: Sent) =>
-    problems.some(
-      (each) => each.subject === subject && each.phase === "firing",
-    );
+  const log = shiftLog(saved, nowMs - Math.max(0, gapMs));
+  const isKept = ({ topic }: Entry) => {
+    if (topic === "warning") return true;
+    // After the clock was set back, an old entry would pass for a recent one, and suppress messages on all nodes.
+    if (gapMs < 0) return false;
+    // In a long gap, the incident may have ended and another one begun.
+    return topic === "all-clear" || gapMs < CALM_MS;
+  };
   return {
-    problems: problems.map((problem) => afterGap(problem, nowMs)),
-    sent: sent.filter(
-      (each) =>
-        each.topic === "warning" ||
-        (isBrief && (each.topic === "all-clear" || wasFiring(each))),
-    ),
+    problems: log.problems.map((problem) => afterGap(problem, nowMs)),
+    sent: log.sent.filter(isKept),
+    unconfirmed: log.unconfirmed.filter(isKept),
   };
 }
 
@@ -117,26 +146,79 @@ export function shiftLog(log: MessageLog, byMs: number): MessageLog {
       beganMs: problem.beganMs === null ? null : problem.beganMs + byMs,
     })),
     sent: log.sent.map((each) => ({ ...each, atMs: each.atMs + byMs })),
+    unconfirmed: log.unconfirmed.map((each) => ({
+      ...each,
+      atMs: each.atMs + byMs,
+    })),
   };
 }
 
+/** Oldest first. */
+function latest<Kept extends Entry>(entries: readonly Kept[]): readonly Kept[] {
+  const newestFirst = [...entries].sort((a, b) => a.atMs - b.atMs).reverse();
+  return newestFirst
+    .filter((each) => entryOf(newestFirst, each.subject, each.topic) === each)
+    .reverse();
+}
+
 function prune(log: MessageLog, nowMs: number): MessageLog {
+  const sent = log.sent.filter((entry) => isInForce(entry, log, nowMs));
+  const unconfirmed = log.unconfirmed.filter(
+    (entry) => isInForce(entry, log, nowMs) && isStillOwed(entry, log),
+  );
+  const isAnnounced = ({ subject }: Problem) =>
+    log.sent.some(
+      (each) =>
+        each.subject === subject &&
+        isAnnouncement(each.topic) &&
+        !isFollowedByAllClear(each, log),
+    );
   const problems = log.problems
     .filter((problem) => !isCleared(problem, log))
     .map((problem) =>
-      isAnnouncement(lastSent(log, problem.subject))
-        ? { ...problem, wasAnnounced: true }
-        : problem,
+      isAnnounced(problem) ? { ...problem, wasAnnounced: true } : problem,
     );
-  const isFollowed = ({ subject }: Sent) =>
-    problems.some((each) => each.subject === subject && each.phase !== "over");
-  const sent = log.sent.filter((each) =>
-    isAnnouncement(each)
-      ? isFollowed(each) || nowMs - each.atMs < STILL_OPEN_MS
-      : nowMs - each.atMs < KEEP_MS,
-  );
   return {
     problems: problems.slice(-MAX_SUBJECTS),
     sent: sent.slice(-MAX_SUBJECTS),
+    unconfirmed: unconfirmed.slice(-MAX_SUBJECTS),
   };
+}
+
+/**
+ * An announcement suppresses the next one, and any node may send the all-clear without this one learning of it. But no
+ * all-clear comes sooner than `CALM_MS` after a failure, so for that long an announcement is certain to be open.
+ */
+function isInForce(entry: Entry, log: MessageLog, nowMs: number): boolean {
+  const { subject, topic, atMs } = entry;
+  // An all-clear is kept for good, for a node that returns with the problem in its journal.
+  if (topic === "all-clear") return true;
+  if (topic === "warning") return nowMs - atMs < REPEAT_WARNING_MS;
+  if (isFollowedByAllClear(entry, log)) return false;
+  const problem = log.problems.find((each) => each.subject === subject);
+  if (problem === undefined) return nowMs - atMs < CALM_MS;
+  // In doubt an urgent message is repeated. Any other stands until this node has seen its subject recover.
+  return topic === "outage"
+    ? problem.phase === "firing" ||
+        nowMs - Math.max(atMs, problem.lastSeenMs) < CALM_MS
+    : problem.phase !== "over";
+}
+
+function isFollowedByAllClear(
+  { subject, atMs }: Entry,
+  { sent }: MessageLog,
+): boolean {
+  return (entryOf(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
+}
+
+/** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
+function isStillOwed(
+  { subject, topic, atMs }: Entry,
+  log: MessageLog,
+): boolean {
+  if (topic !== "all-clear")
+    return entryOf(log.sent, subject, topic) === undefined;
+  return log.problems.some(
+    (each) => each.subject === subject && each.lastSeenMs < atMs,
+  );
 }

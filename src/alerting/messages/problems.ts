@@ -1,13 +1,11 @@
 // Follows each subject from its first alert until it has been in order for long enough:
 //
 //   firing ◄──► unclear ◄──► recovering ──► over
+//                  ▲                          │
+//                  └──────────────────────────┘
 import type { Problem } from "../../api/messages.ts";
-import { isMissing, isWell, type Sighting, type View } from "./view.ts";
-
-/** Failures that are up to 90 s apart are one incident, and corosync needs a token timeout to notice the next one. */
-export const CALM_MS = 120_000;
-/** A node that flaps without end must not hold back the all-clear of the others. */
-const LONGEST_RECOVERY_MS = 900_000;
+import { CALM_MS } from "../rules/flapping.ts";
+import { isWell, type Symptom, type View } from "./view.ts";
 
 export function followProblems(
   before: readonly Problem[],
@@ -15,23 +13,12 @@ export function followProblems(
   nowMs: number,
 ): readonly Problem[] {
   const bySubject = new Map(before.map((each) => [each.subject, each]));
-  for (const sighting of view.sightings) {
-    const known = bySubject.get(sighting.subject) ?? unseen(sighting, nowMs);
-    bySubject.set(sighting.subject, sight(known, sighting, nowMs));
+  for (const symptom of view.symptoms) {
+    const known = bySubject.get(symptom.subject) ?? unseen(symptom, nowMs);
+    bySubject.set(symptom.subject, withSymptom(known, symptom, nowMs));
   }
-  const problems = [...bySubject.values()].map((problem) =>
-    recover(problem, view, nowMs),
-  );
-  // What recovers at about the same time gets one all-clear.
-  const isCalm = problems.every(
-    ({ phase, phaseSinceMs }) =>
-      phase === "over" || nowMs - phaseSinceMs >= CALM_MS,
-  );
-  return problems.map((problem) =>
-    problem.phase === "recovering" &&
-    (isCalm || nowMs - problem.phaseSinceMs >= LONGEST_RECOVERY_MS)
-      ? inPhase(problem, "over", nowMs)
-      : problem,
+  return [...bySubject.values()].map((problem) =>
+    recover(noteStops(problem, view), view, nowMs),
   );
 }
 
@@ -42,7 +29,7 @@ export function afterGap(problem: Problem, nowMs: number): Problem {
   return { ...inPhase(problem, "unclear", nowMs), lastedMs };
 }
 
-function unseen({ subject, name, kind }: Sighting, nowMs: number): Problem {
+function unseen({ subject, name, kind }: Symptom, nowMs: number): Problem {
   return {
     subject,
     name,
@@ -58,13 +45,13 @@ function unseen({ subject, name, kind }: Sighting, nowMs: number): Problem {
   };
 }
 
-function sight(
+function withSymptom(
   known: Problem,
-  { name, kind, firingSinceMs }: Sighting,
+  { name, kind, firingSinceMs }: Symptom,
   nowMs: number,
 ): Problem {
   const isPast = firingSinceMs === undefined;
-  // An alert that fires again may still have the time of its first beginning.
+  // An alert that stays open through several failures can keep the time of the first, so later ones count from now.
   const beganMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
   return {
     ...inPhase(known, isPast ? "unclear" : "firing", nowMs),
@@ -78,21 +65,33 @@ function sight(
   };
 }
 
+/** A node that loses quorum because the others were stopped is the only one that sees the whole shutdown. */
+function noteStops(problem: Problem, view: View): Problem {
+  const { subject, kind, beganMs, stopped = [] } = problem;
+  const isInOutage =
+    subject === view.self.subject && kind === "no-quorum" && beganMs !== null;
+  return isInOutage && view.stopped.length > 0
+    ? { ...problem, stopped: [...new Set([...stopped, ...view.stopped])] }
+    : problem;
+}
+
 function recover(problem: Problem, view: View, nowMs: number): Problem {
-  const { subject, kind, phase, beganMs, lastedMs } = problem;
-  const isSighted = view.sightings.some((each) => each.subject === subject);
-  if (isSighted || phase === "over") return problem;
+  const { subject, kind, beganMs, lastedMs } = problem;
+  if (view.symptoms.some((each) => each.subject === subject)) return problem;
   if (view.quorum === undefined) return afterGap(problem, nowMs);
   const next = inPhase(
     problem,
-    isWell(subject, view) ? "recovering" : "unclear",
+    phaseWithoutSymptom(problem, view, nowMs),
     nowMs,
   );
-  // Its duration ends even if the cluster does not work yet for another reason.
+  // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
   const mayLast =
     kind === "stuck"
       ? view.quorum.blockedSince !== undefined
-      : !view.quorum.quorate || isMissing(subject, view);
+      : !view.quorum.quorate || view.absent.includes(subject);
+  // The alert about the quorum device waits 10 minutes again, but a relapse belongs to the incident from its start.
+  if (kind === "qdevice" && beganMs === null && view.absent.includes(subject))
+    return { ...next, beganMs: nowMs, count: problem.count + 1 };
   if (mayLast) return next;
   return {
     ...next,
@@ -100,6 +99,18 @@ function recover(problem: Problem, view: View, nowMs: number): Problem {
     lastedMs:
       lastedMs === null ? null : lastedMs + (nowMs - (beganMs ?? nowMs)),
   };
+}
+
+function phaseWithoutSymptom(
+  { subject, phase, phaseSinceMs }: Problem,
+  view: View,
+  nowMs: number,
+): Problem["phase"] {
+  if (!isWell(subject, view)) return "unclear";
+  const isCalm =
+    phase === "over" ||
+    (phase === "recovering" && nowMs - phaseSinceMs >= CALM_MS);
+  return isCalm ? "over" : "recovering";
 }
 
 function inPhase(

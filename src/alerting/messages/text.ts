@@ -34,6 +34,7 @@ const MAX_NAMES_IN_TITLE = 3;
 
 const AWAY = { one: "was away", many: "were away" };
 const BACK = { one: "is back", many: "are back" };
+const STOPPED = { one: "was stopped cleanly", many: "were stopped cleanly" };
 const RESET = { one: "was reset", many: "were reset" };
 
 const wordings: Readonly<Record<ProblemKind, Wording>> = {
@@ -70,30 +71,31 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
   },
 };
 
-/** @param alike all problems of the kind and phase of `first`, as any node has seen them */
+/** @param alike all problems of the kind of `first`, as any node has seen them */
 export function problemText(
   first: Problem,
   alike: readonly Problem[],
   view: View,
 ): Text {
-  const { kind, phase } = first;
+  const { kind } = first;
   const problems = perSubject(alike);
-  const isShortened =
-    problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
-  const affected = isShortened ? [`Affected: ${listNames(problems)}.`] : [];
-  if (phase !== "firing") {
-    const failing = { one: "keeps failing", many: "keep failing" };
-    const title = headline(problems, failing, view);
-    return textOf(view, title, [...affected, ...history(problems, view), WHY]);
-  }
   const title =
     kind === "no-quorum" && isEveryNode(problems, view)
       ? "no node has quorum"
       : headline(problems, wordings[kind].now, view);
   return textOf(view, title, [
-    ...affected,
+    ...affected(problems, view),
     details(first, problems, view).join(" "),
     kind === "qdevice" ? DOCTOR : WHY,
+  ]);
+}
+
+export function flappingText(flapping: readonly Problem[], view: View): Text {
+  const problems = perSubject(flapping);
+  const failing = { one: "keeps failing", many: "keep failing" };
+  return textOf(view, headline(problems, failing, view), [
+    ...history(problems, view),
+    WHY,
   ]);
 }
 
@@ -111,6 +113,7 @@ export function allClearText(
   const isWhole = missing.length === 0 && remaining.length === 0;
   const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
   return textOf(view, allClearTitle(problems, { isWhole, isLate }, view), [
+    ...shutdown(over, view),
     ...history(problems, view),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
     ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
@@ -127,6 +130,45 @@ export function warningText(
     ...findings.map((each) => `On ${view.self.name}: ${findingText(each)}`),
     `The cluster has quorum. ${DOCTOR}`,
   ]);
+}
+
+/** The names for which the title has no room. */
+function affected(problems: readonly Problem[], view: View): readonly string[] {
+  const isShortened =
+    problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
+  return isShortened ? [`Affected: ${listNames(problems)}.`] : [];
+}
+
+/** Which nodes were stopped while others had no quorum. */
+function shutdown(problems: readonly Problem[], view: View): readonly string[] {
+  const nodes = view.nodes.filter(({ subject }) =>
+    problems.some(({ stopped }) => stopped?.includes(subject)),
+  );
+  if (nodes.length === 0) return [];
+  return isEveryNode(nodes, view)
+    ? ["All nodes were down after a clean stop."]
+    : [`${listNames(nodes)} ${conjugate(STOPPED, nodes)}.`];
+}
+
+/** A node that does not answer may be down or only cut off, whereas a stopped one has said so. */
+function lossDetails(
+  who: string,
+  votes: string,
+  view: View,
+): readonly string[] {
+  const missing = view.nodes.filter(({ isMember }) => !isMember);
+  const stopped = missing.filter(({ subject }) =>
+    view.stopped.includes(subject),
+  );
+  const silent = missing.filter((node) => !stopped.includes(node));
+  return [
+    silent.length > 0
+      ? `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`
+      : `${who} has ${votes} and may be fenced.`,
+    ...(stopped.length > 0
+      ? [`${listNames(stopped)} ${conjugate(STOPPED, stopped)}.`]
+      : []),
+  ];
 }
 
 function details(
@@ -150,10 +192,7 @@ function details(
   const isAlone = problems.length === 1;
   switch (kind) {
     case "no-quorum":
-      return [
-        `${isAlone ? "It" : self.name} sees ${votes} and may be fenced.`,
-        ...missing,
-      ];
+      return lossDetails(isAlone ? "It" : self.name, votes, view);
     case "stuck":
       return [
         `Cluster services on ${self.name} are blocked although corosync reports quorum, and nodes may be reset.`,

@@ -6,10 +6,12 @@ import {
   isOpen,
   type Labels,
 } from "../rules/alert.ts";
-import type { Outage } from "../rules/outage.ts";
+import type { Availability } from "../rules/availability.ts";
+import type { Departures } from "../rules/departures.ts";
+import { lacksQdevice } from "../rules/qdevice.ts";
+import { isReset } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { Problem, ProblemKind } from "../../api/messages.ts";
-import { outages } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { type Current, isMember } from "../../state/quorum/current.ts";
@@ -18,7 +20,8 @@ import type { State } from "../../state/quorum/state.ts";
 
 export interface Sources {
   readonly alerts: readonly Alert[];
-  readonly outage: Outage;
+  readonly availability: Availability;
+  readonly departures: Departures;
   /** Since the previous view. */
   readonly changes: readonly Change[];
   readonly state: State;
@@ -38,7 +41,13 @@ export interface View {
   readonly isWorking: boolean;
   /** Whether there is not even a first sign of the next failure. */
   readonly isSteady: boolean;
-  readonly sightings: readonly Sighting[];
+  /** When the present outage of this node began, on the monotonic clock. */
+  readonly downSinceMs: number | undefined;
+  /** The subjects of the nodes that are no members, and of a quorum device that does not vote, with or without an alert. */
+  readonly absent: readonly string[];
+  /** The subjects of the nodes that are away after a clean stop, and of this node if it has just found that it had one. */
+  readonly stopped: readonly string[];
+  readonly symptoms: readonly Symptom[];
 }
 
 export interface ViewedNode extends Pick<Problem, "subject" | "name"> {
@@ -46,14 +55,14 @@ export interface ViewedNode extends Pick<Problem, "subject" | "name"> {
   readonly isMember: boolean;
 }
 
-export interface Sighting extends Pick<Problem, "subject" | "name" | "kind"> {
+export interface Symptom extends Pick<Problem, "subject" | "name" | "kind"> {
   /** On the monotonic clock. undefined for something that was over by the time it was noticed. */
   readonly firingSinceMs: number | undefined;
 }
 
-type Surroundings = Omit<View, "sightings">;
+type Surroundings = Omit<View, "symptoms">;
 
-/** A corosync that struggles with its network can be late for a poll. */
+/** A corosync that struggles with its network can be late for a poll, so only a longer silence is reported as such. */
 const SILENT_MS = 30_000;
 
 const MEMBERSHIP = { subject: "membership", name: "cluster membership" };
@@ -61,7 +70,7 @@ const QDEVICE = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
 export function viewOf(sources: Sources): View | undefined {
-  const { alerts, state, quorum, externalLabels } = sources;
+  const { alerts, availability, state, quorum, externalLabels } = sources;
   const clusterName = nodeLabels(state, externalLabels)?.["cluster_name"];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
@@ -73,33 +82,42 @@ export function viewOf(sources: Sources): View | undefined {
     isMember: nodeId === ownId || memberIds.includes(nodeId),
   });
   const listed = quorum?.nodes ?? state.config?.nodes ?? [];
+  const nodes = listed.map(({ nodeId }) => nodeOf(nodeId));
+  const missing = nodes.filter(({ isMember }) => !isMember);
   const view = {
     clusterName,
     self: nodeOf(ownId),
-    nodes: listed.map(({ nodeId }) => nodeOf(nodeId)),
+    nodes,
     quorum,
-    isWorking: quorum !== undefined && outages(quorum).length === 0,
-    isSteady: sources.outage.condition === "gone",
+    isWorking: availability.isWorking,
+    isSteady: availability.condition === "gone",
+    downSinceMs: availability.downSince?.monotonicMs,
+    absent: [...missing, ...(lacksQdevice(state) ? [QDEVICE] : [])].map(
+      ({ subject }) => subject,
+    ),
+    stopped: stoppedIdsOf(ownId, sources).map((id) => nodeOf(id).subject),
   };
-  const sightings = alerts
+  const symptoms = alerts
     .filter(isOpen)
-    .flatMap((alert) => sightingsOf(alert, view, sources));
-  return { ...view, sightings };
+    .flatMap((alert) => symptomsOf(alert, view, sources));
+  return { ...view, symptoms };
 }
 
 /** Whether this node can see that a subject is in order. A node that was removed from the configuration is. */
 export function isWell(subject: string, view: View): boolean {
-  return (
-    view.isWorking &&
-    !isMissing(subject, view) &&
-    !view.sightings.some(
-      (each) => each.subject === subject && each.firingSinceMs !== undefined,
-    )
-  );
+  return view.isWorking && !view.absent.includes(subject);
 }
 
-export function isMissing(subject: string, { nodes }: View): boolean {
-  return nodes.some((node) => node.subject === subject && !node.isMember);
+function stoppedIdsOf(
+  ownId: number,
+  { departures, changes }: Sources,
+): readonly number[] {
+  const hasStopped = changes.some(
+    (change) =>
+      (change.kind === "host-booted" && change.wasStopped) ||
+      (change.kind === "corosync-exited" && change.hasCrashed === false),
+  );
+  return hasStopped ? [...departures.stoppedIds, ownId] : departures.stoppedIds;
 }
 
 /** Callback and poll report a new membership one after the other. Only nodes that both list are certain. */
@@ -110,11 +128,11 @@ function memberIdsOf({ state, quorum }: Sources): readonly number[] {
     .filter((nodeId) => state.known.members?.includes(nodeId));
 }
 
-function sightingsOf(
+function symptomsOf(
   alert: Alert,
   view: Surroundings,
   sources: Sources,
-): readonly Sighting[] {
+): readonly Symptom[] {
   const { changes } = sources;
   const hasQuorum = view.quorum?.quorate === true;
   const away = view.nodes.filter(
@@ -144,21 +162,21 @@ function sightingsOf(
 function outageOf(
   alert: Alert,
   { self, nodes, quorum }: Surroundings,
-  { state, outage, now }: Sources,
-): readonly Sighting[] {
+  { state, availability, now }: Sources,
+): readonly Symptom[] {
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
   if (quorum === undefined) {
-    const answeredAt = state.polledAt ?? outage.since ?? now;
+    const answeredAt = state.polledAt ?? availability.downSince ?? now;
     const isSilent = now.monotonicMs - answeredAt.monotonicMs >= SILENT_MS;
     return isSilent ? firing(since(answeredAt), "not-answering", [self]) : [];
   }
   if (!quorum.quorate) {
-    // During a sync the members are new, and may never have been without quorum.
+    // Nodes that are joining in a sync may never have been without quorum, so they are not named.
     const partition =
       state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
     return firing(alert, "no-quorum", partition);
   }
-  const isStuck = quorum.blockedSince !== undefined || outage.isLasting;
+  const isStuck = quorum.blockedSince !== undefined || availability.isLasting;
   return isStuck
     ? firing(since(quorum.blockedSince), "stuck", [MEMBERSHIP])
     : [];
@@ -168,7 +186,7 @@ function firing(
   { phase, beganAt }: Alert,
   kind: ProblemKind,
   subjects: readonly Pick<Problem, "subject" | "name">[],
-): readonly Sighting[] {
+): readonly Symptom[] {
   if (phase.kind !== "firing") return [];
   return subjects.map(({ subject, name }) => ({
     subject,
@@ -178,11 +196,7 @@ function firing(
   }));
 }
 
-function past(kind: ProblemKind, { self }: Surroundings): Sighting {
+function past(kind: ProblemKind, { self }: Surroundings): Symptom {
   const { subject, name } = self;
   return { subject, name, kind, firingSinceMs: undefined };
-}
-
-function isReset(change: Change): boolean {
-  return change.kind === "host-booted" && !change.wasStopped;
 }

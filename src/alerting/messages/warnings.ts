@@ -6,7 +6,7 @@ import type { Instant } from "../../instant.ts";
 import type { Current } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 
-/** Judging all links is too much work for each event. */
+/** Judging all links is too much work for each event, and a warning waits 10 minutes anyway. */
 const CHECK_INTERVAL_MS = 5_000;
 
 export interface Warning {

@@ -4,15 +4,13 @@
 //                             ▲            ▲
 //                             └ unconfirmed┘
 import type { Instant } from "../../instant.ts";
+import { CALM_MS, isFlapping } from "./flapping.ts";
 
 /**
  * How long the condition must be gone before an alert resolves. If it returns earlier, it is the same incident. After
  * this time plus two `group_interval`, Alertmanager is certain to page again.
  */
 export const RESOLVE_AFTER_MS = 30_000;
-/** Incidents with less than this in between are in a row. From the third on, the condition must be gone for this long. */
-const IN_A_ROW_MS = 120_000;
-const FLAPPING_INCIDENTS = 3;
 /** Enough for corosync to start and join. */
 const CONFIRM_WITHIN_MS = 60_000;
 
@@ -89,11 +87,6 @@ export interface Alert extends Subject {
   readonly returnedIds?: readonly number[] | undefined;
   /** Set once an Alertmanager has accepted it. It resolves with these labels even if cluster or node are renamed. */
   readonly acceptedLabels?: Labels | undefined;
-  readonly isForAlertmanagers: boolean;
-  /** Whether this node is one of those that report the incident to webhooks. */
-  readonly isForWebhooks: boolean;
-  /** What else reports this incident, so that it need not be reported afterwards if it could not be sent in time. */
-  readonly coveredBy?: "reset" | "peers" | undefined;
 }
 
 export type Condition =
@@ -118,7 +111,7 @@ export function awaitedPeers({
 }
 
 export function idleAlert({ name, peers }: Subject, now: Instant): Alert {
-  // It will resolve at this time, which has to be in the past on Alertmanager's clock as well.
+  // An idle alert is resolved as of this time, which has to be in the past even if Alertmanager's clock is a bit behind.
   const beganAt = {
     realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS,
     monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS,
@@ -129,8 +122,6 @@ export function idleAlert({ name, peers }: Subject, now: Instant): Alert {
     phase: { kind: "idle" },
     openedAtMs: beganAt.realtimeMs,
     beganAt,
-    isForAlertmanagers: false,
-    isForWebhooks: false,
   };
 }
 
@@ -158,9 +149,7 @@ export function isWorthTelling(phase: Phase, now: Instant): boolean {
 
 /** Whether another incident would be in a row with this one. */
 export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
-  return (
-    phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < IN_A_ROW_MS
-  );
+  return phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < CALM_MS;
 }
 
 /** @param forMs how long it stays pending, like `for` in a Prometheus rule */
@@ -171,8 +160,10 @@ export function nextPhase(
   now: Instant,
 ): Phase {
   if (condition === "unknown") return phase;
-  const isFlapping = incidentsInARow >= FLAPPING_INCIDENTS;
-  const resolveAfterMs = isFlapping ? IN_A_ROW_MS : RESOLVE_AFTER_MS;
+  // Once it flaps, an alert stays open for as long as the next failure would be in a row with it.
+  const resolveAfterMs = isFlapping(incidentsInARow)
+    ? CALM_MS
+    : RESOLVE_AFTER_MS;
   switch (phase.kind) {
     case "idle":
       return condition === "gone" ? resolvedAt(openedAtMs, now) : phase;

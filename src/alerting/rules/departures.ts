@@ -1,14 +1,15 @@
-// Collects the nodes that vanish in a membership change: those that left with the token lost.
+// How nodes have left: a node that fails takes the token with it, and one that is stopped announces that it leaves.
 import type { Change } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
 import type { Peer } from "./alert.ts";
 
-/** What is known about the membership change in progress. */
 export interface Departures {
   /** `State.life` */
   readonly life: string | undefined;
-  /** Sorted by ID. */
+  /** In the membership change that is in progress. Sorted by ID. */
   readonly vanished: readonly Peer[];
+  /** The nodes that were stopped cleanly, and have not joined since. */
+  readonly stoppedIds: readonly number[];
 }
 
 export interface FollowedDepartures {
@@ -17,21 +18,27 @@ export interface FollowedDepartures {
   readonly vanished: readonly Peer[];
 }
 
-export const noDepartures: Departures = { life: undefined, vanished: [] };
+export const noDepartures: Departures = {
+  life: undefined,
+  vanished: [],
+  stoppedIds: [],
+};
 
 export function followDepartures(
   before: Departures,
   changes: readonly Change[],
   { life, sync, isGathering, connection }: State,
 ): FollowedDepartures {
-  const earlier = before.life === life ? before.vanished : [];
-  const vanished = changes.reduce(addVanished, earlier);
-  // A poll can show who has left before the first callback, while the old quorum still stands.
+  const earlier = before.life === life ? before : noDepartures;
+  const vanished = changes.reduce(addVanished, earlier.vanished);
+  const stoppedIds = changes.reduce(followStopped, earlier.stoppedIds);
+  // A poll can show who has left while the old quorum still stands. Wait for the new one, or a node that is about to lose
+  // quorum would report the others as vanished.
   const isSettled =
     sync === "none" && !isGathering && connection.kind === "answering";
   return isSettled
-    ? { departures: noDepartures, vanished }
-    : { departures: { life, vanished }, vanished: [] };
+    ? { departures: { life, vanished: [], stoppedIds }, vanished }
+    : { departures: { life, vanished, stoppedIds }, vanished: [] };
 }
 
 function addVanished(peers: readonly Peer[], change: Change): readonly Peer[] {
@@ -39,4 +46,15 @@ function addVanished(peers: readonly Peer[], change: Change): readonly Peer[] {
   const { nodeId, nodeName } = change;
   const others = peers.filter((peer) => peer.nodeId !== nodeId);
   return [...others, { nodeId, nodeName }].sort((a, b) => a.nodeId - b.nodeId);
+}
+
+function followStopped(
+  nodeIds: readonly number[],
+  change: Change,
+): readonly number[] {
+  if (change.kind !== "node-left" && change.kind !== "node-joined")
+    return nodeIds;
+  const others = nodeIds.filter((nodeId) => nodeId !== change.nodeId);
+  const isStopped = change.kind === "node-left" && change.isTokenLost === false;
+  return isStopped ? [...others, change.nodeId] : others;
 }

@@ -12,3 +12,9 @@ export function membersWithoutQdevice({
     .filter(({ state, flags }) => state === MEMBER && !isQdeviceVoting(flags))
     .map(({ nodeId }) => nodeName(config, nodeId));
 }
+
+export function lacksQdevice(state: State): boolean {
+  return (
+    state.config?.hasQdevice === true && membersWithoutQdevice(state).length > 0
+  );
+}

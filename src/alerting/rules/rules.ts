@@ -13,32 +13,28 @@ import {
   awaitedPeers,
   type Condition,
   hasJustEnded,
-  hasLasted,
   isOpen,
   keyOf,
   type Peer,
   type Subject,
 } from "./alert.ts";
-import { hasFailed, type Outage } from "./outage.ts";
-import { membersWithoutQdevice } from "./qdevice.ts";
-import { haveReportersVanished } from "./reporters.ts";
+import { type Availability } from "./availability.ts";
+import { lacksQdevice } from "./qdevice.ts";
 import { describeReset, type Facts } from "./text.ts";
 
 /** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
 const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
-/** While corosync exits cleanly, it looks as if it had crashed. */
-const EXIT_MS = 10_000;
 
 const LOSS: Subject = { name: "CorosyncQuorumLost", peers: [] };
 const STUCK: Subject = { name: "CorosyncMembershipStuck", peers: [] };
 
-export interface Situation extends Facts {
+export interface RuleInput extends Facts {
   /** Since the previous evaluation. */
   readonly changes: readonly Change[];
   /** Nodes that have just left without a clean stop. */
   readonly vanished: readonly Peer[];
-  readonly outage: Outage;
+  readonly availability: Availability;
   /** As of the previous evaluation. */
   readonly alerts: readonly Alert[];
   readonly alertsByKey: ReadonlyMap<string, Alert>;
@@ -50,16 +46,13 @@ export interface Observation extends Subject {
   readonly beganAt: Instant | undefined;
   /** How long the condition must hold before the alert fires. */
   readonly forMs?: number;
-  /** False where Prometheus' rules already report the incident to Alertmanager. */
-  readonly isForAlertmanagers: boolean;
-  /** An event that only this node knows about: it reports each one to webhooks. */
-  readonly isOwnEvent?: boolean;
+  /** Whether each beginning is an incident of its own, even while the alert is open. */
+  readonly isEvent?: boolean;
   readonly details?: string | undefined;
   readonly returnedIds?: Alert["returnedIds"];
-  readonly coveredBy?: Alert["coveredBy"];
 }
 
-type Rule = (situation: Situation) => Observation | readonly Observation[];
+type Rule = (input: RuleInput) => Observation | readonly Observation[];
 
 const rules: Readonly<Record<AlertName, Rule>> = {
   CorosyncQuorumLost: quorumLost,
@@ -71,104 +64,77 @@ const rules: Readonly<Record<AlertName, Rule>> = {
 };
 
 /** One observation per subject, the most urgent first. An alert that is no longer observed is forgotten. */
-export function observe(situation: Situation): readonly Observation[] {
-  return Object.values(rules).flatMap((rule) => rule(situation));
+export function observe(input: RuleInput): readonly Observation[] {
+  return Object.values(rules).flatMap((rule) => rule(input));
 }
 
 /** Also stands for any other outage that lasts and has no page: a boot without quorum, or a crash of corosync. */
-function quorumLost(situation: Situation): Observation {
-  const { changes, state, quorum, outage } = situation;
+function quorumLost(input: RuleInput): Observation {
+  const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
   // A restarted corosync has no quorum at first, which is not a loss.
-  const isSameLife = alertOf(LOSS, situation)?.life === state.life;
+  const isSameLife = alertOf(LOSS, input)?.life === state.life;
   const isLost = lostAt
     ? state.known.quorate === false
     : isSameLife && quorum?.quorate === false;
-  const wasOpen = isAlertOpen(LOSS, situation);
+  const wasOpen = isAlertOpen(LOSS, input);
   const isUntold =
-    outage.isLasting && !wasOpen && !isAlertOpen(STUCK, situation);
-  // An open alert takes the place of CorosyncMembershipStuck.
+    availability.isLasting && !wasOpen && !isAlertOpen(STUCK, input);
+  // While this alert is open, CorosyncMembershipStuck does not fire, so this one has to stand for it.
   const isStuck = wasOpen && quorum?.blockedSince !== undefined;
-  const isLeftToRules =
-    lostAt === undefined && (wasOpen || isUntold) && !isBlocked(situation);
   return {
     name: LOSS.name,
     peers: [],
-    beganAt: lostAt ?? (isUntold ? outage.since : undefined),
-    condition: isLost || isStuck || outage.isLasting ? "present" : "gone",
-    isForAlertmanagers: !isLeftToRules,
-    coveredBy: coverOfLoss(situation),
+    beganAt: lostAt ?? (isUntold ? availability.downSince : undefined),
+    condition: isLost || isStuck || availability.isLasting ? "present" : "gone",
   };
 }
 
-/** Whether more is wrong than a lack of quorum, which Prometheus' rule reports after a boot. */
-function isBlocked({ state, quorum, now }: Situation): boolean {
-  if (quorum !== undefined) return quorum.blockedSince !== undefined;
-  return (
-    hasFailed(state) && hasLasted({ since: state.countedUntil }, EXIT_MS, now)
-  );
-}
-
-function coverOfLoss({
-  changes,
-  state,
-  quorum,
-  vanished,
-}: Situation): Alert["coveredBy"] {
-  if (changes.some(isReset)) return "reset";
-  // They saw this node vanish, lost quorum as well, or were reset. Otherwise every node would report a dead switch.
-  const isCutOff =
-    quorum?.quorate === false && haveReportersVanished(state, vanished);
-  return isCutOff ? "peers" : undefined;
-}
-
-function membershipStuck(situation: Situation): Observation {
-  const { quorum, outage, now } = situation;
+function membershipStuck(input: RuleInput): Observation {
+  const { quorum, availability, now } = input;
   const isStuck = quorum?.blockedSince !== undefined;
-  const isFiring = alertOf(STUCK, situation)?.phase.kind === "firing";
-  // That page stays open for as long as membership is stuck, so a second one from this node would add nothing.
-  const hasPaged = isAlertOpen(LOSS, situation);
+  const isFiring = alertOf(STUCK, input)?.phase.kind === "firing";
+  // An open CorosyncQuorumLost stays open for as long as membership is stuck, so a second page would add nothing.
+  const hasPaged = isAlertOpen(LOSS, input);
   return {
     name: STUCK.name,
     peers: [],
     beganAt: isStuck && !isFiring && !hasPaged ? now : undefined,
-    condition: isStuck || (outage.isLasting && !hasPaged) ? "present" : "gone",
-    isForAlertmanagers: true,
+    condition:
+      isStuck || (availability.isLasting && !hasPaged) ? "present" : "gone",
   };
 }
 
-function nodeReset(situation: Situation): Observation {
-  const { changes, now } = situation;
+function nodeReset(input: RuleInput): Observation {
+  const { changes, now } = input;
   const subject = { name: "CorosyncNodeReset", peers: [] } as const;
   const boot = changes.find(isReset);
-  const alert = alertOf(subject, situation);
+  const alert = alertOf(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
-  // Negative if the clock was set back before a restart.
+  // The start is restored from the wall clock, so the age is negative if that was set back before a restart.
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
   const isOver =
     Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
     (boot === undefined && alert?.phase.kind === "resolved");
-  const loss = alertOf(LOSS, situation);
+  const loss = alertOf(LOSS, input);
   const lostAtMs = loss && isOpen(loss) ? loss.beganAt.realtimeMs : undefined;
   return {
     ...subject,
     beganAt: boot?.at,
     condition: isOver ? "gone" : "present",
-    isForAlertmanagers: true,
-    isOwnEvent: true,
-    details: boot && describeReset(boot, lostAtMs, situation),
+    isEvent: true,
+    details: boot && describeReset(boot, lostAtMs, input),
   };
 }
 
-function isReset(change: Change): boolean {
+export function isReset(change: Change): boolean {
   return change.kind === "host-booted" && !change.wasStopped;
 }
 
 /** Nodes that vanish together are one alert. A node without quorum names them in CorosyncQuorumLost instead. */
-function peerVanished(situation: Situation): readonly Observation[] {
-  const { state, quorum, vanished, alerts, now } = situation;
+function peerVanished(input: RuleInput): readonly Observation[] {
+  const { state, quorum, vanished, alerts, now } = input;
   const name = "CorosyncPeerVanished";
-  // With two_node both sides of a split keep quorum, so nothing else would reach Alertmanager for a minute.
   const isTwoNode = quorum !== undefined && hasFlag(quorum.flags, "two_node");
   const observation = (
     peers: readonly Peer[],
@@ -178,16 +144,18 @@ function peerVanished(situation: Situation): readonly Observation[] {
     peers,
     beganAt,
     condition: absenceOf(peers, quorum),
-    isForAlertmanagers: isTwoNode,
   });
-  // Observed even while it is a member, to resolve what a previous process may have left open.
+  // With two_node this alert goes to Alertmanager, where a previous process may have left it open. So it is observed even
+  // while the other node is a member.
   const partners = isTwoNode
     ? quorum.nodes.filter(({ nodeId }) => nodeId !== state.infos[0]?.nodeId)
     : [];
   const known = alerts.filter(
     (alert) =>
       alert.name === name &&
-      (isOpen(alert) || hasJustEnded(alert, now) || alert.isForAlertmanagers),
+      (isOpen(alert) ||
+        hasJustEnded(alert, now) ||
+        alert.acceptedLabels !== undefined),
   );
   const hasBegun = vanished.length > 0 && quorum?.quorate === true;
   return lastPerSubject([
@@ -216,8 +184,8 @@ function followReturns(
 }
 
 /** A node that stays away, unless it has been reported as vanished. */
-function nodeLost(situation: Situation): readonly Observation[] {
-  const { quorum, alerts } = situation;
+function nodeLost(input: RuleInput): readonly Observation[] {
+  const { quorum, alerts } = input;
   const name = "CorosyncNodeLost";
   const reportedIds = alerts
     .filter((alert) => alert.name === "CorosyncPeerVanished" && isOpen(alert))
@@ -234,11 +202,11 @@ function nodeLost(situation: Situation): readonly Observation[] {
     .filter((node) => !isMember(node) && isUnreported(node))
     .map((node): Subject => ({ name, peers: [peerOf(node)] }));
   return lastPerSubject([...known, ...absent]).map(({ peers }) =>
-    whenLasting({ name, peers }, absenceOf(peers, quorum), situation),
+    whenLasting({ name, peers }, absenceOf(peers, quorum), input),
   );
 }
 
-/** A node that was removed from the configuration is not absent. Without quorum, this node may be the one that is away. */
+/** A node that was removed from the configuration is not absent. A node without quorum cannot tell who is the one that is away. */
 function absenceOf(
   peers: readonly Peer[],
   quorum: Current | undefined,
@@ -252,48 +220,47 @@ function absenceOf(
   return quorum.quorate ? "present" : "unclear";
 }
 
-function qdeviceNotVoting(situation: Situation): Observation {
+function qdeviceNotVoting(input: RuleInput): Observation {
   const subject = { name: "CorosyncQdeviceNotVoting", peers: [] } as const;
-  return whenLasting(subject, absenceOfQdevice(situation), situation);
+  return whenLasting(subject, absenceOfQdevice(input), input);
 }
 
-function absenceOfQdevice({ state, quorum }: Situation): Condition {
+function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
   if (quorum === undefined || state.config === undefined) return "unknown";
   if (!state.config.hasQdevice) return "gone";
   // The device is supposed to refuse its vote to the losing partition.
   if (!quorum.quorate) return "unclear";
-  return membersWithoutQdevice(state).length > 0 ? "present" : "gone";
+  return lacksQdevice(state) ? "present" : "gone";
 }
 
-/** For webhooks only: a condition that matters after ten minutes. A restart of corosync starts them again. */
+/** A condition that matters after ten minutes. A restart of corosync starts them again. */
 function whenLasting(
   subject: Subject,
   condition: Condition,
-  situation: Situation,
+  input: RuleInput,
 ): Observation {
-  const { state, now } = situation;
-  const alert = alertOf(subject, situation);
+  const { state, now } = input;
+  const alert = alertOf(subject, input);
   const isPending =
     alert?.phase.kind === "pending" && alert.life === state.life;
-  const isKnown = isPending || isAlertOpen(subject, situation);
+  const isKnown = isPending || isAlertOpen(subject, input);
   return {
     ...subject,
     beganAt: condition === "present" && !isKnown ? now : undefined,
     condition,
     forMs: ABSENT_FOR_MS,
-    isForAlertmanagers: false,
   };
 }
 
 export function alertOf(
   subject: Subject,
-  { alertsByKey }: Situation,
+  { alertsByKey }: RuleInput,
 ): Alert | undefined {
   return alertsByKey.get(keyOf(subject));
 }
 
-function isAlertOpen(subject: Subject, situation: Situation): boolean {
-  const alert = alertOf(subject, situation);
+function isAlertOpen(subject: Subject, input: RuleInput): boolean {
+  const alert = alertOf(subject, input);
   return alert !== undefined && isOpen(alert);
 }
 

@@ -9,7 +9,8 @@ import {
   keyOf,
   type Subject,
 } from "./alert.ts";
-import { noAlerts, type Paging } from "./paging.ts";
+import { noAlerts, type Evaluation } from "./evaluation.ts";
+import { type Route, routeOf } from "./routes.ts";
 
 /** For how long after an alert has resolved a restarted Alertmanager may not have reported that. */
 const RECENT_MS = 900_000;
@@ -49,7 +50,7 @@ const savedAlertSchema = v.object({
 type SavedAlert = Parsed<typeof savedAlertSchema>;
 
 /** A damaged part is left out, and the others are restored. */
-const savedPagingSchema = v.fallback(
+const savedEvaluationSchema = v.fallback(
   v.object({
     alerts: v.fallback(v.record(v.string(), v.unknown()), {}),
     /** The first release saved only this: an open CorosyncQuorumLost. */
@@ -59,7 +60,7 @@ const savedPagingSchema = v.fallback(
   { alerts: {}, missed: 0 },
 );
 
-export interface SavedPaging {
+export interface SavedEvaluation {
   /** By `keyOf`. */
   readonly alerts: Readonly<
     Record<string, SavedAlert & Partial<Alert["text"]>>
@@ -70,19 +71,27 @@ export interface SavedPaging {
 /** Version 0.1.0 needs these fields after a downgrade, and fills them in again. */
 const noText = { labels: {}, annotations: { summary: "", description: "" } };
 
-export function savePaging({ alerts, missed }: Paging): SavedPaging {
+export function saveEvaluation({
+  alerts,
+  routes,
+  missed,
+}: Evaluation): SavedEvaluation {
   const entries = alerts
     .filter(
       (alert) =>
         endOf(alert) === undefined || alert.acceptedLabels !== undefined,
     )
     .map(
-      (alert) => [keyOf(alert), { ...noText, ...saveAlert(alert) }] as const,
+      (alert) =>
+        [
+          keyOf(alert),
+          { ...noText, ...saveAlert(alert, routeOf(alert, routes)) },
+        ] as const,
     );
   return { alerts: Object.fromEntries(entries), missed };
 }
 
-function saveAlert(alert: Alert): SavedAlert {
+function saveAlert(alert: Alert, route: Route): SavedAlert {
   const { phase } = alert;
   return {
     startsAtMs: alert.beganAt.realtimeMs,
@@ -96,9 +105,9 @@ function saveAlert(alert: Alert): SavedAlert {
     openedAtMs: alert.openedAtMs,
     peers: alert.peers,
     returnedIds: alert.returnedIds,
-    isForAlertmanagers: alert.isForAlertmanagers,
-    isForWebhooks: alert.isForWebhooks,
-    coveredBy: alert.coveredBy,
+    isForAlertmanagers: route.toAlertmanagers,
+    isForWebhooks: route.toWebhooks,
+    coveredBy: route.coveredBy,
   };
 }
 
@@ -108,16 +117,23 @@ function endOf({ phase, openedAtMs }: Alert): number | undefined {
 }
 
 /** Continues from whatever a previous process saved. No alert fires before its rule has confirmed it. */
-export function restorePaging(input: unknown, now: Instant): Paging {
-  const { alerts, loss, missed } = v.parse(savedPagingSchema, input);
+export function restoreEvaluation(input: unknown, now: Instant): Evaluation {
+  const { alerts, loss, missed } = v.parse(savedEvaluationSchema, input);
   const entries = Object.entries({ CorosyncQuorumLost: loss, ...alerts });
   const restored = entries.flatMap(([key, value]) => {
     const parsed = v.safeParse(savedAlertSchema, value);
     if (!parsed.success) return [];
     const subject = subjectOf(key, parsed.output);
-    return subject ? [restoreAlert(subject, parsed.output, now)] : [];
+    if (subject === undefined) return [];
+    const alert = restoreAlert(subject, parsed.output, now);
+    return { key, alert, route: restoreRoute(alert, parsed.output) };
   });
-  return { ...noAlerts, alerts: restored, missed };
+  return {
+    ...noAlerts,
+    alerts: restored.map(({ alert }) => alert),
+    routes: new Map(restored.map(({ key, route }) => [key, route])),
+    missed,
+  };
 }
 
 /** Returns undefined for an alert of a newer version, and if key, peers and labels disagree. */
@@ -138,11 +154,7 @@ function restoreAlert(
 ): Alert {
   const { startsAtMs, endsAtMs, acceptedLabels, life, details } = saved;
   const idle = idleAlert(subject, now);
-  const accepted = {
-    ...idle,
-    acceptedLabels,
-    isForAlertmanagers: acceptedLabels !== undefined,
-  };
+  const accepted = { ...idle, acceptedLabels };
   // Idle rather than resolved: the previous process may have been killed just after it sent the alert again.
   if (endsAtMs !== undefined)
     return now.realtimeMs - endsAtMs < RECENT_MS ? accepted : idle;
@@ -163,11 +175,19 @@ function restoreAlert(
     beganAt,
     life,
     details,
-    isForAlertmanagers:
-      accepted.isForAlertmanagers ||
-      (saved.isForAlertmanagers ?? subject.name === "CorosyncQuorumLost"),
-    isForWebhooks: saved.isForWebhooks ?? false,
     returnedIds: saved.returnedIds,
+  };
+}
+
+function restoreRoute(alert: Alert, saved: SavedAlert): Route {
+  const wasAccepted = alert.acceptedLabels !== undefined;
+  if (alert.phase.kind === "idle")
+    return { toAlertmanagers: wasAccepted, toWebhooks: false };
+  return {
+    toAlertmanagers:
+      wasAccepted ||
+      (saved.isForAlertmanagers ?? alert.name === "CorosyncQuorumLost"),
+    toWebhooks: saved.isForWebhooks ?? false,
     coveredBy: saved.coveredBy,
   };
 }

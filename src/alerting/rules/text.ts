@@ -20,7 +20,7 @@ import {
   type Labels,
 } from "./alert.ts";
 import type { Explainer } from "./explainer.ts";
-import { hasFailed } from "./outage.ts";
+import { hasFailed } from "./availability.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 
 /** What the text of an alert is derived from. */

@@ -42,3 +42,12 @@ function tokenLost({ token }: Current): Detected | undefined {
     nextSteps: [],
   };
 }
+
+/** The first signs of a failure, before the token times out. */
+export function mayBeFailing({
+  isSyncing,
+  token,
+  unreachable,
+}: Current): boolean {
+  return isSyncing || token?.state === "overdue" || unreachable.length > 0;
+}

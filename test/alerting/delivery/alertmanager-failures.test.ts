@@ -31,7 +31,7 @@ import {
   membership,
   run,
 } from "../../state/quorum/events.ts";
-import { firingAlert, realDeps, resolved } from "./receivers.ts";
+import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-pager-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -50,10 +50,15 @@ async function page(
   const log: string[] = [];
   const write = (...line: readonly unknown[]) =>
     void log.push(JSON.stringify(line));
+  const startMs = performance.now();
   const pager = createPager(await readAlertmanagerFile(path, {}), {
     ...realDeps,
     log: { debug: write, info: write, warn: write, error: write },
-    now: () => at(2500),
+    // The date stands still. Retries go by the monotonic clock.
+    now: () => ({
+      ...at(2500),
+      monotonicMs: 2500 + performance.now() - startMs,
+    }),
   });
   t.after(() => pager.close());
   pager.update(lost.changes, lost.state);
@@ -158,10 +163,13 @@ test("while Alertmanager does not answer, no question about another alert delays
     },
   );
   t.after(() => sender.close());
-  sender.update([
-    firingAlert("CorosyncQuorumLost"),
-    resolved(firingAlert("CorosyncMembershipStuck"), 1),
-  ]);
+  sender.update(
+    [
+      firingAlert("CorosyncQuorumLost"),
+      resolved(firingAlert("CorosyncMembershipStuck"), 1),
+    ],
+    toAll(),
+  );
   await until("it tries again", () => methods.length > 1);
   assert.deepEqual([...new Set(methods)], ["POST"]);
 });

@@ -7,7 +7,7 @@ import { until } from "../../../lab/until.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
 import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import { startAlertmanager as startSender } from "../../../src/alerting/delivery/alertmanager.ts";
-import { firingAlert, realDeps, resolved } from "./receivers.ts";
+import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
 
 test("one quorum loss is one notification and one resolved, even if the exporter is killed in between", async () => {
   const network = await startNetwork();
@@ -27,7 +27,7 @@ test("one quorum loss is one notification and one resolved, even if the exporter
       alertmanagerFromUrl(url) ?? assert.fail(),
       realDeps,
     );
-    for (const alert of alerts) sender.update([alert]);
+    for (const alert of alerts) sender.update([alert], toAll());
     await until("it is accepted", () => sender.status().pending === 0);
     await sender.close();
   }

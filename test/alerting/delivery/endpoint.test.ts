@@ -16,7 +16,7 @@ import { startWebhook } from "../../../src/alerting/delivery/webhook.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
-import { firingAlert, realDeps } from "./receivers.ts";
+import { firingAlert, realDeps, toAll } from "./receivers.ts";
 import { startRecorder } from "./recorder.ts";
 import { respond } from "./simulation.ts";
 
@@ -56,7 +56,7 @@ test("a changed url_file is used and shown, although the old URL works", async (
     },
   );
   assert.deepEqual([path, headers["title"], body], ["/b", "shop", "ü"]);
-  assert.equal(notifier.status().name, `${next.url} (2)`);
+  assert.equal(notifier.endpoint.status().name, `${next.url} (2)`);
 });
 
 test("a stuck disk is read once, and loses no message", async (t) => {
@@ -128,7 +128,7 @@ for (const [retryAfterMs, expected] of [
         },
       },
     );
-    alertmanager.update([alert]);
+    alertmanager.update([alert], toAll());
     while (second < 35) {
       await settled();
       second += 1;

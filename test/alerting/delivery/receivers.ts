@@ -3,8 +3,10 @@ import { pino } from "pino";
 import {
   type Alert,
   type AlertName,
+  alertNames,
   idleAlert,
 } from "../../../src/alerting/rules/alert.ts";
+import type { Route, Routes } from "../../../src/alerting/rules/routes.ts";
 import { now } from "../../../src/runtime/clock.ts";
 import { createClient } from "../../../src/net/client.ts";
 import { knowsNoCause } from "../rules/explainers.ts";
@@ -19,6 +21,12 @@ export const realDeps = {
   onChange: () => undefined,
   explainer: knowsNoCause,
 };
+
+/** Sends every alert about this node to all receivers. */
+export function toAll(coveredBy?: Route["coveredBy"]): Routes {
+  const route = { toAlertmanagers: true, toWebhooks: true, coveredBy };
+  return new Map(alertNames.map((name) => [name, route]));
+}
 
 /** A page that has just begun. */
 export function firingAlert(name: AlertName, description = "first"): Alert {
@@ -37,8 +45,6 @@ export function firingAlert(name: AlertName, description = "first"): Alert {
       },
       annotations: { summary: "A summary.", description },
     },
-    isForAlertmanagers: true,
-    isForWebhooks: true,
   };
 }
 

@@ -160,7 +160,6 @@ for (const [fault, repair] of [
 }
 
 test("no heartbeat is sent while the token is lost, although corosync still reports quorum", async (t) => {
-  t.mock.timers.enable({ apis: ["setTimeout"] });
   const quorate = current(healthy, at(1_000)) ?? assert.fail();
   const requests = (["circulating", "lost"] as const).map((state) => {
     const send = t.mock.fn(() => respond());
@@ -175,7 +174,7 @@ test("no heartbeat is sent while the token is lost, although corosync still repo
         }),
       },
     );
-    t.mock.timers.tick(1_000);
+    heartbeat.update();
     void heartbeat.close();
     return send.mock;
   });

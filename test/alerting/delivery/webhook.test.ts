@@ -20,7 +20,7 @@ import {
   type Webhook,
 } from "../../../src/alerting/delivery/webhook.ts";
 import { folderOf } from "../../service/http/serve.ts";
-import { firingAlert, realDeps, resolved } from "./receivers.ts";
+import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
 import { type Received, startRecorder } from "./recorder.ts";
 
 /** Go leaves out trailing zeros in times. */
@@ -74,14 +74,14 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
     annotations,
     startsAtMs: alert.openedAtMs,
   };
-  webhook.update([alert], []);
+  webhook.update([alert], toAll(), []);
   await api.post({ ...posted, endsAtMs: undefined });
   await until(
     "both fire",
     () => webhook.status().pending === 0 && theirs.requests[0],
   );
   const endsAtMs = Date.now();
-  webhook.update([], [resolved(alert, endsAtMs)]);
+  webhook.update([], toAll(), [resolved(alert, endsAtMs)]);
   await api.post({ ...posted, endsAtMs });
   await until("both resolve", () => ours.requests[1] && theirs.requests[1]);
   assert.deepEqual(
@@ -149,7 +149,7 @@ test("a page is not lost if url_file and the token were renewed since the start"
     "url_file: url, http_config: { authorization: { credentials_file: token } }",
   );
   renew("new");
-  webhook.update([firingAlert("CorosyncQuorumLost")], []);
+  webhook.update([firingAlert("CorosyncQuorumLost")], toAll(), []);
   await until("it is done", () => webhook.status().pending === 0);
   assert.equal(webhook.status().sent, 1);
 });
@@ -167,13 +167,13 @@ test("a timeout is retried, with headers, proxy and the URL's login; send_resolv
     `url: "http://ops:p%40ss@${target}", proxy_url: "${proxy.url}", timeout: 500ms, send_resolved: false, http_headers: { Priority: { values: [high] } }`,
   );
   const alert = firingAlert("CorosyncQuorumLost");
-  webhook.update([alert], []);
+  webhook.update([alert], toAll(), []);
   await until("it is done", () => webhook.status().pending === 0);
   const { path, headers } = proxy.requests[1] ?? assert.fail("no retry");
   assert.equal(path, `http://${target}`);
   assert.equal(headers.authorization, `Basic ${btoa("ops:p@ss")}`);
   assert.equal(headers["priority"], "high");
-  webhook.update([], [resolved(alert, Date.now())]);
+  webhook.update([], toAll(), [resolved(alert, Date.now())]);
   assert.equal(webhook.status().pending, 0);
 });
 
@@ -184,13 +184,10 @@ test("a page whose response was lost is resolved, even if other nodes report the
     else response.destroy();
   });
   const webhook = await webhookOf(t, folderOf(t), `url: "${receiver.url}"`);
-  const alert = {
-    ...firingAlert("CorosyncQuorumLost"),
-    coveredBy: "peers",
-  } as const;
-  webhook.update([alert], []);
+  const alert = firingAlert("CorosyncQuorumLost");
+  webhook.update([alert], toAll("peers"), []);
   await until("an attempt has failed", () => webhook.status().failed > 0);
-  webhook.update([], [resolved(alert, Date.now())]);
+  webhook.update([], toAll("peers"), [resolved(alert, Date.now())]);
   isAnswering = true;
   await until("it is done", () => webhook.status().pending === 0);
   assert.match(receiver.requests.at(-1)?.body ?? "", /"status":"resolved"/);
@@ -200,13 +197,10 @@ test("a page that never left is not resolved if other nodes report the incident"
   const closed = await startRecorder();
   closed[Symbol.dispose]();
   const webhook = await webhookOf(t, folderOf(t), `url: "${closed.url}"`);
-  const alert = {
-    ...firingAlert("CorosyncQuorumLost"),
-    coveredBy: "peers",
-  } as const;
-  webhook.update([alert], []);
+  const alert = firingAlert("CorosyncQuorumLost");
+  webhook.update([alert], toAll("peers"), []);
   await until("an attempt has failed", () => webhook.status().failed > 0);
-  webhook.update([], [resolved(alert, Date.now())]);
+  webhook.update([], toAll("peers"), [resolved(alert, Date.now())]);
   assert.equal(webhook.status().pending, 0);
 });
 
@@ -215,7 +209,7 @@ test("status 200 delivers a page, even if its body never comes", async (t) => {
     response.flushHeaders(),
   );
   const webhook = await webhookOf(t, folderOf(t), `url: "${receiver.url}"`);
-  webhook.update([firingAlert("CorosyncQuorumLost")], []);
+  webhook.update([firingAlert("CorosyncQuorumLost")], toAll(), []);
   await until(
     "a result",
     () => webhook.status().sent + webhook.status().failed > 0,
@@ -225,8 +219,9 @@ test("status 200 delivers a page, even if its body never comes", async (t) => {
 
 test("another topic on the same host does not inherit what was delivered", async (t) => {
   const idOf = async (topic: string) =>
-    (await webhookOf(t, folderOf(t), `url: "https://push.example/${topic}"`))
-      .id;
+    (
+      await webhookOf(t, folderOf(t), `url: "https://push.example/${topic}"`)
+    ).id();
   assert.equal(await idOf("first"), await idOf("first"));
   assert.notEqual(await idOf("first"), await idOf("second"));
 });

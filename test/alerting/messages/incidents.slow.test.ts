@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Fault, FaultKind, Mode } from "../../histories/history.ts";
 import { PAGES_WITHIN_MS } from "../../histories/judge.ts";
+import { judgeMessages } from "./judge.ts";
 import { playMessages, type Route } from "./simulation.ts";
 
 function fault(
@@ -29,6 +30,7 @@ async function play(
   mode: Mode = "majority",
 ) {
   const played = await playMessages({ nodes, mode, faults }, route);
+  assert.deepEqual(judgeMessages(played), []);
   const { moments, endMs } = played.recording;
   // Each history ends with one more cut.
   const messages = played.messages.filter(
@@ -41,6 +43,7 @@ async function play(
   );
   return {
     titles: messages.map(({ priority, title }) => `${priority} ${title}`),
+    bodies: messages.map(({ body }) => body),
     firstBody: messages[0]?.body ?? "",
     lastBody: messages.at(-1)?.body ?? "",
     delayMs: (messages[0]?.ms ?? NaN) - (loss?.ms ?? NaN),
@@ -48,7 +51,7 @@ async function play(
 }
 
 const LOST = "5 prod: node3 has lost quorum";
-const DOWN = "3 prod: node3 is down or cut off";
+const DOWN = "4 prod: node3 is down or cut off";
 
 for (const nodes of [3, 7]) {
   const all = Array.from({ length: nodes }, (_, index) => index + 1);
@@ -59,11 +62,11 @@ for (const nodes of [3, 7]) {
       fault("cut", [3], 100),
     ]);
     assert.deepEqual(titles, [LOST, BACK]);
-    assert.ok(
-      firstBody.startsWith(
-        `It sees 1 of ${nodes} votes and may be fenced. Missing: node1, node2`,
-      ),
+    assert.match(
       firstBody,
+      new RegExp(
+        `^It cannot reach node1.*, has 1 of ${nodes} votes, and may be fenced`,
+      ),
     );
     assert.match(lastBody, /^node3 was away for 9\d s\.$/);
   });
@@ -129,7 +132,7 @@ for (const nodes of [3, 7]) {
 
   test(`${nodes} nodes: a restart of all exporters repeats nothing and keeps the all-clear`, async () => {
     const { titles } = await play(nodes, [
-      fault("cut", [3], 200),
+      fault("cut", [3], 100),
       fault("kill exporter", all, 5),
     ]);
     assert.deepEqual(titles, [LOST, BACK]);
@@ -174,7 +177,7 @@ test("a node that stays away hides neither the end nor the repetition of another
   ]);
   const BACK = "3 prod: node3 is back";
   assert.deepEqual(titles, [
-    "3 prod: node5 is down or cut off",
+    "4 prod: node5 is down or cut off",
     LOST,
     BACK,
     LOST,
@@ -183,12 +186,128 @@ test("a node that stays away hides neither the end nor the repetition of another
   ]);
 });
 
-test("nodes that flap in turn are at most three messages", async () => {
-  const flaps = [3, 4, 5, 6, 7].map((id) =>
+test("each node that loses quorum says so once, however many others flap", async () => {
+  const nodeIds = [3, 4, 5, 6, 7];
+  const flaps = nodeIds.map((id) =>
     fault("cut", [id], 15, { afterSeconds: 60, pausesSeconds: [15] }),
   );
   const { titles } = await play(7, flaps);
-  assert.deepEqual(titles.slice(3), ["3 prod: all 7 nodes are back"]);
+  assert.deepEqual(titles, [
+    ...nodeIds.map((id) => `5 prod: node${id} has lost quorum`),
+    "3 prod: all 7 nodes are back",
+  ]);
+});
+
+for (const nodes of [3, 5]) {
+  test(`${nodes} nodes: a loss is urgent at once, hours into an incident whose node has stayed off`, async () => {
+    const { titles } = await play(nodes, [
+      ...[1, 2, 3].map((id) => fault("cut", [id], 15)),
+      fault("reset", [3], 9_000, { afterSeconds: 40 }),
+      fault("cut", [2], 50, { afterSeconds: 7_200 }),
+    ]);
+    assert.match(titles.at(-3) ?? "", /^5 prod: .*node2 ha\w+ lost quorum$/);
+  });
+}
+
+test("a partition reports within 2 s even if all exporters but its last are dead", async () => {
+  const { delayMs } = await play(9, [
+    fault("kill exporter", [6, 7, 8], 600),
+    fault("split", [6, 7, 8, 9], 100),
+  ]);
+  assert.ok(delayMs < 2_000, String(delayMs));
+});
+
+test("after a node is fenced and stays off, the others say that they have quorum", async () => {
+  const { titles, bodies } = await play(3, [
+    fault("cut", [3], 60),
+    fault("reset", [3], 200, { afterSeconds: 55 }),
+  ]);
+  assert.deepEqual(titles, [LOST, DOWN, "3 prod: all 3 nodes are back"]);
+  assert.match(bodies[1] ?? "", /The cluster has quorum with 2 of 3 votes/);
+});
+
+test("a fenced node that returns after two losses says nothing urgent", async () => {
+  const faults = [
+    fault("cut", [3], 15, { pausesSeconds: [20] }),
+    fault("reset", [3], 300, { afterSeconds: 80 }),
+  ];
+  const { titles } = await play(3, faults, "ring");
+  assert.deepEqual(titles, [LOST, DOWN, "3 prod: all 3 nodes are back"]);
+});
+
+test("failures that are always over before they can be reported are one message, which is not urgent", async () => {
+  const blips = fault("cut", [3], 7, { pausesSeconds: [30, 30, 30] });
+  const { titles } = await play(3, [fault("stop exporter", [3], 600), blips]);
+  assert.deepEqual(titles, [
+    "4 prod: node3 keeps failing",
+    "3 prod: all 3 nodes are back",
+  ]);
+});
+
+test("a node that stays off is no news after another incident", async () => {
+  const { titles } = await play(3, [
+    fault("reset", [3], 9_000),
+    fault("cut", [2], 200, { afterSeconds: 3_600 }),
+  ]);
+  assert.equal(titles.filter((title) => title === DOWN).length, 1);
+});
+
+for (const awaySeconds of [900, 200_000]) {
+  test(`an exporter that returns after ${awaySeconds} s does not repeat the all-clear, although the others were restarted`, async () => {
+    const { titles } = await play(3, [
+      fault("cut", [3], 100),
+      fault("stop exporter", [1], awaySeconds, { afterSeconds: 60 }),
+      fault("stop exporter", [2, 3], 90, { afterSeconds: 600 }),
+    ]);
+    assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back"]);
+  });
+}
+
+test("a shutdown of all nodes is reported as one, when it begins and when it is over", async () => {
+  const { titles, firstBody, lastBody } = await play(
+    3,
+    [1, 2, 3].map((id) => fault("reboot", [id], 330 - 30 * id)),
+  );
+  assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back"]);
+  assert.match(firstBody, /node1 and node2 were stopped cleanly/);
+  assert.match(lastBody, /^All nodes were down after a clean stop/);
+});
+
+test("a service that stores messages without confirming them gets a few, however long that lasts and however large the cluster", async () => {
+  const countOf = async (nodes: number, seconds: number) => {
+    const faults = [fault("swallows", [1], seconds), fault("cut", [3], 30)];
+    return (await play(nodes, faults)).titles.length;
+  };
+  // Two attempts from each side while it lasts, and six for the all-clear.
+  assert.deepEqual(
+    [await countOf(3, 20_000), await countOf(7, 200_000)],
+    [10, 10],
+  );
+});
+
+const NOT_VOTING = "3 prod: the quorum device is not voting";
+const VOTES_AGAIN = "3 prod: the quorum device votes again";
+
+test("a quorum device that is back for 45 s gets no all-clear, and its relapse counts", async () => {
+  const relapse = fault("stop qnetd", [1], 700, { pausesSeconds: [45] });
+  const { titles, lastBody } = await play(
+    2,
+    [relapse],
+    "ring",
+    "qdevice ffsplit",
+  );
+  assert.deepEqual(titles, [NOT_VOTING, VOTES_AGAIN]);
+  assert.match(lastBody, /2 times \(23 min in all\)/);
+});
+
+test("a stale journal does not turn a dead quorum device into an all-clear", async () => {
+  const faults = [
+    fault("stop qnetd", [1], 3_000),
+    fault("disk full", [1, 2], 100, { afterSeconds: 700 }),
+    fault("stop exporter", [1, 2], 5, { afterSeconds: 20 }),
+  ];
+  const { titles } = await play(2, faults, "ring", "qdevice ffsplit");
+  assert.deepEqual(titles, [NOT_VOTING, VOTES_AGAIN]);
 });
 
 test("a stopped node and a dead quorum device are reported after 10 minutes", async () => {
@@ -202,10 +321,7 @@ test("a stopped node and a dead quorum device are reported after 10 minutes", as
     "ring",
     "qdevice ffsplit",
   );
-  assert.deepEqual(titles, [
-    "3 prod: the quorum device is not voting",
-    "3 prod: the quorum device votes again",
-  ]);
+  assert.deepEqual(titles, [NOT_VOTING, VOTES_AGAIN]);
 });
 
 test("exporters that cannot ask each other all send", async () => {

@@ -1,8 +1,16 @@
 // Reads the messages as a person would, and applies the rules that hold in every history.
-import { isMistakenForReset } from "../../histories/exceptions.ts";
+import {
+  isMistakenForReset,
+  isRepeatedSlowly,
+} from "../../histories/exceptions.ts";
 import { judge, TOLD_WITHIN_MS } from "../../histories/judge.ts";
 import { during, factsOf, periods } from "../../histories/periods.ts";
-import type { Recording, Word } from "../../histories/recording.ts";
+import type {
+  Moment,
+  Recording,
+  Told,
+  Word,
+} from "../../histories/recording.ts";
 import { PHONE, type Played, type Received } from "./simulation.ts";
 
 const URGENT = 5;
@@ -11,10 +19,11 @@ const QDEVICE = "CorosyncQdeviceNotVoting";
 const lossOf = (nodeId: number) => `node${nodeId} CorosyncQuorumLost`;
 const absenceOf = (nodeId: number) => `node${nodeId} CorosyncNodeLost`;
 
-export function judgeMessages({
-  recording,
-  messages,
-}: Played): readonly string[] {
+/** For the sender of a message to ask the other nodes. */
+const TURN_MS = 15_000;
+
+export function judgeMessages(played: Played): readonly string[] {
+  const { recording, messages } = played;
   const nodeIds =
     recording.moments[0]?.nodes.map((_, index) => index + 1) ?? [];
   const isFalseReset = (word: Word) =>
@@ -32,14 +41,77 @@ export function judgeMessages({
       (word, index, all) =>
         !isFalseReset(word) || all.slice(0, index).some(({ isOpen }) => isOpen),
     );
-  const receivers = [{ name: PHONE, kind: "webhook", words } as const];
+  const lost = played.lost.flatMap((message) => wordsOf(message, nodeIds));
+  const phone: Told = { name: PHONE, kind: "phone", words, lost };
   return [
-    ...judge({ ...recording, receivers })
+    ...judge({ ...recording, receivers: [phone] })
       // Here any node may speak for any other, and not only the two with the lowest IDs have to.
       .filter(({ rule }) => rule !== "nobody is left untold")
       .map(({ rule, text }) => `${rule}: ${text}`),
-    ...nodeIds.flatMap((nodeId) => untold(recording, words, nodeId)),
+    ...nodeIds.flatMap((nodeId) => untold(recording, phone, nodeId)),
+    ...repeatedNews(played),
   ];
+}
+
+function isAllClear({ title }: Received): boolean {
+  return / back$| again$/.test(title) && !title.includes("not come back");
+}
+
+/** A message that says nothing new, although its sender knows or can find out that the first was delivered. */
+function repeatedNews({
+  route,
+  recording,
+  messages,
+}: Played): readonly string[] {
+  function isKnown(first: Received, { sender, ms }: Received): boolean {
+    const process = (moment: Moment) => factsOf(moment, first.sender).exporter;
+    const moments = during(recording, first.ms, ms);
+    const isConfirmed = moments[0]?.failing.length === 0;
+    const isSameProcess = new Set(moments.map(process)).size === 1;
+    if (sender === first.sender) return isConfirmed && isSameProcess;
+    const hasKeptIt = during(recording, 0, ms).every(({ nodes }) =>
+      nodes.every((node) => !node.isDiskFull && !node.isClockWrong),
+    );
+    const canBeAsked = during(recording, ms - TURN_MS, ms).every(
+      (moment) =>
+        process(moment) !== undefined &&
+        factsOf(moment, sender).members.includes(first.sender) &&
+        !factsOf(moment, sender).isUnplugged &&
+        !factsOf(moment, first.sender).isUnplugged,
+    );
+    return isConfirmed && route !== "nowhere" && hasKeptIt && canBeAsked;
+  }
+
+  function saysNothingNew(first: Received, second: Received): boolean {
+    const moments = during(recording, first.ms, second.ms);
+    if (isAllClear(second)) {
+      return moments.every(
+        ({ nodes, hasFailure }) =>
+          !hasFailure && nodes.every(({ corosync }) => corosync === "works"),
+      );
+    }
+    const named = second.title.match(/(?<=node)\d+/g)?.map(Number) ?? [];
+    return (
+      second.sender === first.sender &&
+      named.length > 0 &&
+      moments.every((moment) =>
+        named.every((id) => factsOf(moment, id).corosync === "stopped"),
+      )
+    );
+  }
+
+  return messages
+    .filter((second, index) =>
+      messages
+        .slice(0, index)
+        .some(
+          (first) =>
+            first.title === second.title &&
+            saysNothingNew(first, second) &&
+            isKnown(first, second),
+        ),
+    )
+    .map(({ title, ms }) => `no flood: "${title}" again at ${ms / 1_000} s`);
 }
 
 function wordsOf(
@@ -47,8 +119,7 @@ function wordsOf(
   nodeIds: readonly number[],
 ): readonly Word[] {
   const { ms, sender, title, body, priority } = message;
-  const isOpen =
-    !/ back$| again$/.test(title) || title.includes("not come back");
+  const isOpen = !isAllClear(message);
   const isCritical = priority === URGENT;
   const word = { ms, sender, isOpen, isCritical, text: title, peers: [] };
   const isAboutAll = /all \d+ nodes|both nodes|no node has/.test(title);
@@ -58,7 +129,7 @@ function wordsOf(
     ...lines.filter((line) =>
       isOpen
         ? line.startsWith("Affected")
-        : !/^(Still missing|Not over)/.test(line),
+        : !/^(Still missing|Not over)|stopped cleanly/.test(line),
     ),
   ].join("\n");
   const isAllOver = !isOpen && !/^(Still missing|Not over)/m.test(body);
@@ -83,9 +154,10 @@ function wordsOf(
 
 function untold(
   recording: Recording,
-  words: readonly Word[],
+  phone: Told,
   nodeId: number,
 ): readonly string[] {
+  const { words } = phone;
   const isOpenAt = (ms: number, id: string) =>
     words.findLast((word) => word.id === id && word.ms <= ms)?.isOpen === true;
   const worksAt = (ms: number) =>
@@ -113,7 +185,8 @@ function untold(
       (ms) =>
         !isOpenAt(ms, lossOf(nodeId)) &&
         !isOpenAt(ms, STUCK) &&
-        !(isOpenAt(ms, absenceOf(nodeId)) && worksAt(ms)),
+        !(isOpenAt(ms, absenceOf(nodeId)) && worksAt(ms)) &&
+        !isRepeatedSlowly(phone, ({ isOpen }) => isOpen, ms),
     )
     .slice(0, 1)
     .map(

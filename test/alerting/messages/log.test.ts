@@ -4,7 +4,7 @@ import type { MessageLog, Topic } from "../../../src/api/messages.ts";
 import { dueMessage } from "../../../src/alerting/messages/due.ts";
 import {
   emptyLog,
-  recordSent,
+  recordDelivered,
   updateLog,
 } from "../../../src/alerting/messages/log.ts";
 import { restoreLog, saveLog } from "../../../src/alerting/messages/saved.ts";
@@ -23,13 +23,16 @@ const healthy: View = {
   quorum: undefined,
   isWorking: true,
   isSteady: true,
-  sightings: [],
+  downSinceMs: undefined,
+  absent: [],
+  stopped: [],
+  symptoms: [],
 };
 const crashed: View = {
   ...healthy,
   isWorking: false,
   isSteady: false,
-  sightings: [{ ...self, kind: "not-answering", firingSinceMs: 0 }],
+  symptoms: [{ ...self, kind: "not-answering", firingSinceMs: 0 }],
 };
 const deadLink: Warning = {
   subject: "warning/link-down",
@@ -50,11 +53,12 @@ function step(before: MessageLog, topic: Topic, view: View, nowMs: number) {
     log,
     warnings: [deadLink],
     peerProblems: [],
+    sending: [],
     nowMs,
   });
   return {
     text: message?.text,
-    log: recordSent(log, message?.entries ?? [], nowMs),
+    log: recordDelivered(log, message?.entries ?? [], nowMs),
   };
 }
 
@@ -108,4 +112,28 @@ test("a line break in a name does not start a line", () => {
     step(emptyLog, "outage", view, 0).text ?? assert.fail();
   assert.match(title, /^büro.*All clear: /);
   assert.doesNotMatch(body, /^All clear/m);
+});
+
+test("an outage that version 0.3.0 has announced is not announced again", () => {
+  const problem = {
+    subject: "node/1",
+    name: "node1",
+    kind: "not-answering",
+    phase: "firing",
+    phaseSinceMs: -MINUTE,
+    lastSeenMs: 0,
+    beganMs: -MINUTE,
+    count: 1,
+    lastedMs: 0,
+    wasReset: false,
+    wasAnnounced: true,
+  };
+  const sent = { subject: "node/1", topic: "outage", atMs: -MINUTE, serial: 2 };
+  const phone = {
+    problems: [problem],
+    sent: [sent],
+    savedAtMs: at(0).realtimeMs,
+  };
+  const log = restoreLog({ messages: { phone } }, "phone", at(5_000));
+  assert.equal(step(log, "outage", crashed, 5_000).text, undefined);
 });

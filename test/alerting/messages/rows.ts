@@ -41,7 +41,7 @@ function rowsFor(nodes: number): readonly Row[] {
   const all = Array.from({ length: nodes }, (_, index) => index + 1);
   const minority = all.slice(Math.ceil(nodes / 2)).join(" ");
   const lost = "5 shop: .* lost quorum\n";
-  const down = "3 shop: .* down or cut off\n";
+  const down = "4 shop: .* down or cut off\n";
   const back = `3 shop: all ${nodes} nodes are back\n`;
   const story = (lines: string) => new RegExp(`^${lines}$`);
   const pauses = [90, 15, 90, 45, 90, 30, 90];

@@ -4,8 +4,10 @@ import * as v from "valibot";
 import { type Report, reportsSchema } from "../../../src/api/messages.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import { createPager } from "../../../src/alerting/delivery/pager.ts";
+import type { HttpRequest } from "../../../src/net/client.ts";
 import type { History } from "../../histories/history.ts";
 import { play } from "../../histories/play.ts";
+import type { SimulatedReceiver } from "../../histories/receivers.ts";
 import type { Recording } from "../../histories/recording.ts";
 import type { Setup, Surroundings } from "../../histories/world.ts";
 
@@ -23,12 +25,18 @@ export interface Received {
 }
 
 export interface Played {
+  readonly route: Route;
   readonly recording: Recording;
   readonly messages: readonly Received[];
+  /** Neither stored nor answered. */
+  readonly lost: readonly Received[];
 }
 
 export const PHONE = "phone";
-const POLL_INTERVAL_MS = 5_000;
+/** Messages wait for 2 and for 10 minutes, from a change that corosync notices up to 7 s after the fault. */
+const POLLS_AFTER_SECONDS = [
+  19, 39, 70, 100, 122, 130, 145, 170, 260, 610, 740,
+];
 const ONE_WAY_MS = 20;
 
 const config = {
@@ -42,49 +50,41 @@ const config = {
 export async function playMessages(
   history: History,
   route: Route,
+  create = createPager,
 ): Promise<Played> {
   const messages: Received[] = [];
-  const setup: Setup = (world) => ({
-    receivers: [
-      {
-        name: PHONE,
-        answer({ headers, body = "" }, sender) {
-          const title = String(headers?.["Title"]);
-          const priority = Number(headers?.["Priority"]);
-          messages.push({
-            ms: world.clock.nowMs(),
-            sender,
-            title,
-            body,
-            priority,
-          });
-          return {};
-        },
+  const lost: Received[] = [];
+  const setup: Setup = (world) => {
+    const read = ({ headers, body = "" }: HttpRequest, sender: number) => ({
+      ms: world.clock.nowMs(),
+      sender,
+      title: String(headers?.["Title"]),
+      body,
+      priority: Number(headers?.["Priority"]),
+    });
+    const phone: SimulatedReceiver = {
+      name: PHONE,
+      answer(request, sender) {
+        messages.push(read(request, sender));
+        return {};
       },
-    ],
-    createPager(nodeId, deps) {
-      const askPeer = (peerId: number) => ask(world, route, nodeId, peerId);
-      const pager = createPager(config, { ...deps, askPeer });
-      // The histories poll too rarely for the waits of an incident.
-      function poll(): void {
-        const exporter = world.exporterOf(nodeId);
-        if (exporter?.pager !== pager) return;
-        if (pager.reports().some(({ problems }) => problems.length > 0))
-          exporter.store.apply(exporter.client("poll", deps.now()));
-        setTimeout(poll, POLL_INTERVAL_MS);
-      }
-      setTimeout(
-        poll,
-        POLL_INTERVAL_MS - (world.clock.nowMs() % POLL_INTERVAL_MS),
-      );
-      return pager;
-    },
-  });
-  return { recording: await play(history, setup), messages };
+      lose: (request, sender) => void lost.push(read(request, sender)),
+    };
+    return {
+      receivers: [phone],
+      createPager: (nodeId, deps) =>
+        create(config, {
+          ...deps,
+          askPeer: (peerId) => ask(world, route, nodeId, peerId),
+        }),
+    };
+  };
+  const recording = await play(history, setup, POLLS_AFTER_SECONDS);
+  return { route, recording, messages, lost };
 }
 
 async function ask(
-  { canReach, exporterOf }: Surroundings,
+  { canReach, isUnplugged, exporterOf }: Surroundings,
   route: Route,
   from: number,
   to: number,
@@ -92,7 +92,10 @@ async function ask(
   const travel = () =>
     new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
   await travel();
-  const isReached = route === "ring" ? canReach(from, to) : route !== "nowhere";
+  const isReached =
+    route === "ring"
+      ? canReach(from, to)
+      : route !== "nowhere" && !isUnplugged(from) && !isUnplugged(to);
   const reports = isReached ? exporterOf(to)?.pager.reports() : undefined;
   if (reports === undefined) return new Promise(() => undefined);
   await travel();

@@ -4,10 +4,10 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import {
-  type Paging,
-  updatePaging,
-} from "../../../src/alerting/rules/paging.ts";
-import { savePaging } from "../../../src/alerting/rules/saved.ts";
+  type Evaluation,
+  evaluate,
+} from "../../../src/alerting/rules/evaluation.ts";
+import { saveEvaluation } from "../../../src/alerting/rules/saved.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import {
   at,
@@ -39,27 +39,27 @@ function released(alertname: string, fields: object) {
   };
 }
 
-function restore(saved: unknown): Paging {
-  return restorePager(saved, { isStale: false }, at(NOW_MS)).paging;
+function restore(saved: unknown): Evaluation {
+  return restorePager(saved, { isStale: false }, at(NOW_MS)).evaluation;
 }
 
-function evaluate(
-  paging: Paging,
+function after(
+  evaluation: Evaluation,
   members: readonly number[],
   ms = NOW_MS,
-): Paging {
+): Evaluation {
   const { state } = run([...membership(ms, members), cmap(ms)], healthy);
-  return updatePaging(paging, {
+  return evaluate(evaluation, {
     changes: [],
     state,
     now: at(ms),
     explainer: knowsNoCause,
     externalLabels: {},
     hasAlertmanagers: true,
-  }).paging;
+  }).evaluation;
 }
 
-function firing({ alerts }: Paging): readonly Alert[] {
+function firing({ alerts }: Evaluation): readonly Alert[] {
   return alerts.filter(({ phase }) => phase.kind === "firing");
 }
 
@@ -78,15 +78,15 @@ for (const [release, saved] of Object.entries({
   },
 })) {
   test(`an open loss of the ${release} release keeps its start, its labels and the count of missed ones`, () => {
-    const paging = evaluate(restore(saved), [1]);
+    const evaluation = after(restore(saved), [1]);
     assert.deepEqual(
-      firing(paging).map(({ text, beganAt }) => [
+      firing(evaluation).map(({ text, beganAt }) => [
         text?.labels,
         beganAt.realtimeMs,
       ]),
       [[openLoss.acceptedLabels, startsAtMs]],
     );
-    assert.equal(paging.missed, 3);
+    assert.equal(evaluation.missed, 3);
   });
 }
 
@@ -101,16 +101,16 @@ test("a reset keeps its text and a recent resolution its labels, beside a damage
     ...released("CorosyncNodeReset", { details: "was reset at noon." }),
     ...released("CorosyncOfTheFuture", { life: "boot/1" }),
   };
-  const paging = evaluate(restore({ alerts, missed: "many" }), [1, 2, 3]);
+  const evaluation = after(restore({ alerts, missed: "many" }), [1, 2, 3]);
   assert.deepEqual(
-    firing(paging).map(({ text }) => text?.annotations.description),
+    firing(evaluation).map(({ text }) => text?.annotations.description),
     ["Node node1 of cluster prod was reset at noon."],
   );
   assert.deepEqual(
-    paging.alerts.map((alert) => alert.acceptedLabels).filter(Boolean),
+    evaluation.alerts.map((alert) => alert.acceptedLabels).filter(Boolean),
     [acceptedLabels],
   );
-  assert.equal(paging.missed, 0);
+  assert.equal(evaluation.missed, 0);
 });
 
 test("no damage to a healthy node's journal raises an alert or counts a missed one", () => {
@@ -142,10 +142,10 @@ test("no damage to a healthy node's journal raises an alert or counts a missed o
   const foreign = fc.record({ alerts: junk, loss: junk, webhooks: junk });
   fc.assert(
     fc.property(fc.oneof(junk, damaged, foreign), (saved) => {
-      const first = evaluate(restore(saved), [1, 2, 3]);
+      const first = after(restore(saved), [1, 2, 3]);
       assert.deepEqual(firing(first), []);
-      const later = evaluate(first, [1, 2, 3], NOW_MS + 60_000);
-      assert.deepEqual(savePaging(later), { alerts: {}, missed: 0 });
+      const later = after(first, [1, 2, 3], NOW_MS + 60_000);
+      assert.deepEqual(saveEvaluation(later), { alerts: {}, missed: 0 });
     }),
     { seed: 1, numRuns: 2_000 },
   );

@@ -1,4 +1,4 @@
-// Logs each reason for a receiver's outage once, however often a request is retried, and then its recovery.
+// Logs each reason why a receiver fails once, however often a request is retried, and then its recovery.
 import type { Log } from "../../runtime/log.ts";
 import type { ReceiverKind } from "./receiver.ts";
 
@@ -23,12 +23,12 @@ const messages = {
   },
 } as const;
 
-export interface OutageLog {
+export interface FailureLog {
   readonly failed: (name: string, reason: string) => void;
   readonly recovered: (name: string) => void;
 }
 
-export function createOutageLog(log: Log, kind: ReceiverKind): OutageLog {
+export function createFailureLog(log: Log, kind: ReceiverKind): FailureLog {
   const reasons = new Set<string>();
   return {
     failed(name, reason) {

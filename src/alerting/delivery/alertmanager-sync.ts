@@ -1,0 +1,169 @@
+// What one Alertmanager has accepted, and what it is owed. Pure functions. Alertmanager deduplicates by itself but forgets
+// its alerts in a restart, so each alert is due again and again.
+import { isDeepStrictEqual } from "node:util";
+import { type Alert, keyOf, type Notification } from "../rules/alert.ts";
+import { routeOf, type Routes } from "../rules/routes.ts";
+import type { Due } from "./dispatcher.ts";
+
+const RESEND_MS = 60_000;
+/** How often to query Alertmanager while all is well, to find problems before they matter. */
+const CHECK_MS = 300_000;
+
+export interface AlertVersion extends Notification {
+  /** If not, it must not page anybody, and is sent only to update or resolve what Alertmanager already has. */
+  readonly isFiring: boolean;
+  /** Whether it is resolved, and somebody may be waiting to hear that. */
+  readonly isAwaited: boolean;
+}
+
+export type Accepted =
+  | { readonly kind: "nothing" | "open" }
+  | { readonly kind: "resolved"; readonly processName: string | undefined };
+
+export interface SyncedAlert {
+  readonly key: string;
+  readonly version: AlertVersion;
+  /** Whether the cause is back, so that its end would be a false all-clear. */
+  readonly hasRelapsed: boolean;
+  /** What Alertmanager accepted last. */
+  readonly accepted: Accepted;
+  /** When Alertmanager was last found up to date with `version`, on the monotonic clock. */
+  readonly syncedAtMs: number | undefined;
+  /** Of the last attempt. */
+  readonly error: string | undefined;
+}
+
+/** By `keyOf` the alert. An entry outlives its alert, because an end may still be owed when the next incident begins. */
+export type Sync = ReadonlyMap<string, SyncedAlert>;
+
+export type DueAlert = Due & SyncedAlert;
+
+export function followAlerts(
+  before: Sync,
+  alerts: readonly Alert[],
+  routes: Routes,
+): Sync {
+  const sync = new Map(before);
+  for (const alert of alerts) {
+    const key = keyOf(alert);
+    const known = before.get(key);
+    const latest = routeOf(alert, routes).toAlertmanagers
+      ? versionOf(alert)
+      : undefined;
+    const isNew =
+      latest !== undefined && !isDeepStrictEqual(latest, known?.version);
+    const version = isNew ? latest : known?.version;
+    if (version === undefined) continue;
+    sync.set(key, {
+      key,
+      version,
+      hasRelapsed:
+        version.endsAtMs !== undefined &&
+        (alert.condition ?? "gone") !== "gone",
+      accepted: known?.accepted ?? { kind: "nothing" },
+      syncedAtMs: isNew ? undefined : known?.syncedAtMs,
+      error: known?.error,
+    });
+  }
+  return sync;
+}
+
+export function dueAlerts(sync: Sync, realtimeMs: number): readonly DueAlert[] {
+  const alerts = sendable(sync);
+  // Name lookups share a few threads, so a query could delay the next attempt of a page.
+  const hasPage = alerts.some(isUndeliveredPage);
+  return alerts
+    .filter((alert) => !hasPage || !needsQuery(alert))
+    .map((alert) => ({
+      ...alert,
+      isFiring: alert.version.isFiring,
+      notBeforeMs: (alert.syncedAtMs ?? -Infinity) + pauseMs(alert, realtimeMs),
+    }));
+}
+
+export interface Attempt {
+  /** undefined if Alertmanager has accepted nothing in this attempt. */
+  readonly accepted: Accepted | undefined;
+  readonly error: string | undefined;
+  readonly endedAtMs: number;
+}
+
+export function recordAttempt(
+  sync: Sync,
+  { key, version }: DueAlert,
+  { accepted, error, endedAtMs }: Attempt,
+): Sync {
+  const known = sync.get(key);
+  if (known === undefined) return sync;
+  // A request that was overtaken may have arrived last, so the newer version is sent again.
+  const recorded =
+    known.version === version
+      ? {
+          accepted: accepted ?? known.accepted,
+          syncedAtMs: error === undefined ? endedAtMs : undefined,
+          error,
+        }
+      : {
+          accepted: accepted?.kind === "open" ? accepted : known.accepted,
+          syncedAtMs: undefined,
+        };
+  return new Map(sync).set(key, { ...known, ...recorded });
+}
+
+/** Whether it may be sent only after asking if Alertmanager has it. */
+export function needsQuery({ version, accepted }: SyncedAlert): boolean {
+  return !version.isFiring && accepted.kind !== "open";
+}
+
+export function isPending(sync: Sync): boolean {
+  return sendable(sync).some(({ syncedAtMs }) => syncedAtMs === undefined);
+}
+
+/** A query that succeeds must not hide that a page is refused. */
+export function worstError(sync: Sync): string | null {
+  const failing = sendable(sync).filter(({ error }) => error !== undefined);
+  const worst = failing.find(({ version }) => version.isFiring) ?? failing[0];
+  return worst?.error ?? null;
+}
+
+function sendable(sync: Sync): readonly SyncedAlert[] {
+  return [...sync.values()].filter(({ hasRelapsed }) => !hasRelapsed);
+}
+
+function versionOf({
+  text,
+  phase,
+  beganAt,
+  life,
+  acceptedLabels,
+}: Alert): AlertVersion | undefined {
+  if (text === undefined) return undefined;
+  // Even if no Alertmanager has accepted this incident, one may have reported the previous one, and not its end.
+  const hasFired = acceptedLabels !== undefined || life !== undefined;
+  return {
+    ...text,
+    startsAtMs: beganAt.realtimeMs,
+    endsAtMs: phase.kind === "resolved" ? phase.endsAtMs : undefined,
+    isFiring: phase.kind === "firing",
+    isAwaited: phase.kind === "resolved" && hasFired,
+  };
+}
+
+function isUndeliveredPage({ version, accepted }: SyncedAlert): boolean {
+  return (
+    version.isFiring &&
+    version.labels["severity"] === "critical" &&
+    accepted.kind !== "open"
+  );
+}
+
+function pauseMs(
+  { version, accepted }: SyncedAlert,
+  realtimeMs: number,
+): number {
+  // Alertmanager can be restarted before it has reported that an alert is resolved.
+  const isRecent =
+    realtimeMs - (version.endsAtMs ?? realtimeMs) <= 2 * RESEND_MS;
+  const isOwed = version.isAwaited && accepted.kind !== "resolved";
+  return isRecent || isOwed ? RESEND_MS : CHECK_MS;
+}

@@ -1,0 +1,155 @@
+// The chain that serves every kind of receiver: it asks what is due, waits, sends, has the outcome recorded, and retries.
+// Nothing is queued. What is due is derived anew from the alerts and the receiver's record, so a retry never reports what
+// is no longer true, and what the record shows as delivered is not sent again.
+import { isDeepStrictEqual } from "node:util";
+import type { Endpoint, Outcome } from "./endpoint.ts";
+
+const FIRST_RETRY_MS = 250;
+/** Long enough to stay below the rate limits of public services. */
+const LONGEST_RETRY_MS = 30_000;
+/** A proxy can answer 404 or 401 for a moment. ntfy allows one failed login a minute. */
+const RETRY_REJECTED_MS = 60_000;
+
+export interface Due {
+  /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
+  readonly key: string;
+  /** Compared deeply. A new version does not inherit the wait after a failure of the previous one. */
+  readonly version?: unknown;
+  /** A firing alert does not wait for a request with its key that is not one, such as the previous "resolved". */
+  readonly isFiring?: boolean;
+  /** How long to wait before the first attempt, as Alertmanager's `group_wait`. */
+  readonly groupWaitMs?: number;
+  /** On the monotonic clock. */
+  readonly notBeforeMs?: number;
+}
+
+/** What distinguishes one kind of receiver. */
+export interface Integration<Item extends Due, Result extends Outcome> {
+  readonly due: () => readonly Item[];
+  /** Makes one attempt, and never rejects. */
+  readonly send: (item: Item) => Promise<Result>;
+  /** After this, an accepted item must no longer be due, or only later. */
+  readonly record: (item: Item, result: Result) => void;
+  readonly longestRetryMs?: number;
+  /**
+   * Whether the cluster works on this node. For receivers that get no requests between incidents, where an error from
+   * the node's own outage would otherwise be shown until the next one.
+   */
+  readonly isWorking?: () => boolean;
+}
+
+export interface Dispatcher {
+  /** Call when something else may be due. Requests that need not wait start in this tick. */
+  readonly wake: () => void;
+  /** Makes one last attempt without waiting, because the host may be going down for good. */
+  readonly close: () => Promise<void>;
+}
+
+/** The attempts for one key, as long as something is due for it. */
+interface Delivery {
+  readonly version: unknown;
+  readonly failures: number;
+  readonly nextAttemptMs: number;
+}
+
+export function startDispatcher<Item extends Due, Result extends Outcome>(
+  integration: Integration<Item, Result>,
+  endpoint: Pick<Endpoint, "waitMs" | "forgetError">,
+  nowMs: () => number,
+): Dispatcher {
+  const { isWorking = () => true, longestRetryMs = LONGEST_RETRY_MS } =
+    integration;
+  const inFlight = new Map<Promise<void>, Item>();
+  let deliveries = new Map<string, Delivery>();
+  let timer: NodeJS.Timeout | undefined;
+  let hasFailedInOutage = false;
+  let isClosed = false;
+
+  function wake(): void {
+    if (isClosed) return;
+    const items = integration.due();
+    deliveries = new Map(items.map((item) => [item.key, deliveryOf(item)]));
+    const delaysMs = items.filter(isNext).flatMap((item) => {
+      const nextMs = deliveries.get(item.key)?.nextAttemptMs ?? 0;
+      const delayMs = Math.max(nextMs - nowMs(), holdMs(item));
+      if (delayMs > 0) return delayMs;
+      start(item);
+      return [];
+    });
+    clearTimeout(timer);
+    if (delaysMs.length > 0)
+      timer = setTimeout(wake, Math.ceil(Math.min(...delaysMs)));
+    if (hasFailedInOutage && items.length === 0 && isWorking()) {
+      hasFailedInOutage = false;
+      endpoint.forgetError();
+    }
+  }
+
+  function deliveryOf({ key, version, groupWaitMs = 0 }: Item): Delivery {
+    const known = deliveries.get(key);
+    if (known && isDeepStrictEqual(known.version, version)) return known;
+    const failures = known?.failures ?? 0;
+    return { version, failures, nextAttemptMs: nowMs() + groupWaitMs };
+  }
+
+  /** Whether no request in flight has to end first. */
+  function isNext({ key, isFiring = false }: Item): boolean {
+    return [...inFlight.values()].every(
+      (other) => other.key !== key || (isFiring && other.isFiring !== true),
+    );
+  }
+
+  /** The waits that hold even for the last attempt. */
+  function holdMs({ notBeforeMs = -Infinity }: Item): number {
+    return Math.max(notBeforeMs - nowMs(), endpoint.waitMs());
+  }
+
+  function start(item: Item): void {
+    const wasWorking = isWorking();
+    const request = integration.send(item).then((result) => {
+      inFlight.delete(request);
+      hasFailedInOutage = !wasWorking && mayPass(result);
+      integration.record(item, result);
+      backOff(item, result);
+      wake();
+    });
+    inFlight.set(request, item);
+  }
+
+  function backOff({ key, version }: Item, { kind }: Outcome): void {
+    const delivery = deliveries.get(key);
+    // The outcome of an attempt that has been overtaken says nothing about the newer version.
+    if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;
+    if (kind === "accepted") {
+      deliveries.delete(key);
+      return;
+    }
+    const delayMs =
+      kind === "rejected"
+        ? RETRY_REJECTED_MS
+        : Math.min(FIRST_RETRY_MS * 2 ** delivery.failures, longestRetryMs);
+    const failures = delivery.failures + 1;
+    deliveries.set(key, {
+      version,
+      failures,
+      nextAttemptMs: nowMs() + delayMs,
+    });
+  }
+
+  return {
+    wake,
+    async close() {
+      const items = isClosed ? [] : integration.due();
+      isClosed = true;
+      clearTimeout(timer);
+      for (const item of items)
+        if (isNext(item) && holdMs(item) <= 0) start(item);
+      await Promise.all(inFlight.keys());
+    },
+  };
+}
+
+/** Whether it is a failure that can end without anybody changing the settings. */
+function mayPass({ kind }: Outcome): boolean {
+  return kind === "failed" || kind === "unconfirmed";
+}

@@ -1,0 +1,259 @@
+// Delivers to one `--notify.url` the messages that messages/due.ts finds due, unless another node does.
+import {
+  type Problem,
+  type Report,
+  type Topic,
+  topics,
+} from "../../api/messages.ts";
+import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
+import { type DueMessage, dueMessage, isStillTrue } from "../messages/due.ts";
+import {
+  emptyLog,
+  exportLog,
+  mergeLog,
+  recordDelivered,
+  recordUnconfirmed,
+  shiftLog,
+  updateLog,
+} from "../messages/log.ts";
+import { restoreLog, type SavedLog, saveLog } from "../messages/saved.ts";
+import type { View } from "../messages/view.ts";
+import type { Warning } from "../messages/warnings.ts";
+import { type Due, startDispatcher } from "./dispatcher.ts";
+import {
+  connectNotifier,
+  type SendOptions,
+  type SendOutcome,
+} from "./notifier.ts";
+import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
+import { type AskPeer, createTurns, waitInLineMs } from "./turns.ts";
+
+/** A message that a peer's answer has held back is tried again after this time. */
+const ANSWER_VALID_MS = 10_000;
+/** A mail server that defers a recipient, as in greylisting, wants some minutes. */
+const RETRY_DEFERRED_MS = 60_000;
+const MAX_DEFERRALS = 240;
+
+export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
+  /** Identifies it in the journal and to peers. */
+  readonly id: () => string;
+  /** Call after each evaluation of the rules. */
+  readonly update: (view: View, warnings: readonly Warning[]) => void;
+  readonly report: () => Report;
+  readonly saved: () => SavedLog;
+  /** Call before the first `update`, with whatever the journal holds. */
+  readonly restore: (saved: unknown) => void;
+}
+
+export interface NotifyDeps extends ReceiverDeps {
+  /** Called when a delivery has changed `saved()`. */
+  readonly onChange: () => void;
+  /** Without it, this node sends every message itself. */
+  readonly askPeer?: AskPeer | undefined;
+}
+
+interface PeerAnswer {
+  readonly askedAtMs: number;
+  readonly problems: readonly Problem[];
+  readonly sending: readonly string[];
+}
+
+/** A mail that the server has accepted for some of its recipients only. */
+interface Deferral {
+  readonly message: DueMessage;
+  readonly recipients: readonly string[];
+  readonly count: number;
+}
+
+interface DueTopic extends Due {
+  readonly topic: Topic;
+  readonly view: View;
+  readonly deferral?: Deferral;
+}
+
+export function startNotifyReceiver(
+  config: NotifierConfig,
+  deps: NotifyDeps,
+): NotifyReceiver {
+  const { now, askPeer, generatorUrl, onChange } = deps;
+  const nowMs = () => now().monotonicMs;
+  const notifier = connectNotifier(config, deps);
+  const { endpoint } = notifier;
+  /** By node ID. */
+  const answers = new Map<number, PeerAnswer>();
+  const deferrals = new Map<Topic, Deferral>();
+  let log = emptyLog;
+  let view: View | undefined;
+  let warnings: readonly Warning[] = [];
+  let isClosed = false;
+
+  const turns = createTurns({
+    ask,
+    isDue: (topic) => dueNow(topic) !== undefined,
+    nowMs,
+  });
+  const dispatcher = startDispatcher(
+    {
+      due,
+      send,
+      record: onChange,
+      isWorking: () => view?.isWorking === true,
+    },
+    endpoint,
+    nowMs,
+  );
+
+  function messageOf(topic: Topic): DueMessage | undefined {
+    // Taking turns takes longer than a stop may. What is not urgent is left to the peers, or to the next process.
+    if (view === undefined || (isClosed && topic !== "outage"))
+      return undefined;
+    const recent = [...answers.values()].filter(
+      ({ askedAtMs }) => nowMs() - askedAtMs < ANSWER_VALID_MS,
+    );
+    return dueMessage(topic, {
+      view,
+      warnings,
+      log,
+      peerProblems: recent.flatMap(({ problems }) => problems),
+      sending: [
+        ...turns.sending(),
+        ...recent.flatMap(({ sending }) => sending),
+      ],
+      nowMs: nowMs(),
+    });
+  }
+
+  function dueNow(topic: Topic): DueMessage | undefined {
+    const message = messageOf(topic);
+    return message && message.notBeforeMs <= nowMs() ? message : undefined;
+  }
+
+  function due(): readonly DueTopic[] {
+    return topics.flatMap((topic): DueTopic[] => {
+      if (view === undefined) return [];
+      const message = messageOf(topic);
+      const deferral = deferrals.get(topic);
+      const items: DueTopic[] = [];
+      if (message !== undefined) {
+        const groupWaitMs = waitInLineMs(topic, view);
+        const { notBeforeMs } = message;
+        items.push({ key: topic, topic, view, groupWaitMs, notBeforeMs });
+      }
+      if (deferral !== undefined && !isClosed) {
+        const key = `deferred ${topic}`;
+        items.push({
+          key,
+          topic,
+          view,
+          deferral,
+          groupWaitMs: RETRY_DEFERRED_MS,
+        });
+      }
+      return items;
+    });
+  }
+
+  async function send({
+    topic,
+    view,
+    deferral,
+  }: DueTopic): Promise<SendOutcome> {
+    if (deferral !== undefined) return sendDeferred(topic, deferral);
+    // Peers know a receiver by its URL, so a renewed `url_file` has to be read before they are asked.
+    await endpoint.reload();
+    return turns.take(topic, view, (onSent) => sendDue(topic, onSent));
+  }
+
+  async function ask(nodeId: number): Promise<readonly string[]> {
+    // The times of an answer count from the question, so that an entry does not get younger as it is passed on.
+    const askedAtMs = nowMs();
+    const reports = await askPeer?.(nodeId);
+    const report = reports?.find(({ receiver }) => receiver === endpoint.id());
+    const theirs = shiftLog(report ?? emptyLog, askedAtMs);
+    const sending = report?.sending ?? [];
+    answers.set(nodeId, { askedAtMs, problems: theirs.problems, sending });
+    log = mergeLog(log, theirs, nowMs());
+    return sending;
+  }
+
+  /** Records before the turn ends, so that a peer always finds either the claim or the entry. */
+  async function sendDue(
+    topic: Topic,
+    onSent: () => void,
+  ): Promise<SendOutcome> {
+    const message = dueNow(topic);
+    if (message === undefined) return { kind: "accepted" };
+    const outcome = await post(message, { onSent });
+    switch (outcome.kind) {
+      case "accepted":
+        log = recordDelivered(log, message.entries, nowMs());
+        defer(topic, { message, recipients: outcome.deferred ?? [], count: 1 });
+        break;
+      case "unconfirmed":
+        log = recordUnconfirmed(log, message.entries, nowMs());
+        break;
+      case "failed":
+      case "rejected":
+        break;
+    }
+    return outcome;
+  }
+
+  async function sendDeferred(
+    topic: Topic,
+    deferral: Deferral,
+  ): Promise<SendOutcome> {
+    const { message, recipients, count } = deferral;
+    const outcome = await post(message, { recipients });
+    const left = outcome.kind === "failed" ? recipients : outcome.deferred;
+    if (deferrals.get(topic) === deferral)
+      defer(topic, { message, recipients: left ?? [], count: count + 1 });
+    // The wait before the next attempt is the same whatever the outcome.
+    return { kind: "accepted" };
+  }
+
+  function defer(topic: Topic, deferral: Deferral): void {
+    if (deferral.recipients.length > 0 && deferral.count <= MAX_DEFERRALS)
+      deferrals.set(topic, deferral);
+    else deferrals.delete(topic);
+  }
+
+  function post(
+    { text, priority }: DueMessage,
+    options: SendOptions,
+  ): Promise<SendOutcome> {
+    const link = generatorUrl() || undefined;
+    return notifier.send({ ...text, priority, link }, options);
+  }
+
+  return {
+    id: endpoint.id,
+    adopt: endpoint.adopt,
+    update(latestView, latestWarnings) {
+      const problemsBefore = log.problems.length;
+      view = latestView;
+      warnings = latestWarnings;
+      log = updateLog(log, view, nowMs());
+      // Peers ask about a problem under the present URL, even if this node never has to send.
+      if (log.problems.length > problemsBefore) void endpoint.reload();
+      for (const [topic, { message }] of deferrals)
+        if (!isStillTrue(message, log)) deferrals.delete(topic);
+      dispatcher.wake();
+    },
+    report: () => ({
+      receiver: endpoint.id(),
+      sending: turns.sending(),
+      ...exportLog(log, nowMs()),
+    }),
+    saved: () => saveLog(log, now()),
+    restore(saved) {
+      log = restoreLog(saved, endpoint.id(), now());
+    },
+    status: () => ({ ...endpoint.status(), pending: due().length }),
+    test: notifier.test,
+    close() {
+      isClosed = true;
+      return dispatcher.close();
+    },
+  };
+}

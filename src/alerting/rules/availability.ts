@@ -1,0 +1,56 @@
+// Whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts and messages both end
+// by it.
+import { mayBeFailing, outages } from "../../state/health/outages.ts";
+import type { Instant } from "../../instant.ts";
+import type { Current } from "../../state/quorum/current.ts";
+import type { State } from "../../state/quorum/state.ts";
+import { type Condition, hasLasted } from "./alert.ts";
+
+/** Every node starts without quorum, and after a power failure some boot later than others. */
+const LASTING_MS = 120_000;
+
+export interface Availability {
+  readonly isWorking: boolean;
+  /** Since when this process has seen an outage without interruption. A clean stop of corosync is none. */
+  readonly downSince: Instant | undefined;
+  /** Whether that outage has lasted for longer than a start explains. */
+  readonly isLasting: boolean;
+  /** What becomes of an incident whose own cause is gone: it ends only without any sign of the next failure. */
+  readonly condition: Exclude<Condition, "present">;
+}
+
+export const unknownAvailability: Availability = {
+  isWorking: false,
+  downSince: undefined,
+  isLasting: false,
+  condition: "unknown",
+};
+
+export function followAvailability(
+  before: Availability,
+  state: State,
+  quorum: Current | undefined,
+  now: Instant,
+): Availability {
+  if (quorum ? outages(quorum).length > 0 : hasFailed(state)) {
+    const { downSince = now } = before;
+    const isLasting = hasLasted({ since: downSince }, LASTING_MS, now);
+    return { isWorking: false, downSince, isLasting, condition: "unclear" };
+  }
+  if (quorum !== undefined) {
+    const condition = mayBeFailing(quorum) ? "unclear" : "gone";
+    return { ...unknownAvailability, isWorking: true, condition };
+  }
+  // A clean stop is planned work and ends the outage. Reconnecting to a corosync that keeps crashing does not.
+  return state.connection.kind === "disconnected"
+    ? unknownAvailability
+    : { ...before, isWorking: false, condition: "unknown" };
+}
+
+/** Whether corosync has crashed or hangs. */
+export function hasFailed({ connection }: State): boolean {
+  return (
+    connection.kind === "timeout" ||
+    (connection.kind === "disconnected" && connection.hasPidFile === true)
+  );
+}

@@ -1,0 +1,212 @@
+// Evaluates the rules: applies what they observe to the alerts of this node.
+import { isDeepStrictEqual } from "node:util";
+import type { Change } from "../../state/quorum/change.ts";
+import type { Instant } from "../../instant.ts";
+import { current, isMember } from "../../state/quorum/current.ts";
+import {
+  type Alert,
+  hasJustEnded,
+  idleAlert,
+  isOpen,
+  keyOf,
+  type Labels,
+  nextPhase,
+} from "./alert.ts";
+import {
+  type Departures,
+  followDepartures,
+  noDepartures,
+} from "./departures.ts";
+import {
+  followAvailability,
+  type Availability,
+  unknownAvailability,
+} from "./availability.ts";
+import { lacksQdevice } from "./qdevice.ts";
+import { followRoutes, routeOf, type Routes } from "./routes.ts";
+import { alertOf, type Observation, observe, type RuleInput } from "./rules.ts";
+import { type Facts, textOf } from "./text.ts";
+
+export interface Evaluation {
+  /** The most urgent first. The same array as long as nothing in it changes. */
+  readonly alerts: readonly Alert[];
+  /** The same map as long as nothing in it changes. */
+  readonly routes: Routes;
+  /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
+  readonly missed: number;
+  readonly departures: Departures;
+  readonly availability: Availability;
+}
+
+export interface Update extends Omit<Facts, "quorum"> {
+  readonly changes: readonly Change[];
+  readonly hasAlertmanagers: boolean;
+}
+
+export interface Updated {
+  readonly evaluation: Evaluation;
+  /** The alerts that were open before this update, and are resolved now. */
+  readonly resolved: readonly Alert[];
+}
+
+export const noAlerts: Evaluation = {
+  alerts: [],
+  routes: new Map(),
+  missed: 0,
+  departures: noDepartures,
+  availability: unknownAvailability,
+};
+
+export function evaluate(before: Evaluation, update: Update): Updated {
+  const { changes, state, now } = update;
+  const { departures, vanished } = followDepartures(
+    before.departures,
+    changes,
+    state,
+  );
+  const quorum = current(state, now);
+  const availability = followAvailability(
+    before.availability,
+    state,
+    quorum,
+    now,
+  );
+  const input = {
+    quorum,
+    availability,
+    vanished,
+    alerts: before.alerts,
+    alertsByKey: new Map(before.alerts.map((alert) => [keyOf(alert), alert])),
+    ...update,
+  };
+  if (isAtRest(input)) {
+    const evaluation = { ...before, departures, availability };
+    return { evaluation, resolved: [] };
+  }
+  const observed = observe(input).map((observation) =>
+    updateAlert(observation, input),
+  );
+  const alerts = isDeepStrictEqual(observed, before.alerts)
+    ? before.alerts
+    : observed;
+  const routes = followRoutes(before.routes, alerts, input);
+  const resolved = alerts.filter((alert) => {
+    const previous = alertOf(alert, input);
+    return previous !== undefined && isOpen(previous) && !isOpen(alert);
+  });
+  const missed =
+    before.missed +
+    resolved.filter((alert) => isMissed(alert, routes, update)).length;
+  return {
+    evaluation: { alerts, routes, missed, departures, availability },
+    resolved,
+  };
+}
+
+/** Whether no rule can observe anything, as at nearly every poll. Skipping them saves most of an idle exporter's work. */
+function isAtRest(input: RuleInput): boolean {
+  const { changes, vanished, availability, state, quorum, alerts, now } = input;
+  const isLongResolved = (alert: Alert) =>
+    alert.phase.kind === "resolved" &&
+    alert.condition === "gone" &&
+    alert.text !== undefined &&
+    !hasJustEnded(alert, now);
+  return (
+    changes.length === 0 &&
+    vanished.length === 0 &&
+    availability.condition === "gone" &&
+    quorum?.nodes.every(isMember) === true &&
+    !lacksQdevice(state) &&
+    alerts.length > 0 &&
+    alerts.every(isLongResolved)
+  );
+}
+
+function updateAlert(observation: Observation, input: RuleInput): Alert {
+  const { beganAt, forMs = 0 } = observation;
+  const { availability, now } = input;
+  const condition =
+    observation.condition === "gone"
+      ? availability.condition
+      : observation.condition;
+  const known = alertOf(observation, input) ?? idleAlert(observation, now);
+  const alert = beganAt ? begin(known, beganAt, observation, input) : known;
+  if (areVotesOld(input) && beganAt === undefined)
+    return { ...alert, condition };
+
+  const phase = nextPhase(alert, condition, forMs, now);
+  // Receivers may still be owed the end, which has to describe the time at which it ended.
+  const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
+  if (isFinal) return { ...alert, phase, condition };
+  const isQuiet =
+    phase === known.phase && !isOpen(known) && phase.kind !== "resolved";
+  if (isQuiet) return known;
+  const next: Alert = {
+    ...alert,
+    peers: isOpen(known) ? known.peers : observation.peers,
+    returnedIds: observation.returnedIds,
+    phase,
+    condition,
+  };
+  return { ...next, text: textOf(next, input) };
+}
+
+/** During a sync the members are new but the votes are not, so alerts wait for its end, unless the sync is stuck. */
+function areVotesOld({ state, quorum }: RuleInput): boolean {
+  return (
+    state.sync !== "none" &&
+    quorum !== undefined &&
+    quorum.blockedSince === undefined
+  );
+}
+
+/** Opens a new incident, or continues the open one. */
+function begin(
+  known: Alert,
+  beganAt: Instant,
+  { forMs, details, isEvent }: Observation,
+  { state, now }: RuleInput,
+): Alert {
+  const isSameIncident = isOpen(known) && isEvent !== true;
+  const earlier = hasJustEnded(known, now) ? (known.incidentsInARow ?? 0) : 0;
+  const opened = { ...idleAlert(known, now), incidentsInARow: earlier + 1 };
+  return {
+    ...(isOpen(known) ? known : opened),
+    phase: {
+      kind: forMs === undefined ? "unconfirmed" : "pending",
+      since: now,
+    },
+    openedAtMs: isSameIncident ? known.openedAtMs : beganAt.realtimeMs,
+    beganAt,
+    life: state.life,
+    details,
+  };
+}
+
+function isMissed(
+  alert: Alert,
+  routes: Routes,
+  { hasAlertmanagers }: Update,
+): boolean {
+  const { toAlertmanagers, coveredBy } = routeOf(alert, routes);
+  const isReported =
+    !toAlertmanagers ||
+    alert.acceptedLabels !== undefined ||
+    (hasAlertmanagers && coveredBy === "reset");
+  return alert.name === "CorosyncQuorumLost" && !isReported;
+}
+
+/** Records that an Alertmanager has accepted an alert. Returns `evaluation` if that is known already. */
+export function markAccepted(
+  evaluation: Evaluation,
+  key: string,
+  acceptedLabels: Labels,
+): Evaluation {
+  const accepted = evaluation.alerts.find((alert) => keyOf(alert) === key);
+  if (accepted === undefined || accepted.acceptedLabels !== undefined)
+    return evaluation;
+  const alerts = evaluation.alerts.map((alert) =>
+    alert === accepted ? { ...alert, acceptedLabels } : alert,
+  );
+  return { ...evaluation, alerts };
+}

@@ -1,0 +1,134 @@
+// To which kinds of receivers this node sends each alert. Whoever was told that an alert fires has to be told that it is
+// resolved, so a route only widens during an incident.
+import { hasFlag } from "../../state/quorum/flags.ts";
+import {
+  type Alert,
+  hasLasted,
+  isOpen,
+  isWorthTelling,
+  keyOf,
+} from "./alert.ts";
+import { hasFailed } from "./availability.ts";
+import { haveReportersVanished, isReporter } from "./reporters.ts";
+import { alertOf, isReset, type RuleInput } from "./rules.ts";
+import { isPage } from "./text.ts";
+
+/** While corosync exits cleanly, it looks as if it had crashed. */
+const EXIT_MS = 10_000;
+
+export interface Route {
+  /** False where Prometheus' rules already report the incident to Alertmanager. */
+  readonly toAlertmanagers: boolean;
+  /** Whether this node is one of those that report the incident to webhooks. */
+  readonly toWebhooks: boolean;
+  /** What else reports this incident, so that it need not be reported afterwards if it could not be sent in time. */
+  readonly coveredBy?: "reset" | "peers" | undefined;
+}
+
+/** By `keyOf` the alert. */
+export type Routes = ReadonlyMap<string, Route>;
+
+const nowhere: Route = { toAlertmanagers: false, toWebhooks: false };
+
+export function routeOf(alert: Alert, routes: Routes): Route {
+  return routes.get(keyOf(alert)) ?? nowhere;
+}
+
+/** Returns `before` if nothing changes. @param input what `alerts` were evaluated from */
+export function followRoutes(
+  before: Routes,
+  alerts: readonly Alert[],
+  input: RuleInput,
+): Routes {
+  const routes = alerts.map(
+    (alert) =>
+      [keyOf(alert), widen(routeOf(alert, before), alert, input)] as const,
+  );
+  const isSame =
+    routes.length === before.size &&
+    routes.every(([key, route]) => route === before.get(key));
+  return isSame ? before : new Map(routes);
+}
+
+function widen(before: Route, alert: Alert, input: RuleInput): Route {
+  const previous = alertOf(alert, input);
+  const wasOpen = previous !== undefined && isOpen(previous);
+  const hasBegun =
+    isOpen(alert) &&
+    (!wasOpen || alert.beganAt.monotonicMs !== previous.beganAt.monotonicMs);
+  const kept = hasBegun && !wasOpen ? nowhere : before;
+  const isInIncident = wasOpen || isOpen(alert);
+  const toAlertmanagers =
+    kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, input);
+  const toWebhooks = kept.toWebhooks || isElected(alert, hasBegun, input);
+  const earlierCover = hasBegun ? undefined : kept.coveredBy;
+  const coveredBy = isInIncident
+    ? (coverOf(alert, input) ?? earlierCover)
+    : undefined;
+  const isSame =
+    toAlertmanagers === before.toAlertmanagers &&
+    toWebhooks === before.toWebhooks &&
+    coveredBy === before.coveredBy;
+  return isSame ? before : { toAlertmanagers, toWebhooks, coveredBy };
+}
+
+function isForAlertmanagers(
+  { name }: Alert,
+  isInIncident: boolean,
+  input: RuleInput,
+): boolean {
+  const { changes, quorum } = input;
+  switch (name) {
+    case "CorosyncQuorumLost":
+      // Prometheus' rule reports a node that has had no quorum since its start. Between incidents the alert is routed
+      // so that whatever an earlier process has left open gets resolved.
+      return (
+        !isInIncident ||
+        changes.some(({ kind }) => kind === "quorum-lost") ||
+        isBlocked(input)
+      );
+    case "CorosyncMembershipStuck":
+    case "CorosyncNodeReset":
+      return true;
+    case "CorosyncPeerVanished":
+      // With two_node both sides of a split keep quorum, so nothing else would reach Alertmanager for a minute.
+      return quorum !== undefined && hasFlag(quorum.flags, "two_node");
+    case "CorosyncNodeLost":
+    case "CorosyncQdeviceNotVoting":
+      return false;
+  }
+}
+
+/** Whether membership is stuck, or corosync has crashed or hangs. */
+function isBlocked({ state, quorum, now }: RuleInput): boolean {
+  if (quorum !== undefined) return quorum.blockedSince !== undefined;
+  return (
+    hasFailed(state) && hasLasted({ since: state.countedUntil }, EXIT_MS, now)
+  );
+}
+
+function isElected(
+  { name, phase }: Alert,
+  hasBegun: boolean,
+  { state, now }: RuleInput,
+): boolean {
+  // No other node knows of a reset.
+  if (name === "CorosyncNodeReset") return hasBegun;
+  // A page is resolved when its sender works again, so the nodes that stay behind have to take over as reporters.
+  const needsReporter =
+    hasBegun || (isPage(name) && isWorthTelling(phase, now));
+  return needsReporter && isReporter(state);
+}
+
+function coverOf(
+  { name }: Alert,
+  { changes, state, quorum, vanished }: RuleInput,
+): Route["coveredBy"] {
+  if (name !== "CorosyncQuorumLost") return undefined;
+  if (changes.some(isReset)) return "reset";
+  // If both nodes that report to webhooks are on the other side of the split, leave this loss to them. Otherwise every
+  // node would report a dead switch afterwards.
+  const isCutOff =
+    quorum?.quorate === false && haveReportersVanished(state, vanished);
+  return isCutOff ? "peers" : undefined;
+}

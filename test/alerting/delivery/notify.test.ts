@@ -1,0 +1,122 @@
+// What a `--notify.url` gets while its service is slow or unreachable, in simulated time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
+import type { View } from "../../../src/alerting/messages/view.ts";
+import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import type { Send } from "../../../src/net/client.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { type Clock, startClock } from "../../histories/clock.ts";
+import { at, healthy } from "../../state/quorum/events.ts";
+import { realDeps } from "./receivers.ts";
+import { respond } from "./simulation.ts";
+
+const LOST = "shop: node1 has lost quorum";
+const BACK = "shop: node1 is back";
+
+const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
+const working: View = {
+  clusterName: "shop",
+  self,
+  nodes: [self],
+  quorum: current(healthy, at(1_000)),
+  isWorking: true,
+  isSteady: true,
+  downSinceMs: undefined,
+  absent: [],
+  stopped: [],
+  symptoms: [],
+};
+const lost: View = {
+  ...working,
+  isWorking: false,
+  isSteady: false,
+  symptoms: [{ ...self, kind: "no-quorum", firingSinceMs: 0 }],
+};
+const target = notifyUrl.parse("ntfy+http://phone/old") ?? assert.fail();
+
+function start(clock: Clock, send: Send, config = target) {
+  const receiver = startNotifyReceiver(config, {
+    ...realDeps,
+    now: () => at(clock.nowMs()),
+    createClient: () => send,
+  });
+  async function stay(view: View, seconds: number): Promise<void> {
+    for (let second = 0; second < seconds; second += 1) {
+      receiver.update(view, []);
+      await clock.runUntil(clock.nowMs() + 1_000);
+    }
+  }
+  return { receiver, stay };
+}
+
+/** Takes five minutes over the message with this title, and stores it only then. */
+function slowFor(slowTitle: string, stored: string[]): Send {
+  return async ({ headers, onSent }) => {
+    const title = headers?.["Title"] ?? "";
+    onSent?.();
+    if (title === slowTitle)
+      await new Promise((resolve) => setTimeout(resolve, 300_000));
+    stored.push(title);
+    return respond();
+  };
+}
+
+test("a loss does not wait for a slow all-clear, and is the last word if that arrives after it", async () => {
+  using clock = startClock();
+  const stored: string[] = [];
+  const { stay } = start(clock, slowFor(BACK, stored));
+  await stay(lost, 5);
+  await stay(working, 130);
+  await stay(lost, 1);
+  assert.deepEqual(stored, [LOST, LOST]);
+  await stay(lost, 400);
+  assert.deepEqual(stored, [LOST, LOST, BACK, LOST]);
+});
+
+test("an announcement that takes minutes is sent once, and its all-clear waits for it", async () => {
+  using clock = startClock();
+  const stored: string[] = [];
+  const { stay } = start(clock, slowFor(LOST, stored));
+  await stay(lost, 5);
+  await stay(working, 400);
+  assert.deepEqual(stored, [LOST, BACK]);
+});
+
+test("a new loss does not inherit the wait after a rejected message", async () => {
+  using clock = startClock();
+  let status = 404;
+  const { receiver, stay } = start(clock, () => respond({ status }));
+  await stay(lost, 5);
+  status = 200;
+  await stay(working, 5);
+  await stay(lost, 1);
+  assert.equal(receiver.status().sent, 1);
+});
+
+for (const [failure, send, isKept] of [
+  ["no route", () => Promise.reject(new Error("no route")), false],
+  ["a refused login", () => respond({ status: 401 }), true],
+] as const) {
+  test(`${failure} during the node's outage is ${isKept ? "still" : "no longer"} an error after it`, async () => {
+    using clock = startClock();
+    const { receiver, stay } = start(clock, send);
+    await stay(lost, 5);
+    assert.notEqual(receiver.status().error, null);
+    await stay(working, 1);
+    assert.equal(receiver.status().error !== null, isKept);
+  });
+}
+
+test("peers find the reports of a renewed url_file under its new ID, before anything is delivered", async () => {
+  using clock = startClock();
+  const renewed = notifyUrl.parse("ntfy+http://phone/new") ?? assert.fail();
+  const reloading = { ...target, reload: () => Promise.resolve(renewed) };
+  const { receiver } = start(clock, () => respond(), reloading);
+  receiver.update(lost, []);
+  await clock.runUntil(1);
+  assert.equal(
+    receiver.report().receiver,
+    start(clock, () => respond(), renewed).receiver.id(),
+  );
+});
