@@ -77,9 +77,9 @@ function evenSplit({
 
 function noAuthentication(
   { totem }: StatusConfig,
-  { expectedVotes }: StatusQuorum,
+  { nodes }: StatusQuorum,
 ): Check | undefined {
-  if (totem?.authenticated !== false || expectedVotes < 2) return undefined;
+  if (totem?.authenticated !== false || nodes.length < 2) return undefined;
   return warning(
     "no-authentication",
     "corosync's traffic is neither authenticated nor encrypted, so any host on the ring's network can read and forge it. To change that, set crypto_hash and crypto_cipher with the same authkey on all nodes, and restart the whole cluster. corosync 3 needs the transport knet for it.",

@@ -234,3 +234,20 @@ test("without a node list, the nodes that corosync has seen are asked, and those
     /^unknown: no quorum here/,
   );
 });
+
+test("without a node list, the addresses of the nodes are known also while corosync is down", () => {
+  const discoveredNodes = [1, 2].map((nodeId) => ({
+    nodeId,
+    addresses: [`10.0.0.${nodeId}`],
+  }));
+  for (const seen of [{ size: 2 }, noCorosync]) {
+    const status = statusOf(1, {
+      ...seen,
+      config: { nodes: [], discoveredNodes },
+    });
+    assert.deepEqual(
+      namedNodes(status).map(({ addresses }) => addresses),
+      [["10.0.0.1"], ["10.0.0.2"]],
+    );
+  }
+});

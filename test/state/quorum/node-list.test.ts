@@ -157,3 +157,24 @@ test("lowered expected votes are reported while they last, unless corosync or a 
     assert.doesNotMatch(after(...events), /lowered/);
   }
 });
+
+test("after a restart of corosync, a node that was stopped before has not failed to join", () => {
+  const five = [one, two, three, node(4, "d"), node(5, "e")];
+  const { state } = run(
+    [poll(1000, [1, 2, 3], { expectedVotes: 5 }), read(1000, five)],
+    healthy,
+  );
+  const seen = current(state, state.countedUntil);
+  assert.ok(seen);
+  const absence = { nodeIds: [4], message: "d left.", isStopped: true };
+  assert.deepEqual(
+    findings(state, seen, state.countedUntil, [absence]).map(
+      ({ message }) => message,
+    ),
+    [
+      "d left.",
+      "e is missing.",
+      "e never joined since corosync started on this node.",
+    ],
+  );
+});
