@@ -15,6 +15,8 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <deque>
+#include <iterator>
 #include <optional>
 #include <vector>
 
@@ -34,10 +36,16 @@ struct Library {
 };
 
 // A handle, and a thread for its blocking calls. A withdrawn call keeps that thread for up to 2 s, until libqb looks at
-// the socket.
+// the socket. Handing work to the thread costs more than a request, so it takes several calls at once.
 class Channel {
  public:
   using Call = std::function<cs_error_t(Handle)>;
+
+  struct Outcome {
+    std::size_t succeeded;
+    // Of the last call. Nothing if its request was withdrawn: then the channel is of no further use.
+    std::optional<cs_error_t> code;
+  };
 
   explicit Channel(const Library& library) : library_(library) {}
   ~Channel() {
@@ -61,27 +69,40 @@ class Channel {
     };
   }
 
-  // Returns nothing if the request was withdrawn. Then the channel is of no further use.
-  std::optional<cs_error_t> Run(Call call, std::chrono::milliseconds patience) {
+  // Runs the calls in order, until one fails or its request has been unread for `patience`.
+  Outcome Run(std::deque<Call> calls, std::chrono::milliseconds patience) {
+    const std::size_t count = calls.size();
+    Start(std::move(calls));
     std::unique_lock lock(mutex_);
-    call_ = std::move(call);
-    changed_.notify_all();
     // Looks twice, because it may be this process that was not scheduled.
     bool was_unread = false;
-    while (!changed_.wait_for(lock, patience / 2, [this] { return !call_; })) {
+    auto watched_began_at = began_at_;
+    auto looked_at = began_at_;
+    while (!changed_.wait_until(lock, looked_at + patience / 2,
+                                [this] { return !is_busy_; })) {
+      // Each call gets the whole patience.
+      if (began_at_ != watched_began_at) {
+        looked_at = watched_began_at = began_at_;
+        was_unread = false;
+        continue;
+      }
       const bool is_unread = HasUnreadRequest();
       if (is_unread && was_unread) {
         shutdown(Fd(), SHUT_RDWR);
-        return std::nullopt;
+        const std::size_t succeeded = count - calls_.size();
+        // The thread is still in the first one.
+        calls_.resize(1);
+        return {succeeded, std::nullopt};
       }
       was_unread = is_unread;
+      looked_at = Clock::now();
     }
-    return code_;
+    return {count - calls_.size(), code_};
   }
 
   bool IsIdle() {
     const std::lock_guard lock(mutex_);
-    return !call_;
+    return !is_busy_;
   }
 
   // -1 until connected.
@@ -92,6 +113,8 @@ class Channel {
   }
 
  private:
+  using Clock = std::chrono::steady_clock;
+
   Handle handle() { return std::atomic_ref(handle_).load(); }
   bool HasHandle() {
     return is_initialized_ || (library_.sets_handle_early && handle() != 0);
@@ -103,30 +126,53 @@ class Channel {
     return ioctl(Fd(), SIOCOUTQ, &bytes) == 0 && bytes > 0;
   }
 
+  // Both threads notify without the mutex, for which the other one would have to wait after waking up.
+  void Start(std::deque<Call> calls) {
+    {
+      const std::lock_guard lock(mutex_);
+      calls_ = std::move(calls);
+      code_ = CS_OK;
+      began_at_ = Clock::now();
+      is_busy_ = true;
+    }
+    changed_.notify_all();
+  }
+
   void Serve() {
+    while (RunCalls()) changed_.notify_all();
+  }
+
+  // Waits for calls first. Returns false if the channel closes instead.
+  bool RunCalls() {
     std::unique_lock lock(mutex_);
-    while (true) {
-      // Not wait(), which needs libstdc++ 12. RHEL 9 has 11.
-      changed_.wait_until(lock, std::chrono::steady_clock::time_point::max(),
-                          [this] { return call_ || is_closing_; });
-      if (!call_) return;
+    // Not wait(), which needs libstdc++ 12. RHEL 9 has 11.
+    changed_.wait_until(lock, Clock::time_point::max(),
+                        [this] { return is_busy_ || is_closing_; });
+    if (!is_busy_) return false;
+    while (code_ == CS_OK && !calls_.empty()) {
+      const Call call = std::move(calls_.front());
       lock.unlock();
-      const cs_error_t code = call_(handle_);
+      const cs_error_t code = call(handle_);
       lock.lock();
       code_ = code;
-      call_ = nullptr;
-      changed_.notify_all();
+      if (code == CS_OK) calls_.pop_front();
+      began_at_ = Clock::now();
     }
+    is_busy_ = false;
+    return true;
   }
 
   const Library library_;
   alignas(std::atomic_ref<Handle>::required_alignment) Handle handle_ = 0;
   std::atomic<bool> is_initialized_{false};
 
-  std::mutex mutex_;  // guards the next four
+  std::mutex mutex_;  // guards all in this block
   std::condition_variable changed_;
-  Call call_;
+  // Those that have not succeeded yet, and when the first of them began.
+  std::deque<Call> calls_;
+  Clock::time_point began_at_;
   cs_error_t code_ = CS_OK;
+  bool is_busy_ = false;
   bool is_closing_ = false;
 
   std::thread thread_{[this] { Serve(); }};
@@ -142,7 +188,7 @@ class Client {
   std::optional<Failure> Connect() {
     if (channel_) return refusal_;
     channel_ = std::make_unique<Channel>(library_);
-    const cs_error_t code = Run(channel_->Initialize());
+    const cs_error_t code = Run({channel_->Initialize()}).code;
     if (code == CS_OK) return std::nullopt;
     const Failure failure{library_.initialize_name, code};
     if (code == CS_ERR_TRY_AGAIN) {
@@ -153,15 +199,22 @@ class Client {
     return failure;
   }
 
-  // `call(handle, answer)` can outlive this function, so it must capture by value.
-  template <typename Answer, typename Call>
-  std::optional<Failure> Ask(const char* name, Answer& answer, Call call) {
+  // Appends the answer to each question, up to the first that fails. `call(handle, question, &answer)` runs on another
+  // thread, and can outlive this function.
+  template <typename Questions, typename Answer, typename Call>
+  std::optional<Failure> Ask(const char* name, const Questions& questions,
+                             std::vector<Answer>& answers, Call call) {
     if (const auto failure = Connect()) return failure;
-    const auto shared = std::make_shared<Answer>();
-    const cs_error_t code =
-        Run([shared, call](Handle handle) { return call(handle, *shared); });
+    const auto shared = std::make_shared<std::vector<Answer>>(questions.size());
+    std::deque<Channel::Call> calls;
+    for (const auto& question : questions) {
+      calls.push_back([=, index = calls.size()](Handle handle) {
+        return call(handle, question, &shared->at(index));
+      });
+    }
+    const auto [succeeded, code] = Run(std::move(calls));
+    std::copy_n(shared->begin(), succeeded, std::back_inserter(answers));
     if (code != CS_OK) return Failure{name, code};
-    answer = *shared;
     return std::nullopt;
   }
 
@@ -172,22 +225,27 @@ class Client {
   static constexpr double kRecentMs = 60'000;
   static constexpr std::size_t kMaxDoublings = 5;
 
-  cs_error_t Run(Channel::Call call) {
+  struct Result {
+    std::size_t succeeded;
+    cs_error_t code;
+  };
+
+  Result Run(std::deque<Channel::Call> calls) {
     const double now_ms = Now().monotonic_ms;
     std::erase_if(withdrawals_ms_,
                   [now_ms](double ms) { return now_ms - ms > kRecentMs; });
     const auto patience =
         kPatience * (1 << std::min(withdrawals_ms_.size(), kMaxDoublings));
-    const auto code = channel_->Run(std::move(call), patience);
+    const auto [succeeded, code] = channel_->Run(std::move(calls), patience);
     // Only after an answer, because then corosync is there to remove their shared memory.
     if (code == CS_OK) {
       std::erase_if(withdrawn_,
                     [](const auto& each) { return each->IsIdle(); });
     }
-    if (code) return *code;
+    if (code) return {succeeded, *code};
     withdrawn_.push_back(std::move(channel_));
     withdrawals_ms_.push_back(now_ms);
-    return CS_ERR_TRY_AGAIN;
+    return {succeeded, CS_ERR_TRY_AGAIN};
   }
 
   const Library library_;

@@ -65,30 +65,38 @@ class Map {
   // Appends to `values`. Skips keys that do not exist.
   std::optional<Failure> Read(std::span<const std::string> names,
                               Values& values) {
-    for (const std::string& name : names) {
-      auto failure = Get(name, values);
-      for (int attempt = 1;
-           attempt < kAttempts && failure && failure->code == CS_ERR_TRY_AGAIN;
-           attempt++) {
-        std::this_thread::sleep_for(kTryAgainAfter);
-        failure = Get(name, values);
+    // In a row without an answer.
+    int attempts = 0;
+    while (!names.empty()) {
+      WaitWhilePaused();
+      if (thread_.IsStopping()) return Failure{"cmap_get", CS_ERR_LIBRARY};
+      Answers answers;
+      const auto failure = Ask(names, answers);
+      for (std::size_t i = 0; i < answers.size(); i++) {
+        if (answers[i]) values.emplace_back(names[i], *std::move(answers[i]));
       }
-      if (failure) return failure;
+      names = names.subspan(answers.size());
+      if (!failure) break;
+      attempts = answers.empty() ? attempts + 1 : 1;
+      if (failure->code != CS_ERR_TRY_AGAIN || attempts == kAttempts)
+        return failure;
+      if (!is_paused_) std::this_thread::sleep_for(kTryAgainAfter);
     }
     return std::nullopt;
   }
 
  private:
-  std::optional<Failure> Get(const std::string& key, Values& values) {
-    WaitWhilePaused();
-    if (thread_.IsStopping()) return Failure{"cmap_get", CS_ERR_LIBRARY};
-    std::optional<Value> value;
-    const auto failure = client_.Ask(
-        "cmap_get", value, [key](Handle handle, std::optional<Value>& answer) {
-          return GetValue(handle, key, answer);
-        });
-    if (value) values.emplace_back(key, *std::move(value));
-    return failure;
+  using Answers = std::vector<std::optional<Value>>;
+
+  // A pause takes effect before the next key.
+  std::optional<Failure> Ask(std::span<const std::string> names,
+                             Answers& answers) {
+    const auto get = [&is_paused = is_paused_](Handle handle,
+                                               const std::string& key,
+                                               std::optional<Value>* answer) {
+      return is_paused ? CS_ERR_TRY_AGAIN : GetValue(handle, key, *answer);
+    };
+    return client_.Ask("cmap_get", names, answers, get);
   }
 
   void WaitWhilePaused() {
@@ -212,15 +220,16 @@ class Sampler {
   // While nothing happens, the first key and the signal are enough.
   std::optional<Failure> Read(Map& map, Values& values) const {
     const std::span names(sampling_.request.names);
-    if (const auto failure = map.Read(names.first(1), values)) return failure;
-    if (!must_report_) {
-      Values signal;
-      if (const auto failure = map.Read({&sampling_.signal, 1}, signal))
-        return failure;
-      if (!signal.empty() && std::ranges::count(last_, signal[0]) > 0) {
-        values.insert(values.end(), last_.begin() + 1, last_.end());
-        return std::nullopt;
-      }
+    if (must_report_) return map.Read(names, values);
+    const std::array quick{names[0], sampling_.signal};
+    if (const auto failure = map.Read(quick, values)) return failure;
+    // Without one of them there is no sample.
+    if (values.size() != quick.size()) return std::nullopt;
+    const bool is_unchanged = std::ranges::count(last_, values.back()) > 0;
+    values.pop_back();
+    if (is_unchanged) {
+      values.insert(values.end(), last_.begin() + 1, last_.end());
+      return std::nullopt;
     }
     return map.Read(names.subspan(1), values);
   }

@@ -2,6 +2,7 @@
 #include <corosync/votequorum.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
@@ -44,6 +45,25 @@ Napi::Object ToObject(Napi::Env env, const votequorum_info& info) {
   node["flags"] = info.flags;
   node["qdeviceVotes"] = info.qdevice_votes;
   return node;
+}
+
+bool AreEqual(const votequorum_info& a, const votequorum_info& b) {
+  return std::memcmp(&a, &b, offsetof(votequorum_info, qdevice_name)) == 0;
+}
+
+// The answers of a poll, and of those that follow it without a change.
+struct Answers {
+  std::vector<votequorum_info> infos;
+  // Only for the JavaScript thread.
+  bool is_delivered = false;
+};
+
+// Only the first event that JavaScript takes has `nodes`, because converting them is costly.
+Event ToPollEvent(Instant at, const std::shared_ptr<Answers>& answers) {
+  return {"poll", at, [answers](Napi::Object& event) {
+            if (std::exchange(answers->is_delivered, true)) return;
+            event["nodes"] = ToArray(event.Env(), answers->infos, ToObject);
+          }};
 }
 
 // One votequorum handle for callbacks, and another one for polls, so that withdrawing a poll loses no callback. All calls
@@ -168,7 +188,7 @@ class Connection {
   }
   void PollNow() {
     next_poll_ms_ = 0;
-    infos_.clear();
+    answers_.reset();
   }
 
   // Votes and the quorum device are only available from getinfo.
@@ -177,44 +197,38 @@ class Connection {
     Instant at{};
     for (const std::uint32_t node_id : node_ids_) {
       if (!infos.empty() && node_id == infos[0].node_id) continue;
-      votequorum_info info{};
-      const auto failure =
-          polls_.Ask("votequorum_getinfo", info,
-                     [node_id](Handle handle, votequorum_info& answer) {
-                       return votequorum_getinfo(handle, node_id, &answer);
-                     });
+      const bool is_first = infos.empty();
+      const auto failure = polls_.Ask("votequorum_getinfo", std::array{node_id},
+                                      infos, votequorum_getinfo);
       const cs_error_t code = failure ? failure->code : CS_OK;
-      if (infos.empty()) at = Now();
+      if (is_first) at = Now();
       // The node is just joining.
-      if (code == CS_ERR_NOT_EXIST && !infos.empty()) continue;
+      if (code == CS_ERR_NOT_EXIST && !is_first) continue;
       if (code == CS_ERR_TRY_AGAIN || code == CS_ERR_INTERRUPT) {
         next_poll_ms_ = Now().monotonic_ms + kTryAgainMs;
         return std::nullopt;
       }
       if (code != CS_OK) return Failure{"votequorum_getinfo", code};
-      if (info.node_id == kThisNode) {
+      if (infos.back().node_id == kThisNode) {
         return Failure{"votequorum_getinfo", CS_ERR_NOT_SUPPORTED};
       }
       // Without a callback and with the same answer for this node, the answers for the others have not changed. Do not
       // query them, because corosync records 1 KiB per query, of 8 MiB for corosync-blackbox.
-      if (infos.empty() && !infos_.empty() &&
-          std::memcmp(&info, infos_.data(),
-                      offsetof(votequorum_info, qdevice_name)) == 0) {
-        infos = infos_;
-        break;
-      }
-      infos.push_back(info);
+      if (is_first && answers_ && AreEqual(infos[0], answers_->infos[0]))
+        return ReportPoll(at);
     }
-    infos_ = infos;
+    answers_ = std::make_shared<Answers>(Answers{std::move(infos)});
+    return ReportPoll(at);
+  }
+
+  std::optional<Failure> ReportPoll(Instant at) {
     next_poll_ms_ = Now().monotonic_ms + options_.poll_interval_ms;
     // Handle callbacks that arrived in the meantime first, because they can be older than these answers. They request a
     // new poll.
     if (const auto failure = Dispatch()) return failure;
     if (next_poll_ms_ == 0) return std::nullopt;
     has_answered_ = true;
-    thread_.Push({"poll", at, [infos](Napi::Object& event) {
-                    event["nodes"] = ToArray(event.Env(), infos, ToObject);
-                  }});
+    thread_.Push(ToPollEvent(at, answers_));
     return std::nullopt;
   }
 
@@ -235,8 +249,8 @@ class Connection {
   std::set<std::uint32_t> members_;
   bool has_called_back_ = false;
   bool has_answered_ = false;
-  // Answers of the last poll. Empty after a callback.
-  std::vector<votequorum_info> infos_;
+  // Of the last poll. Null after a callback.
+  std::shared_ptr<Answers> answers_;
 };
 
 thread_local Connection* Connection::current = nullptr;

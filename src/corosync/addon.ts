@@ -16,6 +16,15 @@ export interface NativeThread<Event> {
   readonly isRunning: () => boolean;
 }
 
+export type VotequorumEvent = CorosyncEvent | RepeatedPoll;
+
+/** corosync has given the same answers as in the last poll that was taken. */
+interface RepeatedPoll {
+  readonly kind: "poll";
+  readonly at: Instant;
+  readonly nodes?: undefined;
+}
+
 export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   /** Answered by one event. Only one at a time. */
   readonly read: (map: CmapName, names: readonly string[]) => void;
@@ -56,7 +65,7 @@ interface Addons {
     readonly watch: (
       options: { readonly pollIntervalMs: number; readonly bootId: string },
       notify: () => void,
-    ) => NativeThread<CorosyncEvent>;
+    ) => NativeThread<VotequorumEvent>;
   };
   readonly cmap: { readonly open: (notify: () => void) => CmapThread };
   readonly process: ProcessAddon;

@@ -60,6 +60,8 @@ export function createCmapReader(
   /** The configuration for which the token is sampled. */
   let sampled: CmapValues = {};
   let config: ConfigReading | undefined;
+  /** `config`, decoded. */
+  let decoded = clusterConfig({});
   let stats: StatsReading | undefined;
   let sync: Sync = { kind: "unknown" };
   let mustReadCompletely = false;
@@ -87,8 +89,10 @@ export function createCmapReader(
     config = await readConfig(ask, last, collectCmap, seenNodeIds);
     if (config === undefined) return undefined;
     const { at, values } = config;
+    const isUnchanged = values === last?.values;
+    if (!isUnchanged) decoded = clusterConfig(values);
     const isCounted = await countMemberships(values);
-    const lastStats = values === last?.values ? stats : undefined;
+    const lastStats = isUnchanged ? stats : undefined;
     stats =
       collectCmap && isCounted
         ? await readStats(ask, values, lastStats)
@@ -98,7 +102,7 @@ export function createCmapReader(
     return {
       kind: "cmap",
       at: stats?.at ?? at,
-      config: clusterConfig(values),
+      config: decoded,
       stats: stats?.stats,
     };
   }
@@ -148,17 +152,22 @@ export function createCmapReader(
   ): Promise<CmapAnswer> {
     return new Promise((resolve) => {
       try {
-        // As a microtask, for the same reason as in watch.ts.
-        const notify = () => queueMicrotask(pump);
-        thread ??= loadAddon(options.addonDirectory, "cmap").open(notify);
+        thread ??= openThread();
       } catch (error) {
         resolve({ kind: "failed", at: now(), ...loadFailure(error) });
         return;
       }
       answer = resolve;
-      thread.setPaused(sync.kind === "running");
       thread.read(map, names);
     });
+  }
+
+  function openThread(): CmapThread {
+    // As a microtask, for the same reason as in watch.ts.
+    const notify = () => queueMicrotask(pump);
+    const opened = loadAddon(options.addonDirectory, "cmap").open(notify);
+    opened.setPaused(sync.kind === "running");
+    return opened;
   }
 
   function pump(): void {

@@ -5,7 +5,7 @@ import type { Config } from "../config/config.ts";
 import { CMAP_INTERVAL_MS } from "../state/cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
-import { loadAddon, type NativeThread } from "./addon.ts";
+import { loadAddon, type NativeThread, type VotequorumEvent } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
 import { createFailureLog, loadFailure } from "./errors.ts";
 
@@ -45,9 +45,10 @@ export function watchCorosync(
   const cmapTimer = setInterval(() => {
     if (hasAnswered || isRefused) cmap.read();
   }, CMAP_INTERVAL_MS);
-  let thread: NativeThread<CorosyncEvent> | undefined;
+  let thread: NativeThread<VotequorumEvent> | undefined;
   let loadTimer: NodeJS.Timeout | undefined;
   let pollTimer: NodeJS.Timeout | undefined;
+  let lastPoll: Extract<CorosyncEvent, { kind: "poll" }> | undefined;
   let hasAnswered = false;
   /** Whether votequorum cannot be reached. cmap tells whether corosync runs without it. */
   let isRefused = false;
@@ -72,12 +73,20 @@ export function watchCorosync(
 
   function pump(): void {
     if (thread === undefined) return;
-    const events = thread.take().map(withPidFile);
+    const events = thread.take().map(withNodes).map(withPidFile);
     if (events.length === 0) return;
     for (const event of events) follow(event);
     apply(events);
     // Read names immediately, and the links as they were when a node left.
     if (events.some(({ kind }) => kind === "quorum")) cmap.read();
+  }
+
+  function withNodes(event: VotequorumEvent): CorosyncEvent {
+    if (event.kind !== "poll") return event;
+    const nodes = event.nodes ?? lastPoll?.nodes;
+    if (nodes === undefined) throw new Error("The first poll has no answers");
+    lastPoll = { kind: "poll", at: event.at, nodes };
+    return lastPoll;
   }
 
   function follow(event: CorosyncEvent): void {

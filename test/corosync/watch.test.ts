@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/until.ts";
@@ -27,6 +27,9 @@ import {
 } from "./watched.ts";
 
 const hangs = () => undefined;
+const addonDirectory = resolve(
+  process.env["ADDON_DIRECTORY"] ?? "native/build/Release",
+);
 
 function watch(standin: Standin): Watched {
   return watched(standin.start(watchArguments));
@@ -147,6 +150,31 @@ test("other nodes are only queried after a change, because each query is recorde
   assert.equal(asked(), 3);
 });
 
+test("the first poll that is taken has the answers, also if the queue has dropped those before it", async () => {
+  await using standin = await startStandin();
+  const { calls } = standin;
+  const child = standin.start([
+    "--input-type=module",
+    `--eval=
+      import { createRequire } from "node:module";
+      const addon = createRequire(import.meta.url)("${addonDirectory}/votequorum.node");
+      const thread = addon.watch({ pollIntervalMs: 0, bootId: "" }, () => {});
+      process.on("SIGTERM", () => {
+        for (const event of thread.take()) console.log(JSON.stringify(event));
+        clearInterval(timer);
+      });
+      const timer = setInterval(() => {}, 1_000);`,
+  ]);
+  await until("the queue has overflowed", () => calls.length > 1_100);
+  child.kill("SIGTERM");
+  await child.exited;
+  const polls = watched(child).all();
+  assert.deepEqual(
+    polls.map((line) => line.kind === "poll" && "nodes" in line),
+    [true, ...Array<boolean>(999).fill(false)],
+  );
+});
+
 test("each connection error is logged once", async () => {
   await using standin = await startStandin();
   standin.answers["votequorum_initialize"] = () => CS_ERR_LIBRARY;
@@ -201,6 +229,38 @@ test("without libvotequorum the exporter runs, and the log names the package", a
   const codes = events.map((event) => "code" in event && event.code);
   assert.deepEqual(codes, ["LIBRARY_MISSING"]);
   assert.match(messages.join(), /libvotequorum8/);
+});
+
+test("a sync that begins during a read of cmap stops it before the next key, and no key is lost or read twice", async () => {
+  await using standin = await startStandin();
+  const keys = Array.from({ length: 20 }, (_, index) => `key${index}`);
+  const child = standin.start([
+    "--input-type=module",
+    `--eval=
+      import { createRequire } from "node:module";
+      const addon = createRequire(import.meta.url)("${addonDirectory}/cmap.node");
+      const thread = addon.open(() => {
+        for (const { values } of thread.take()) console.log(Object.keys(values).join());
+      });
+      for (const [signal, isPaused] of [["SIGUSR2", true], ["SIGHUP", false]])
+        process.on(signal, () => { thread.setPaused(isPaused); console.log(signal); });
+      thread.read("icmap", ${JSON.stringify(keys)});
+      setInterval(() => {}, 1_000);`,
+  ]);
+  const value = `${CS_OK} ${CMAP_UINT8} 1`;
+  standin.answers["cmap_get"] = (key) => (key === "key4" ? undefined : value);
+  const asked = () =>
+    standin.calls.flatMap((call) => /^cmap_get (.*)/.exec(call)?.[1] ?? []);
+  await until("the fifth key", () => asked().includes("key4"));
+  child.kill("SIGUSR2");
+  await until("the pause", () => child.lines.includes("SIGUSR2"));
+  standin.answerHanging(value);
+  // Nothing shows that a request is not sent.
+  await sleep(300);
+  assert.deepEqual(asked(), keys.slice(0, 5));
+  child.kill("SIGHUP");
+  await until("all values", () => child.lines.includes(keys.join()));
+  assert.deepEqual(asked(), keys);
 });
 
 test("names are valid Unicode, available without statistics, and the node ID if a node has none", async () => {

@@ -25,6 +25,7 @@ export interface Standin extends AsyncDisposable {
   readonly calls: readonly string[];
   /** Messages for each client to dispatch; see standin.cc. */
   readonly send: (...messages: readonly string[]) => void;
+  readonly answerHanging: (answer: string) => void;
   /** Ends all connections and fails hanging calls. */
   readonly hangUp: () => void;
   readonly start: (nodeArguments: readonly string[]) => Child;
@@ -90,6 +91,10 @@ export async function startStandin(): Promise<Standin> {
     answers,
     calls,
     send,
+    answerHanging(answer) {
+      for (const socket of hanging) socket.end(`${answer}\n`);
+      hanging.clear();
+    },
     hangUp,
     start(args) {
       const child = startChild(args, {
