@@ -29,6 +29,8 @@ class Mailbox:
             "isEncrypted": server.transport.get_extra_info("ssl_object") is not None,
         }
         print(json.dumps(received), flush=True)
+        if options.get("hangsUp"):
+            server.transport.close()
         return "250 OK"
 
 

@@ -17,6 +17,8 @@ export interface MailServerOptions {
   readonly login?: string;
   /** Instead of accepting these recipients. */
   readonly replies?: Readonly<Record<string, string>>;
+  /** Takes each mail, and closes the connection instead of confirming it. */
+  readonly hangsUp?: boolean;
 }
 
 export interface ReceivedMail {

@@ -27,7 +27,7 @@ export interface HttpRequest {
   readonly maxBytes?: number | undefined;
   /** The status is enough: a body that is late or breaks off is read as "". */
   readonly isBodyOptional?: boolean | undefined;
-  /** Its name lookup must not delay that of a page. */
+  /** For requests to many hosts: their name lookups queue up, so that a page finds a free thread for its own. */
   readonly givesWay?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */
@@ -36,7 +36,7 @@ export interface HttpRequest {
 
 export interface HttpResponse {
   readonly status: number;
-  /** Error pages can quote the path of the request. */
+  /** Not for logs, because error pages can quote a secret in the path of the request. */
   readonly text: string;
   /** "" if the header is missing. */
   readonly contentType: string;
@@ -98,7 +98,7 @@ async function send(
 }
 
 async function followRedirects(first: Exchange): Promise<IncomingMessage> {
-  // The others would turn a POST into a GET, which delivers nothing.
+  // 301, 302 and 303 turn a POST into a GET without its body, which would succeed and deliver nothing.
   const statuses =
     first.method === "GET" ? [301, 302, 303, 307, 308] : [307, 308];
   const limit = first.client.followRedirects ? MAX_REDIRECTS : 0;
@@ -122,7 +122,7 @@ function redirected(from: Exchange, location: string): Exchange {
     throw new RequestError("redirect", "redirects to a URL without TLS");
   }
   if (url.hostname === from.url.hostname) return { ...from, url };
-  // As in Prometheus, another host does not get the login.
+  // The login is meant for the configured host, so as in Prometheus, a redirect to another does not carry it.
   const headers = Object.entries(from.client.headers).filter(
     ([name]) => !/^(?:authorization|cookie)$/i.test(name),
   );
@@ -176,7 +176,7 @@ async function readBody(
   return Buffer.concat(chunks).toString();
 }
 
-/** The header has seconds, or a date by the server's clock. */
+/** The header has seconds or a date. The server's clock may be skewed, so a date is compared with its `Date`. */
 function retryAfterMs(header = "", date = ""): number | undefined {
   if (/^\d+$/.test(header)) return Number(header) * 1_000;
   const delayMs = Date.parse(header) - (Date.parse(date) || Date.now());

@@ -4,7 +4,7 @@ import type { LookupFunction } from "node:net";
 
 type Found = Parameters<LookupFunction>[2];
 
-/** Half of the threads that packaging/start.sh provides for lookups. */
+/** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
 const MAX_LOOKUPS_GIVING_WAY = 4;
 
 /**
@@ -38,6 +38,6 @@ export const connectOptions = {
   lookup: sharedLookup(Infinity),
   // By default Node.js 18 tries only the first address of a name, which can be an unreachable IPv6 address.
   autoSelectFamily: true,
-  // Node.js then gives up on an address. Its 250 ms are less than a round trip to another continent.
+  // Node.js abandons an address after 250 ms by default, which is less than a round trip to another continent.
   autoSelectFamilyAttemptTimeout: 1_000,
 } as const;

@@ -105,7 +105,7 @@ async function request(
         socket.destroy();
         reject(new RequestError("not-http", "the server switched protocols"));
       })
-      // Node.js would write headers and a string together as UTF-8.
+      // Given a string, Node.js would write the headers with it as UTF-8, and so change a password that is not ASCII.
       .end(body && Buffer.from(body));
   });
 }

@@ -81,8 +81,11 @@ export function toRequestError(error: unknown): RequestError {
     return new RequestError("not-http", "the response is not valid HTTP");
   }
   const code = codes[codeOf(error)] ?? "other";
-  if (code === "wrong-name")
-    return new RequestError(code, text, certifiedName(error));
+  if (code === "wrong-name") {
+    // Node.js ends the text with the certificate's addresses, even if it has none.
+    const message = text.replace(/: $/, "");
+    return new RequestError(code, message, certifiedName(error));
+  }
   return code === "closed"
     ? new RequestError(code, "connection closed without a response")
     : new RequestError(code, text);

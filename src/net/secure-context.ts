@@ -14,7 +14,7 @@ export async function trustedOptions(
   tls: SecureContextOptions,
 ): Promise<SecureContextOptions> {
   const ca = tls.ca ?? (await systemAuthorities());
-  // As in Go, an intermediate CA or the certificate itself is enough.
+  // Prometheus accepts an intermediate CA or the server's own certificate in `ca_file`, whereas OpenSSL wants the root.
   return { ...tls, ca, allowPartialTrustChain: true };
 }
 
@@ -26,7 +26,7 @@ export function cacheSecureContext(tls: SecureContextOptions): ContextCache {
     // Loaded only for TLS, because it takes memory.
     const { createSecureContext } = await import("node:tls");
     const next = await trustedOptions(tls);
-    // Parsing the system's CAs takes 25 ms.
+    // Parsing the system's CAs blocks for 25 ms, so it is repeated only if they have changed.
     if (context === undefined || !isDeepStrictEqual(next, options)) {
       context = createSecureContext(next);
       options = next;
@@ -37,7 +37,7 @@ export function cacheSecureContext(tls: SecureContextOptions): ContextCache {
   return {
     get: async () => context ?? (await update()),
     refresh: inBackground(async () => {
-      // The last valid settings stay in use.
+      // If the files cannot be read now, the last valid settings stay in use.
       if (context !== undefined) await update().catch(() => undefined);
     }).start,
   };

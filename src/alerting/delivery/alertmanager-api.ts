@@ -3,14 +3,17 @@
 import type { RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels, Notification } from "../rules/alert.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
-import { Rejection } from "./answer.ts";
+import { printable } from "../../text.ts";
+import { Rejection, statusRemedy } from "./answer.ts";
 import type { Endpoint } from "./endpoint.ts";
 import type { ReceiverDeps } from "./receiver.ts";
 import { createRelabelling, type Relabelling } from "./relabelling.ts";
 
-/** `endsAt` of an open alert. Long, so that the alert of a node that was powered off does not resolve. */
+/** Alertmanager resolves an alert at its `endsAt`. A node that is fenced cannot renew it, so it lies far ahead. */
 const FIRES_FOR_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
+const CHECK_URL =
+  "check the port, and that the path in the URL is Alertmanager's --web.route-prefix, without /api/v2/alerts";
 const DROPPED_BY_RULES =
   "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
 
@@ -51,9 +54,9 @@ export function connectAlertmanager(
     return response.text;
   }
 
-  /** A difference is reported but not corrected, because the header can come from a proxy. */
+  /** The header `Date` can come from a proxy with another clock, so a skew is reported but not corrected. */
   function compareClocks({ date = "" }: HttpResponse): void {
-    // The header has a resolution of one second.
+    // The header is cut to whole seconds, so the true time is half a second later on average.
     const skewMs = Date.parse(date) + 500 - now().realtimeMs;
     const wasSkewed = clockSkewSeconds !== null;
     const isSkewed = Math.abs(skewMs) > MAX_CLOCK_SKEW_MS;
@@ -72,7 +75,8 @@ export function connectAlertmanager(
     for (const [name, value] of Object.entries(labels))
       query.append("filter", `${name}=${JSON.stringify(value)}`);
     const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
-    if (!alerts.startsWith("[")) throw new Error("is not an Alertmanager");
+    if (!alerts.startsWith("["))
+      throw new Error(`is not an Alertmanager: ${CHECK_URL}`);
     return !/^\[\s*\]/.test(alerts);
   }
 
@@ -112,12 +116,29 @@ export function connectAlertmanager(
   };
 }
 
-/** The URL of an Alertmanager is no secret, so its answer may be quoted. */
 function objection(response: HttpResponse): string | undefined {
   const { status, contentType, text } = response;
-  // The login page of a proxy can have status 200.
-  if (/html/i.test(contentType)) return `answered ${status} with a web page`;
-  if (isSuccess(response)) return undefined;
-  const excerpt = text.replace(/\s+/g, " ").trim().slice(0, 200);
-  return `answered ${status}${excerpt && `: ${excerpt}`}`;
+  const isPage = /html/i.test(contentType);
+  if (isSuccess(response)) {
+    // The login page of a proxy can have status 200.
+    return isPage
+      ? `answered ${status} with a web page: check the URL, and exempt /api/v2 from the login page of a proxy`
+      : undefined;
+  }
+  // The URL of an Alertmanager is no secret, so its answer may be quoted.
+  const excerpt = isPage
+    ? ""
+    : printable(text.replace(/\s+/g, " ").trim().slice(0, 200));
+  return `answered ${status}${excerpt && ` (${excerpt})`}: ${remedyFor(response)}`;
+}
+
+function remedyFor(response: HttpResponse): string {
+  const { status, text } = response;
+  if (status === 404 || status === 405) return CHECK_URL;
+  // Unlike that of other receivers, its URL cannot hold a login.
+  if (status === 401)
+    return "set basic_auth or authorization in its entry of the configuration file, or correct them";
+  if (text.includes("invalid label set"))
+    return "check the names that alert_relabel_configs gives to labels";
+  return statusRemedy(response);
 }

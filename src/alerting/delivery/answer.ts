@@ -1,7 +1,11 @@
-// Whether the answer of a receiver means that it has taken a request.
+// Whether a receiver has taken a request, and if not, what to do about it. An error is logged and served to anybody who
+// can read the status, so it never quotes an answer, which can repeat the secret part of a URL.
 import { STATUS_CODES } from "node:http";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
-import { errorText } from "../../text.ts";
+import {
+  type RequestErrorCode,
+  toRequestError,
+} from "../../net/request-error.ts";
 
 /** The receiver has said no, and will do so again until somebody changes something. */
 export class Rejection extends Error {}
@@ -9,40 +13,106 @@ export class Rejection extends Error {}
 /** The receiver may have stored the message but has not confirmed it, so a retry can be a duplicate. */
 export class Unconfirmed extends Error {}
 
-/** The error for a request that got no response. @param wasSent whether the request has left this host */
-export function unanswered(error: unknown, wasSent: boolean): Error {
-  const reason = errorText(error);
-  return wasSent ? new Unconfirmed(reason) : new Error(reason);
-}
-
-/** Says what is wrong with an answer, where a receiver reveals more than the status. */
+/** Says what is wrong with an answer and what to do, where a receiver reveals more than the status. */
 export type Objection = (response: HttpResponse) => string | undefined;
 
-/** Throws a `Rejection`, or another error if the failure is likely to pass. */
+/** Throws a `Rejection`, an `Unconfirmed`, or a plain error if the failure is likely to pass. */
 export function assertAccepted(
   response: HttpResponse,
   objection: Objection,
 ): void {
-  const reason = objection(response);
-  if (reason === undefined && isSuccess(response)) return;
+  const specific = objection(response);
+  if (specific === undefined && isSuccess(response)) return;
+  const reason =
+    specific ?? `${statusText(response)}: ${statusRemedy(response)}`;
   const { status } = response;
   // A gateway that gives up waiting has passed the request on. 524 is Cloudflare's status for it.
-  if (status === 504 || status === 524)
-    throw new Unconfirmed(reason ?? statusText(response));
-  if (status === 408 || status === 429 || status >= 500)
-    throw new Error(reason ?? statusText(response));
-  throw new Rejection(
-    reason ?? `${statusText(response)}: ${adviceFor(status)}`,
-  );
+  if (status === 504 || status === 524) throw new Unconfirmed(reason);
+  const isTemporary = status === 408 || status === 429 || status >= 500;
+  throw isTemporary ? new Error(reason) : new Rejection(reason);
 }
 
-/** Without the body, because error pages quote the path. */
 export function statusText({ status }: HttpResponse): string {
   return `answered ${status} ${STATUS_CODES[status] ?? ""}`.trim();
 }
 
-function adviceFor(status: number): string {
-  return [400, 415, 422].includes(status)
-    ? "check the URL, and whether the receiver takes this format"
-    : "check the URL and the login";
+/** For a response that is no success, from any kind of receiver. */
+export function statusRemedy({ status, text }: HttpResponse): string {
+  // Go, nginx and Apache each say so in their own words.
+  if (
+    /HTTP request (?:was sent )?to (?:an )?HTTPS|speaking plain HTTP/.test(text)
+  )
+    return "this port expects TLS, so use https://";
+  if (status >= 300 && status < 400)
+    return "use the URL that it redirects to, which often has https://; if that is a login page, exempt this path from the login";
+  switch (status) {
+    case 400:
+    case 415:
+    case 422:
+      return "check the URL, and whether the receiver takes this format";
+    case 401:
+      return "check the login or token";
+    case 403:
+      return "check the login or token, and whether it may send from this node";
+    case 404:
+    case 405:
+    case 410:
+      return "check the port and the path in the URL";
+    case 407:
+      return "check the login in proxy_url";
+    case 429:
+      return "raise the receiver's rate limit if this lasts";
+    case 502:
+    case 503:
+    case 504:
+      return "check that the receiver is running, also behind its proxy";
+    default:
+      return "see the receiver's log";
+  }
+}
+
+const CHECK_ADDRESS = "check the host and the port in the URL";
+const CHECK_NETWORK = `${CHECK_ADDRESS}, and this node's routes and firewall`;
+
+/** By the reason why no response came. undefined where nothing is known that would help. */
+export const networkRemedies: Readonly<
+  Record<RequestErrorCode, string | undefined>
+> = {
+  "unknown-host": "check the host in the URL, and this node's name servers",
+  refused: `${CHECK_ADDRESS}, and that the receiver is running`,
+  unreachable: CHECK_NETWORK,
+  timeout: CHECK_NETWORK,
+  "no-permission": "check this node's firewall and SELinux or AppArmor policy",
+  closed:
+    "see the receiver's log; its port may need https:// or a client certificate",
+  "not-http": `${CHECK_ADDRESS}, and whether that port needs https://`,
+  "not-tls": "this port does not use TLS, so use another port or http://",
+  "unknown-ca":
+    "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is self-signed",
+  "wrong-name":
+    "use a name from the certificate in the URL, or set tls_config.server_name",
+  expired: "renew the receiver's certificate, or correct this node's clock",
+  tls: "compare tls_config with the receiver's TLS settings; it may need a client certificate",
+  proxy:
+    "check the login in proxy_url, and that the proxy allows this host and port",
+  redirect: "correct the redirect, or use the URL of the receiver itself",
+  "too-large": CHECK_ADDRESS,
+  "no-socket": undefined,
+  aborted: undefined,
+  other: undefined,
+};
+
+/** The error for an HTTP request that got no response. @param wasSent whether the request has left this host */
+export function unanswered(error: unknown, wasSent: boolean): Error {
+  const { code, message } = toRequestError(error);
+  const remedy =
+    wasSent && code === "timeout"
+      ? "the request was sent, so check the receiver's load and its log"
+      : networkRemedies[code];
+  const reason = withRemedy(message, remedy);
+  return wasSent ? new Unconfirmed(reason) : new Error(reason);
+}
+
+export function withRemedy(what: string, remedy: string | undefined): string {
+  return remedy === undefined ? what : `${what}: ${remedy}`;
 }

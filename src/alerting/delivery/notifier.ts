@@ -5,15 +5,16 @@ import type {
   NotifyTarget,
 } from "../../config/receivers/notify-config.ts";
 import type { WebService } from "../../config/receivers/services.ts";
-import { discord } from "../formats/discord.ts";
-import { gotify } from "../formats/gotify.ts";
+import { discord, discordRemedy } from "../formats/discord.ts";
+import { gotify, gotifyRemedy } from "../formats/gotify.ts";
 import { mail } from "../formats/mail.ts";
 import type { Message } from "../formats/message.ts";
-import { ntfy } from "../formats/ntfy.ts";
-import type { Post } from "../formats/post.ts";
-import { slack } from "../formats/slack.ts";
-import { telegram } from "../formats/telegram.ts";
+import { ntfy, ntfyRemedy } from "../formats/ntfy.ts";
+import type { Post, Refusal } from "../formats/post.ts";
+import { slack, slackRemedy } from "../formats/slack.ts";
+import { telegram, telegramRemedy } from "../formats/telegram.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
+import { statusText } from "./answer.ts";
 import {
   assertFlawless,
   type Caveat,
@@ -22,9 +23,9 @@ import {
   type Outcome,
 } from "./endpoint.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
+import type { MailOptions } from "./smtp.ts";
 
-export interface Notifier
-  extends Pick<Endpoint, "id" | "waitMs" | "status">, Pick<Receiver, "test"> {
+export interface Notifier extends Pick<Receiver, "test"> {
   readonly endpoint: Endpoint<NotifyTarget>;
   /** Makes one attempt, and never rejects. For mail, it can take minutes. */
   readonly send: (
@@ -45,52 +46,80 @@ export type SendOutcome = Outcome & {
   readonly deferred?: readonly string[];
 };
 
-const formats: Readonly<
-  Record<WebService, (message: Message, url: string) => Post>
-> = { ntfy, gotify, slack, discord, telegram };
+interface WebFormat {
+  readonly post: (message: Message, url: string) => Post;
+  /** undefined if the answer says no more than its status. */
+  readonly remedy: (refusal: Refusal) => string | undefined;
+}
+
+const formats: Readonly<Record<WebService, WebFormat>> = {
+  ntfy: { post: ntfy, remedy: ntfyRemedy },
+  gotify: { post: gotify, remedy: gotifyRemedy },
+  slack: { post: slack, remedy: slackRemedy },
+  discord: { post: discord, remedy: discordRemedy },
+  telegram: { post: telegram, remedy: telegramRemedy },
+};
+
+/** A mail may take minutes, but `test-alert` waits only 30 s for the result. */
+const TEST_MAIL_MS = 25_000;
 
 export function connectNotifier(
   config: NotifierConfig,
   deps: ReceiverDeps,
 ): Notifier {
   const endpoint = connectEndpoint<NotifyTarget>("notify", config, deps);
-  // Now, because the disk can be stuck during an incident. A failure is reported with the first mail.
+  // The disk can be stuck during an incident, so the module is loaded now. A failure shows with the first mail.
   if (config.service === "mail") import("./smtp.ts").catch(() => undefined);
 
-  function send(
+  async function send(
     message: Message,
-    { onSent }: SendOptions = {},
+    options: MailOptions = {},
   ): Promise<SendOutcome> {
-    return endpoint.deliver(async (target): Promise<Caveat> => {
+    let deferred: readonly string[] = [];
+    const outcome = await endpoint.deliver(async (target): Promise<Caveat> => {
       if (target.service === "mail") {
         const { sendMail } = await import("./smtp.ts");
-        return sendMail(target, mail(message), onSent);
+        const receipt = await sendMail(target, mail(message), options);
+        deferred = receipt.deferred;
+        return receipt.caveat;
       }
-      const post = formats[target.service](message, target.url);
+      const format = formats[target.service];
+      const post = format.post(message, target.url);
       await endpoint.request(
-        { ...post, method: "POST", onSent, isBodyOptional: true },
-        objection,
+        {
+          ...post,
+          method: "POST",
+          onSent: options.onSent,
+          isBodyOptional: true,
+        },
+        (response) => objection(response, format),
       );
       return undefined;
     });
+    return deferred.length > 0 ? { ...outcome, deferred } : outcome;
   }
 
   return {
     endpoint,
-    id: endpoint.id,
-    waitMs: endpoint.waitMs,
-    status: endpoint.status,
     send,
-    test: (notification) =>
-      send(testMessage(notification, deps.generatorUrl())).then(assertFlawless),
+    async test(notification) {
+      const message = testMessage(notification, deps.generatorUrl());
+      assertFlawless(await send(message, { timeoutMs: TEST_MAIL_MS }));
+    },
   };
 }
 
-/** The login page of a proxy can have status 200. The content type does not tell, because Slack's "ok" is text/html. */
-function objection(response: HttpResponse): string | undefined {
-  const isPage = /^\s*<(?:!doctype|html)/i.test(response.text);
-  return isPage && isSuccess(response)
-    ? `answered ${response.status} with a web page: check the URL and the login`
+function objection(
+  response: HttpResponse,
+  format: WebFormat,
+): string | undefined {
+  if (!isSuccess(response)) {
+    const remedy = format.remedy(response);
+    return remedy && `${statusText(response)}: ${remedy}`;
+  }
+  // The login page of a proxy can have status 200. The content type does not tell, because Slack's "ok" is text/html.
+  return /^\s*<(?:!doctype|html)/i.test(response.text)
+    ? `answered ${response.status} with a web page: check the URL, and exempt its path from the login page of a proxy`
     : undefined;
 }
 

@@ -1,26 +1,45 @@
-// Hands one mail to an SMTP server, on a new connection. Loaded only if mail is configured.
+// Hands one mail to an SMTP server, on a new connection. Loaded only if mail is configured, because nodemailer takes memory.
 import { once } from "node:events";
-import { connect } from "node:net";
+import { connect, type Socket } from "node:net";
 import { hostname } from "node:os";
-import { createTransport } from "nodemailer";
-import * as v from "valibot";
+import { Readable } from "node:stream";
+import MailComposer from "nodemailer/lib/mail-composer";
+import SMTPConnection from "nodemailer/lib/smtp-connection";
 import { loginOfUrl } from "../../config/client/http-client.ts";
 import type { MailTarget } from "../../config/receivers/notify-config.ts";
-import type { Mail } from "../formats/mail.ts";
 import { connectOptions } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
-import { toRequestError } from "../../net/request-error.ts";
 import { trustedOptions } from "../../net/secure-context.ts";
-import { Rejection } from "./answer.ts";
-import type { Caveat } from "./endpoint.ts";
+import type { Mail } from "../formats/mail.ts";
+import {
+  type MailReceipt,
+  receiptOf,
+  smtpFailure,
+  type SmtpStage,
+} from "./smtp-answer.ts";
 
+/** Servers delay their greeting when they are busy, or to put off spammers. RFC 5321 allows this long. */
+const GREETING_MS = 5 * 60_000;
+/** RFC 5321 allows 10 minutes more for the reply to the mail, because a client that gives up then sends it twice. */
+const DIALOGUE_MS = GREETING_MS + 10 * 60_000;
+const IMPLICIT_TLS_PORT = 465;
+
+export interface MailOptions {
+  /** Called once the connection is open. */
+  readonly onSent?: (() => void) | undefined;
+  /** Default: all of the target. The header `To` names all of them either way. */
+  readonly recipients?: readonly string[] | undefined;
+  /** For the whole attempt, if somebody is waiting for its result. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** In the terms of nodemailer's options. */
 interface Server {
   readonly host: string;
   readonly port: number;
   readonly secure: boolean;
   readonly ignoreTLS: boolean;
   readonly requireTLS: boolean;
-  readonly auth: Login | undefined;
 }
 
 interface Login {
@@ -32,73 +51,120 @@ interface Login {
 export async function sendMail(
   target: MailTarget,
   mail: Mail,
-  onSent?: () => void,
-): Promise<Caveat> {
-  const { to, client } = target;
-  try {
-    const refused = await withDeadline(client.timeoutMs, undefined, (signal) =>
-      submit(target, mail, signal, onSent),
-    );
-    // A retry would repeat the mail to the others.
-    return refused === 0
-      ? undefined
-      : `refused ${refused} of ${to.length} recipients: check "to" in the URL`;
-  } catch (error) {
-    throw failureOf(error);
-  }
-}
-
-/** Resolves with the number of recipients that were refused. */
-async function submit(
-  target: MailTarget,
-  mail: Mail,
-  signal: AbortSignal,
-  onSent: (() => void) | undefined,
-): Promise<number> {
-  const server = serverOf(target);
-  const { host, port, secure, ignoreTLS, auth } = server;
+  { onSent, recipients = target.to, timeoutMs = DIALOGUE_MS }: MailOptions = {},
+): Promise<MailReceipt> {
+  const { client } = target;
+  const login = loginOf(target);
+  const server = serverOf(target, login);
+  const from = target.from ?? defaultSender(login);
+  const message = new MailComposer({
+    ...mail,
+    from,
+    to: [...target.to],
+    envelope: { from, to: [...recipients] },
+  }).compile();
+  const content = await message.build();
   const tls =
-    secure || !ignoreTLS ? await trustedOptions(target.client.tls) : {};
-  // nodemailer's own connections cannot be aborted, and ask DNS before /etc/hosts.
-  const connection = connect({ host, port, signal, ...connectOptions });
-  try {
-    await once(connection, "connect");
-    // nodemailer reports them once it has taken over.
-    connection.on("error", () => undefined);
+    server.secure || !server.ignoreTLS ? await trustedOptions(client.tls) : {};
+  // A server that waits for TLS never greets, so on its usual port, waiting minutes would only delay the error.
+  const isWrongScheme = !server.secure && server.port === IMPLICIT_TLS_PORT;
+  const greetingMs = isWrongScheme ? client.timeoutMs : GREETING_MS;
+  let stage: SmtpStage = "connecting";
+
+  /** nodemailer reads it only after the server has agreed to take the mail. */
+  function* data(): Generator<Buffer> {
+    stage = "sent";
+    yield content;
+  }
+
+  async function submit(signal: AbortSignal): Promise<MailReceipt> {
+    const connection = await withDeadline(client.timeoutMs, signal, (stop) =>
+      open(server, stop),
+    );
     onSent?.();
-    const { rejected } = await createTransport({
+    stage = "greeting";
+    const smtp = new SMTPConnection({
       ...server,
+      ...noTimeouts,
       tls,
       connection,
-    }).sendMail({
-      ...mail,
-      from: target.from ?? defaultSender(auth),
-      to: [...target.to],
     });
-    return rejected.length;
-  } finally {
-    connection.destroy();
+    try {
+      await withDeadline(greetingMs, signal, (stop) =>
+        step(smtp, stop, (done) => smtp.connect(done)),
+      );
+      stage = "envelope";
+      // A relay that trusts this node's address may offer no login.
+      if (login !== undefined && smtp.allowsAuth)
+        await step(smtp, signal, (done) => smtp.login({ ...login }, done));
+      const sent = await step<SMTPConnection.SentMessageInfo>(
+        smtp,
+        signal,
+        (done) => smtp.send(message.getEnvelope(), Readable.from(data()), done),
+      );
+      return receiptOf(sent?.rejectedErrors ?? [], recipients.length);
+    } finally {
+      smtp.close();
+      connection.destroy();
+    }
+  }
+
+  try {
+    return await withDeadline(timeoutMs, undefined, submit);
+  } catch (error) {
+    throw smtpFailure(error, stage);
   }
 }
 
-function serverOf(target: MailTarget): Server {
+/** nodemailer's limits cannot be switched off, and by default end before the deadlines of this file. */
+const noTimeouts = {
+  connectionTimeout: DIALOGUE_MS,
+  greetingTimeout: DIALOGUE_MS,
+  socketTimeout: DIALOGUE_MS,
+} as const;
+
+/** nodemailer's own connections ask DNS before /etc/hosts, and would not share lookups with the other receivers. */
+async function open(
+  { host, port }: Server,
+  signal: AbortSignal,
+): Promise<Socket> {
+  const connection = connect({ host, port, signal, ...connectOptions });
+  // An error without a listener would end the process. nodemailer reports those that matter.
+  connection.on("error", () => undefined);
+  await once(connection, "connect");
+  return connection;
+}
+
+/** nodemailer reports a refusal to the callback, but a broken connection as an event. */
+function step<Result>(
+  smtp: SMTPConnection,
+  signal: AbortSignal,
+  start: (done: (error?: Error | null, result?: Result) => void) => void,
+): Promise<Result | undefined> {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    signal.addEventListener("abort", () => reject(new Error("aborted")));
+    smtp.on("error", reject);
+    start((error, result) => (error ? reject(error) : resolve(result)));
+  });
+}
+
+function serverOf(target: MailTarget, login: Login | undefined): Server {
   const url = new URL(target.url);
   const host = url.hostname.replace(/^\[|\]$/g, "");
   const secure = url.protocol === "smtps:";
-  const auth = loginOf(target);
   const isLoopback = /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host);
   return {
     host,
-    port: Number(url.port) || (secure ? 465 : 25),
+    port: Number(url.port) || (secure ? IMPLICIT_TLS_PORT : 25),
     secure,
-    // Debian's Postfix and Exim offer STARTTLS with a self-signed certificate.
-    ignoreTLS: isLoopback && auth === undefined,
-    requireTLS: auth !== undefined,
-    auth,
+    // Debian's Postfix and Exim offer STARTTLS with a self-signed certificate, and on loopback nobody can listen in.
+    ignoreTLS: isLoopback && login === undefined,
+    requireTLS: login !== undefined,
   };
 }
 
-/** From the URL or from `basic_auth`. */
+/** From the URL or from `basic_auth`, which is kept as an HTTP header. */
 function loginOf({ url, client }: MailTarget): Login | undefined {
   const header =
     loginOfUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];
@@ -108,35 +174,9 @@ function loginOf({ url, client }: MailTarget): Login | undefined {
   return { user, pass: pass.join(":") };
 }
 
-/** Providers take only the address of the account. */
-function defaultSender(auth: Login | undefined): string {
-  return auth?.user.includes("@")
-    ? auth.user
+/** Mail providers refuse a sender other than the address of the account. */
+function defaultSender(login: Login | undefined): string {
+  return login?.user.includes("@")
+    ? login.user
     : `votequorum-exporter@${hostname()}`;
-}
-
-const replySchema = v.object({
-  response: v.string(),
-  responseCode: v.optional(v.number()),
-  command: v.optional(v.string(), ""),
-});
-
-/** By the first word of the command that was refused. */
-const advice: Readonly<Record<string, string>> = {
-  STARTTLS: "a login needs TLS, so try port 587 or smtps://",
-  AUTH: "check the login",
-  MAIL: 'check "from" in the URL, and whether the server needs a login',
-  RCPT: 'check "to" and "from" in the URL, and whether the server needs a login',
-};
-
-/** Without the text of a reply, which can quote the login. */
-function failureOf(error: unknown): Error {
-  const reply = v.safeParse(replySchema, error);
-  if (!reply.success) return toRequestError(error);
-  const { responseCode, command } = reply.output;
-  if (responseCode === undefined)
-    return new Error("the response is not valid SMTP");
-  const [verb = ""] = command.split(" ");
-  const reason = `answered ${responseCode}: ${advice[verb] ?? "see the log of the mail server"}`;
-  return responseCode >= 500 ? new Rejection(reason) : new Error(reason);
 }

@@ -1,15 +1,15 @@
 // https://docs.discord.com/developers/resources/webhook#execute-webhook
 import type { Message } from "./message.ts";
 import { bodyOf, lines, shorten, titleOf } from "./plain-text.ts";
-import type { Post } from "./post.ts";
+import { numberField, type Post, type Refusal } from "./post.ts";
 
 const MAX_CHARACTERS = 2_000;
 const SUPPRESS_EMBEDS = 1 << 2;
 const SUPPRESS_NOTIFICATIONS = 1 << 12;
 
 export function discord(message: Message, url: string): Post {
-  const webhook = new URL(url);
-  // Otherwise Discord reports success even if it does not save the message.
+  const webhook = new URL(withDiscordVersion(url));
+  // By default, Discord answers before it has stored the message, and reports success even if that fails.
   webhook.searchParams.set("wait", "true");
   const content = lines(
     `**${escaped(titleOf(message))}**`,
@@ -27,6 +27,38 @@ export function discord(message: Message, url: string): Post {
   };
 }
 
+/**
+ * Discord's settings show a webhook without an API version, which means version 6. That gives `Retry-After` in
+ * milliseconds, where HTTP means seconds. Other hosts may not know versions, so their URLs stay as they are.
+ */
+export function withDiscordVersion(url: string): string {
+  return url.replace(
+    /^(https:\/\/(?:\w+\.)?discord(?:app)?\.com\/api)(?:\/v[67])?(?=\/webhooks\/)/,
+    "$1/v10",
+  );
+}
+
+const COPY_WEBHOOK =
+  "copy its URL again from the channel's settings, under Integrations";
+
+/** https://docs.discord.com/developers/topics/opcodes-and-status-codes#json */
+const remedies: Readonly<Record<string, string>> = {
+  10003: "the thread was not found: check thread_id, or leave it out",
+  10015: `the webhook does not exist: ${COPY_WEBHOOK}`,
+  50027: `the webhook's token is wrong: ${COPY_WEBHOOK}`,
+  160005: "the thread is locked: unlock it, or change thread_id",
+  200000: "the server's AutoMod has blocked the message: exempt the channel",
+  220001:
+    "the channel is a forum: create a post, and add ?thread_id= with its ID",
+  220004:
+    "the channel is a forum: remove /slack from the URL, and add ?thread_id= with the ID of a post",
+};
+
+export function discordRemedy(refusal: Refusal): string | undefined {
+  return remedies[numberField(refusal, "code") ?? ""];
+}
+
+/** Discord has no plain text, so a name with _ or * would be read as Markdown. */
 function escaped(text: string): string {
   return text.replace(/[\\*_~`|<>[\]]|^[#-]/gm, "\\$&");
 }

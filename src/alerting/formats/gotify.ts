@@ -1,7 +1,7 @@
 // https://gotify.net/docs/pushmsg
 import type { Message, Priority } from "./message.ts";
 import { bodyOf, titleOf } from "./plain-text.ts";
-import { endingWith, type Post } from "./post.ts";
+import { endingWith, type Post, type Refusal } from "./post.ts";
 
 /** The Android app makes a sound from 4 on, and pops up from 8 on. */
 const priorities: Readonly<Record<Priority, number>> = {
@@ -17,7 +17,7 @@ export function gotify(message: Message, url: string): Post {
     url: endingWith(url, "/message").href,
     body: JSON.stringify({
       title: titleOf(message),
-      // Gotify refuses an empty one.
+      // Gotify refuses an empty message, and a message of ours can consist of its title.
       message: bodyOf(message) || titleOf(message),
       priority: priorities[priority],
       ...(link && {
@@ -25,4 +25,12 @@ export function gotify(message: Message, url: string): Post {
       }),
     }),
   };
+}
+
+/** Only Gotify's own errors have this field, not those of a proxy. */
+export function gotifyRemedy({ status, text }: Refusal): string | undefined {
+  const isAboutToken = status === 401 || status === 403;
+  return isAboutToken && text.includes('"errorDescription"')
+    ? "add ?token= with the token of an application, not that of a client"
+    : undefined;
 }

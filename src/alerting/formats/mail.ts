@@ -2,26 +2,40 @@
 import type { Message, Priority } from "./message.ts";
 import { bodyOf, lines, titleOf } from "./plain-text.ts";
 
+type MailHeaders = Readonly<Record<string, string>>;
+
 export interface Mail {
   readonly subject: string;
   readonly text: string;
-  readonly priority: "high" | "normal" | "low";
-  readonly headers: Readonly<Record<string, string>>;
+  readonly headers: MailHeaders;
 }
 
-const priorities: Readonly<Record<Priority, Mail["priority"]>> = {
-  urgent: "high",
-  high: "high",
-  normal: "normal",
-  quiet: "low",
+const important: MailHeaders = {
+  Importance: "High",
+  "X-Priority": "1 (Highest)",
+  "X-MSMail-Priority": "High",
+};
+
+/** Mail programs do not agree on one header for it. */
+const priorities: Readonly<Record<Priority, MailHeaders>> = {
+  urgent: important,
+  high: important,
+  normal: {},
+  quiet: {
+    Importance: "Low",
+    "X-Priority": "5 (Lowest)",
+    "X-MSMail-Priority": "Low",
+  },
 };
 
 export function mail(message: Message): Mail {
   return {
     subject: titleOf(message),
     text: lines(bodyOf(message), message.link),
-    priority: priorities[message.priority],
-    // RFC 3834: no out-of-office replies.
-    headers: { "Auto-Submitted": "auto-generated" },
+    headers: {
+      ...priorities[message.priority],
+      // With this header of RFC 3834, no out-of-office reply is sent.
+      "Auto-Submitted": "auto-generated",
+    },
   };
 }

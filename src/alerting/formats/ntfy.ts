@@ -1,9 +1,9 @@
 // https://docs.ntfy.sh/publish/
 import type { Message, Priority } from "./message.ts";
 import { bodyOf, shorten, titleOf } from "./plain-text.ts";
-import type { Post } from "./post.ts";
+import { numberField, type Post, type Refusal } from "./post.ts";
 
-/** From 4,096 bytes on, a message becomes an attachment. */
+/** ntfy turns a message of 4,096 bytes or more into an attachment. */
 const MAX_BYTES = 4_095;
 
 const priorities: Readonly<Record<Priority, string>> = {
@@ -16,7 +16,7 @@ const priorities: Readonly<Record<Priority, string>> = {
 export function ntfy(message: Message, url: string): Post {
   const topic = new URL(url);
   topic.pathname = topic.pathname.replace(/\/+$/, "");
-  // A URL for --webhook.url has one, and ntfy would then expect JSON.
+  // A URL that was written for --webhook.url names a template, with which ntfy would expect JSON.
   topic.searchParams.delete("template");
   return {
     url: topic.href,
@@ -30,7 +30,23 @@ export function ntfy(message: Message, url: string): Post {
   };
 }
 
-/** ntfy decodes RFC 2047 in every header, so text that looks encoded is encoded too. */
+/** ntfy's own codes start with the status, which tells its answers from those of a proxy. */
+export function ntfyRemedy(refusal: Refusal): string | undefined {
+  const code = numberField(refusal, "code") ?? "";
+  if (code === "40101")
+    return "ntfy does not know this login: check USER:PASSWORD@ or :TOKEN@ before the host";
+  if (code === "40301")
+    return 'this topic needs write access: add :TOKEN@ before the host, or grant it with "ntfy access"';
+  if (code === "40010")
+    return "ntfy reserves this name for its own pages: choose another topic";
+  if (/^400\d\d$/.test(code))
+    return `ntfy's error ${code}: check the topic, and remove parameters such as email or call that the server does not support`;
+  if (/^429\d\d$/.test(code))
+    return "ntfy limits the messages of each address: use a login with a higher limit, or add this node to visitor-request-limit-exempt-hosts";
+  return undefined;
+}
+
+/** A header can hold only ASCII, and ntfy decodes RFC 2047 in all of them. So text that looks encoded is encoded too. */
 function headerValue(text: string): string {
   if (!/[^ -~]|=\?/.test(text)) return text;
   return `=?UTF-8?B?${Buffer.from(text).toString("base64")}?=`;

@@ -5,7 +5,7 @@ import type { Message } from "./message.ts";
 const MAX_TITLE_BYTES = 250;
 const ELLIPSIS = "…";
 
-/** One line. */
+/** One line, because a line break in a title would start a new header of a mail or a request. */
 export function titleOf({ title }: Message): string {
   return shorten(printable(title), MAX_TITLE_BYTES);
 }
@@ -15,7 +15,7 @@ export function bodyOf({ body }: Message): string {
   return body.split("\n").map(printable).join("\n");
 }
 
-/** Counts UTF-8, so the result also fits a limit in characters or in UTF-16. */
+/** Services count bytes, characters or UTF-16 units. No count exceeds that of UTF-8 bytes, so the result fits each. */
 export function shorten(text: string, maxBytes: number): string {
   if (Buffer.byteLength(text) <= maxBytes) return text;
   const room = new Uint8Array(maxBytes - Buffer.byteLength(ELLIPSIS));
@@ -28,7 +28,7 @@ export function lines(...parts: readonly (string | undefined)[]): string {
   return parts.filter(Boolean).join("\n");
 }
 
-/** For chats that find mentions in any text: puts a zero-width space after each @. */
+/** Some chats notify whoever follows an @, even in plain text. A zero-width space after it prevents that. */
 export function withoutMentions(text: string): string {
   return text.replaceAll("@", "@\u200b");
 }

@@ -1,4 +1,4 @@
-// The POST request that delivers a message to a service.
+// The POST request that delivers a message to a service, and the answer if the service refuses it.
 
 export interface Post {
   readonly url: string;
@@ -7,7 +7,22 @@ export interface Post {
   readonly body: string;
 }
 
-/** Appends the last part of an API's path, unless the URL has it already. */
+/** A response that is no success. A remedy never quotes its text, which can repeat the secret part of the URL. */
+export interface Refusal {
+  readonly status: number;
+  /** Only the start of the body, so it need not be valid JSON. */
+  readonly text: string;
+}
+
+/** The whole number in a field of a JSON body, at any depth. */
+export function numberField(
+  { text }: Refusal,
+  name: string,
+): string | undefined {
+  return new RegExp(`"${name}":\\s*(-?\\d{1,19})\\b`).exec(text)?.[1];
+}
+
+/** People paste a service's URL both with and without the last part of the API's path. */
 export function endingWith(url: string, last: string): URL {
   const result = new URL(url);
   const path = result.pathname.replace(/\/+$/, "");

@@ -1,5 +1,6 @@
 // https://docs.slack.dev/messaging/formatting-message-text/
-// Only `text`, because the compatible services have no blocks.
+// The message is all in `text`, because the services that imitate Slack's webhooks have no blocks.
+import { discordRemedy, withDiscordVersion } from "./discord.ts";
 import type { Message } from "./message.ts";
 import {
   bodyOf,
@@ -8,27 +9,64 @@ import {
   titleOf,
   withoutMentions,
 } from "./plain-text.ts";
-import type { Post } from "./post.ts";
+import type { Post, Refusal } from "./post.ts";
 
 /** Even if all of it is escaped, it stays below Slack's 40,000 characters. */
 const MAX_BYTES = 4_000;
 
+/** Google Chat refuses fields that it does not know, and a Slack workflow has only the variables that it declares. */
+const TAKES_ONLY_TEXT =
+  /^https:\/\/(?:chat\.googleapis\.com|hooks\.slack(?:-gov)?\.com\/(?:triggers|workflows))\//;
+
 export function slack(message: Message, url: string): Post {
   // Unlike Slack, Mattermost notifies everybody of a plain @channel.
-  const text = withoutMentions(lines(titleOf(message), bodyOf(message)));
-  return {
-    url,
-    body: JSON.stringify({
-      text: escaped(shorten(lines(text, message.link), MAX_BYTES)),
-      mrkdwn: false,
-      unfurl_links: false,
-    }),
-  };
+  const words = withoutMentions(lines(titleOf(message), bodyOf(message)));
+  const text = shorten(lines(words, message.link), MAX_BYTES);
+  const body = TAKES_ONLY_TEXT.test(url)
+    ? { text: withoutTags(text) }
+    : { text: escaped(text), mrkdwn: false, unfurl_links: false };
+  // Discord takes this format too, at its webhook's URL with /slack appended.
+  return { url: withDiscordVersion(url), body: JSON.stringify(body) };
 }
 
+/** By a word in the answer of Slack or Mattermost. The first match counts. */
+const remedies: readonly (readonly [word: RegExp, remedy: string])[] = [
+  [
+    /\bchannel_is_archived\b/,
+    "the channel is archived: create a webhook for another one",
+  ],
+  [
+    /\bchannel_not_found\b/,
+    "the channel no longer exists: create a webhook for another one",
+  ],
+  [
+    /\b(?:action_prohibited|posting_to_general_channel_denied)\b/,
+    "posting to this channel is restricted: ask an administrator, or create a webhook for another one",
+  ],
+  [
+    /\b(?:no_service|no_service_id|no_team|team_disabled|no_active_hooks|invalid_token)\b|incoming_webhook\.invalid\./,
+    "the webhook is unknown or was removed: copy its whole URL again, or create a new one",
+  ],
+  [
+    /incoming_webhook\.disabled\./,
+    "enable incoming webhooks in Mattermost's System Console",
+  ],
+];
+
+export function slackRemedy(refusal: Refusal): string | undefined {
+  const known = remedies.find(([word]) => word.test(refusal.text));
+  return known?.[1] ?? discordRemedy(refusal);
+}
+
+/** Slack reads <…> as a link or a mention, even in plain text. */
 function escaped(text: string): string {
   return text
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
     .replaceAll(">", "&gt;");
+}
+
+/** Google Chat reads <users/all> as a mention and has no escapes, so a zero-width space breaks it up. */
+function withoutTags(text: string): string {
+  return text.replaceAll("<", "<\u200b");
 }

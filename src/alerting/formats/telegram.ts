@@ -7,22 +7,25 @@ import {
   titleOf,
   withoutMentions,
 } from "./plain-text.ts";
-import { endingWith, type Post } from "./post.ts";
+import { endingWith, numberField, type Post, type Refusal } from "./post.ts";
 
 const MAX_CHARACTERS = 4_096;
+/** Links to the topic "General" have this ID, but the Bot API reaches it only without one. */
+const GENERAL_TOPIC = 1;
 
 export function telegram(message: Message, url: string): Post {
   const method = endingWith(url, "/sendMessage");
   const query = new URLSearchParams(method.search);
-  // A pasted URL can have `text` or `parse_mode`.
+  // A URL from a tutorial can have `text` or `parse_mode`, which would compete with the body.
   method.search = "";
+  const topic = Number(query.get("message_thread_id"));
   const title = withoutMentions(titleOf(message));
   const text = lines(title, withoutMentions(bodyOf(message)), message.link);
   return {
     url: method.href,
     body: JSON.stringify({
       chat_id: query.get("chat_id"),
-      message_thread_id: Number(query.get("message_thread_id")) || undefined,
+      message_thread_id: topic > GENERAL_TOPIC ? topic : undefined,
       text: shorten(text, MAX_CHARACTERS),
       // Unlike `parse_mode`, entities need no escaping.
       entities: [{ type: "bold", offset: 0, length: title.length }],
@@ -30,4 +33,46 @@ export function telegram(message: Message, url: string): Post {
       disable_notification: message.priority === "quiet",
     }),
   };
+}
+
+/** Telegram gives most mistakes the same code, so only its description tells them apart. The first match counts. */
+const remedies: readonly (readonly [description: RegExp, remedy: string])[] = [
+  [
+    /chat not found/,
+    "the chat was not found: check chat_id, which starts with -100 for a supergroup or channel, and add the bot to the chat",
+  ],
+  [
+    /thread not found|TOPIC_DELETED/,
+    "the topic was not found: check message_thread_id, or leave it out",
+  ],
+  [
+    /TOPIC_CLOSED/,
+    "the topic is closed: reopen it, or change message_thread_id",
+  ],
+  [
+    /can't initiate conversation|blocked by the user/,
+    "a bot may write only to those who allow it: open its chat and press Start",
+  ],
+  [
+    /send messages to (?:the )?bots?/,
+    "chat_id is that of a bot: use the ID of a person, group or channel",
+  ],
+  [/was kicked|not a member/, "the bot is not in this chat: add it"],
+  [
+    /rights|CHAT_WRITE_FORBIDDEN/,
+    "the bot may not post in this chat: allow it, or make it an administrator",
+  ],
+  [/was deleted|deactivated/, "this chat no longer exists: change chat_id"],
+  [
+    /"(?:Unauthorized|Not Found)/,
+    "check the token: /bot is followed by all of it, as @BotFather shows it",
+  ],
+];
+
+export function telegramRemedy(refusal: Refusal): string | undefined {
+  const newChat = numberField(refusal, "migrate_to_chat_id");
+  if (newChat !== undefined)
+    return `the group has become a supergroup with a new ID: set chat_id=${newChat}`;
+  if (numberField(refusal, "error_code") === undefined) return undefined;
+  return remedies.find(([description]) => description.test(refusal.text))?.[1];
 }

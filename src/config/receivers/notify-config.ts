@@ -14,7 +14,7 @@ import { listText } from "../../text.ts";
 import { hostedService, type WebService, webServices } from "./services.ts";
 import { endpointUrl } from "./webhook-config.ts";
 
-/** Its URL has no prefix. */
+/** Its URL is without the prefix that names the service, such as `ntfy+`. */
 interface WebTarget extends Target {
   readonly service: WebService;
 }
@@ -41,7 +41,7 @@ export async function readNotifier(item: Item): Promise<NotifierConfig> {
     keysOf(item, endpointKeys),
     notifyUrl,
   );
-  // A proxy or a token would be ignored.
+  // SMTP has no use for a proxy, a token or headers, so they are refused rather than ignored.
   if (config.service === "mail")
     keysOf(item, ["url", "url_file", "basic_auth", "tls_config", "timeout"]);
   return config;
@@ -88,7 +88,7 @@ function missingPart(service: WebService, url: URL): string | undefined {
 function parseMailUrl(text: string): MailTarget | undefined {
   const url = parseSecretUrl(text);
   if (url === undefined || !/^smtps?:$/.test(url.protocol)) return undefined;
-  // The + of ops+cluster@example.org is not a space.
+  // In a query, + stands for a space, but people write ops+cluster@example.org as it is.
   const query = new URLSearchParams(url.search.replaceAll("+", "%2B"));
   const to = query.getAll("to").flatMap((list) => list.split(","));
   const from = query.getAll("from");
@@ -114,7 +114,7 @@ function isAddress(text: string): boolean {
   return /^[\p{L}\w.!#$%&'*+/=^`{|}~-]+(?:@[\p{L}\d.-]+)?$/u.test(text);
 }
 
-/** SMTP needs one, even for root. */
+/** SMTP needs a domain in each address, even for a local user such as root. */
 function withDomain(address: string): string {
   return address.includes("@") ? address : `${address}@localhost`;
 }

@@ -31,7 +31,7 @@ export function webhookMisfit(text: string): string | undefined {
   if (TEAMS.test(url.hostname))
     return "Microsoft Teams posts nothing in Alertmanager's webhook format, unless your workflow converts it";
   const service = hostedService(url);
-  // ntfy has a template for it.
+  // ntfy converts Alertmanager's format if the URL has `template=alertmanager`.
   if (service === undefined || service === "ntfy") return undefined;
   return "this service does not take Alertmanager's webhook format: use --notify.url";
 }

@@ -1,7 +1,7 @@
 // Mail through a real SMTP server.
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { test, type TestContext } from "node:test";
 import { createAuthority } from "../../../lab/certificates.ts";
 import {
@@ -12,8 +12,14 @@ import {
 import { until } from "../../../lab/until.ts";
 import { readExporterFlags } from "../../../src/config/config.ts";
 import type { Message } from "../../../src/alerting/formats/message.ts";
-import type { Outcome } from "../../../src/alerting/delivery/endpoint.ts";
-import { connectNotifier } from "../../../src/alerting/delivery/notifier.ts";
+import {
+  connectNotifier,
+  type SendOptions,
+  type SendOutcome,
+} from "../../../src/alerting/delivery/notifier.ts";
+import { sendMail } from "../../../src/alerting/delivery/smtp.ts";
+import { mail } from "../../../src/alerting/formats/mail.ts";
+import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { realDeps } from "./receivers.ts";
 
@@ -30,7 +36,8 @@ async function send(
   t: TestContext,
   entry: object,
   sent = message,
-): Promise<Outcome> {
+  options: SendOptions = {},
+): Promise<SendOutcome> {
   const folder = folderOf(t, {
     "ca.pem": authority.ca,
     yml: JSON.stringify({ notify: [entry] }),
@@ -39,7 +46,10 @@ async function send(
     [`--alertmanager.config.file=${folder}/yml`],
     {},
   );
-  return connectNotifier(notifiers[0] ?? assert.fail(), realDeps).send(sent);
+  return connectNotifier(notifiers[0] ?? assert.fail(), realDeps).send(
+    sent,
+    options,
+  );
 }
 
 function firstMail({ mails }: MailServer): Promise<ReceivedMail> {
@@ -82,7 +92,7 @@ for (const [scheme, mode] of [
     const url = `${scheme}://${LOGIN_IN_URL}@localhost:${server.port}?to=a@example.org`;
     const untrusted = await send(t, { url });
     assert.equal(untrusted.kind, "failed");
-    assert.match(untrusted.reason, /certificate/);
+    assert.match(untrusted.reason, /certificate: set tls_config\.ca_file/);
 
     assert.equal((await send(t, { url, ...trusting })).kind, "accepted");
     const { from, isEncrypted } = await firstMail(server);
@@ -104,10 +114,10 @@ test("a wrong password is not shown, even if the server quotes it", async (t) =>
     login: "ops@example.org:other",
   });
   const url = `smtp://${LOGIN_IN_URL}@localhost:${server.port}?to=root`;
-  assert.deepEqual(await send(t, { url, ...trusting }), {
-    kind: "rejected",
-    reason: "answered 535: check the login",
-  });
+  const { kind, reason = "" } = await send(t, { url, ...trusting });
+  assert.equal(kind, "rejected");
+  assert.match(reason, /^answered 535: check the login/);
+  assert.doesNotMatch(reason, /s3cret/);
 });
 
 test("a refused recipient is an error, and the others get the mail once", async (t) => {
@@ -124,18 +134,104 @@ test("a refused recipient is an error, and the others get the mail once", async 
   assert.deepEqual((await firstMail(server)).to, ["root@localhost"]);
 });
 
-test("a server that never greets is given up, and its connection closed", async (t) => {
-  const server = createServer().listen(0, "127.0.0.1");
+test("a recipient who is deferred gets the mail later, and alone", async (t) => {
+  const to = "root,busy,gone";
+  await using busy = await startMailServer({
+    replies: { "busy@localhost": "450 Later", "gone@localhost": "550 Unknown" },
+  });
+  const { kind, deferred } = await send(t, {
+    url: `smtp://localhost:${busy.port}?to=${to}`,
+  });
+  assert.deepEqual([kind, deferred], ["accepted", ["busy@localhost"]]);
+  assert.deepEqual((await firstMail(busy)).to, ["root@localhost"]);
+
+  await using later = await startMailServer();
+  const url = `smtp://localhost:${later.port}?to=${to}`;
+  const retry = await send(t, { url }, message, { recipients: deferred });
+  assert.deepEqual(retry, { kind: "accepted", reason: undefined });
+  const received = await firstMail(later);
+  assert.deepEqual(received.to, ["busy@localhost"]);
+  assert.match(received.headers["to"] ?? "", /root.+busy.+gone/);
+});
+
+test("a mail that the server takes without confirming it may have been stored", async (t) => {
+  await using server = await startMailServer({ hangsUp: true });
+  const url = `smtp://localhost:${server.port}?to=root`;
+  assert.equal((await send(t, { url })).kind, "unconfirmed");
+  await firstMail(server);
+});
+
+test("each refusal of Postfix or Exim has its own remedy", async (t) => {
+  const rows = [
+    ["554 5.7.1 <a@localhost>: Relay access denied", /does not relay/],
+    ["550 relay not permitted", /does not relay/],
+    [
+      "504 5.5.2 <a@node1>: Sender address rejected: need fully-qualified address",
+      /set "from"/,
+    ],
+    [
+      "450 4.1.8 <a@node1>: Sender address rejected: Domain not found",
+      /set "from"/,
+    ],
+    ["450 4.2.0 <a@node1>: Sender address rejected: Greylisted", /greylisting/],
+    [
+      "550 5.1.1 <a@localhost>: Recipient address rejected: User unknown",
+      /check "to"/,
+    ],
+    ["530 5.7.0 Authentication required", /add USER:PASSWORD@/],
+  ] as const;
+  await using server = await startMailServer({
+    replies: Object.fromEntries(
+      rows.map(([reply], index) => [`to${index}@localhost`, reply]),
+    ),
+  });
+  for (const [index, [, remedy]] of rows.entries()) {
+    const url = `smtp://localhost:${server.port}?to=to${index}`;
+    assert.match((await send(t, { url })).reason ?? "", remedy);
+  }
+});
+
+test("smtps:// on a port without TLS says which scheme to use", async (t) => {
+  await using server = await startMailServer();
+  const url = `smtps://localhost:${server.port}?to=root`;
+  assert.match((await send(t, { url })).reason ?? "", /so use smtp:\/\//);
+});
+
+async function listen(
+  t: TestContext,
+  serve: (socket: Socket) => void,
+): Promise<number> {
+  const server = createServer(serve).listen(0, "127.0.0.1");
   t.after(() => server.close());
   await once(server, "listening");
-  const closed = new Promise((resolve) => {
-    server.on("connection", (socket) => socket.resume().on("close", resolve));
+  return (server.address() as AddressInfo).port;
+}
+
+test("a server that greets later than the entry's timeout gets the mail once", async (t) => {
+  await using server = await startMailServer();
+  const port = await listen(t, (client) => {
+    setTimeout(() => {
+      const relay = connect(server.port, "127.0.0.1");
+      for (const socket of [client, relay]) socket.on("error", () => undefined);
+      client.pipe(relay).pipe(client);
+    }, 3_000);
   });
-  const { port } = server.address() as AddressInfo;
   const url = `smtp://127.0.0.1:${port}?to=root`;
-  assert.deepEqual(await send(t, { url, timeout: "1s" }), {
-    kind: "failed",
-    reason: "no answer within 1 s",
+  assert.equal((await send(t, { url, timeout: "2s" })).kind, "accepted");
+  await firstMail(server);
+  assert.equal(server.mails().length, 1);
+});
+
+test("a server that never greets is given up, and its connection closed", async (t) => {
+  let closed: Promise<unknown> | undefined;
+  const port = await listen(t, (socket) => {
+    closed = once(socket.resume(), "close");
   });
-  await closed;
+  const target = notifyUrl.parse(`smtp://127.0.0.1:${port}?to=root`);
+  assert.equal(target?.service, "mail");
+  await assert.rejects(
+    sendMail(target, mail(message), { timeoutMs: 2_000 }),
+    /no answer within 2 s: port 465 needs smtps:\/\//,
+  );
+  await (closed ?? assert.fail());
 });

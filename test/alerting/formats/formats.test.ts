@@ -65,6 +65,41 @@ test("a pasted URL leads to the service's API", () => {
   }
 });
 
+test("Discord is asked in a version that gives Retry-After in seconds", () => {
+  const api = "https://discord.com/api";
+  for (const version of ["", "/v6", "/v10"]) {
+    const pasted = `${api}${version}/webhooks/1/a`;
+    assert.equal(
+      discord(message, pasted).url,
+      `${api}/v10/webhooks/1/a?wait=true`,
+    );
+    assert.equal(
+      slack(message, `${pasted}/slack`).url,
+      `${api}/v10/webhooks/1/a/slack`,
+    );
+  }
+  const compatible = "https://chat.example/api/webhooks/1/a";
+  assert.equal(discord(message, compatible).url, `${compatible}?wait=true`);
+});
+
+test("Telegram's topic General is reached without its ID", () => {
+  const post = telegram(message, `${url}?chat_id=-1&message_thread_id=1`);
+  assert.equal(field(post, "message_thread_id"), undefined);
+});
+
+test("Google Chat and a Slack workflow get nothing but text", () => {
+  for (const pasted of [
+    "https://chat.googleapis.com/v1/spaces/A/messages?key=a&token=b",
+    "https://hooks.slack.com/triggers/T1/2/a",
+  ]) {
+    const post = slack({ ...message, body: "<users/all> & b" }, pasted);
+    assert.deepEqual(
+      [post.url, JSON.parse(post.body)],
+      [pasted, { text: "shop\n<\u200busers/all> & b" }],
+    );
+  }
+});
+
 test("a name is neither a mention nor markup", () => {
   const named = { ...message, body: "@everyone <!channel> a_b_ & ü" };
   assert.equal(

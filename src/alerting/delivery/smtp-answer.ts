@@ -1,0 +1,132 @@
+// What the replies of a mail server mean, and what to do about them. Their text is never quoted, because it can repeat
+// the login.
+import * as v from "valibot";
+import {
+  type RequestErrorCode,
+  toRequestError,
+} from "../../net/request-error.ts";
+import { codeOf } from "../../text.ts";
+import {
+  networkRemedies,
+  Rejection,
+  Unconfirmed,
+  withRemedy,
+} from "./answer.ts";
+
+/** How far an attempt has come. "greeting" includes TLS, "envelope" the login, and "sent" means that the mail has left. */
+export type SmtpStage = "connecting" | "greeting" | "envelope" | "sent";
+
+/** For a mail that the server has accepted for at least one recipient. */
+export interface MailReceipt {
+  /** Says so if it has refused others. */
+  readonly caveat: string | undefined;
+  /** Those of them for whom it has asked to try again later. */
+  readonly deferred: readonly string[];
+}
+
+/** What nodemailer adds to an error if the server has replied. */
+const replySchema = v.object({
+  response: v.string(),
+  responseCode: v.optional(v.number(), 0),
+  command: v.optional(v.string(), ""),
+  recipient: v.optional(v.string()),
+});
+
+type Reply = v.InferOutput<typeof replySchema>;
+
+/** nodemailer replaces the code of an error of Node.js by its own. */
+const socketErrorSchema = v.object({ originalCode: v.string() });
+
+/** @param refusals nodemailer's errors for the recipients that were refused */
+export function receiptOf(
+  refusals: readonly unknown[],
+  recipients: number,
+): MailReceipt {
+  const replies = v.parse(v.array(replySchema), refusals);
+  const worst = replies.find(isPermanent) ?? replies[0];
+  return {
+    caveat:
+      worst &&
+      `refused ${replies.length} of ${recipients} recipients with ${worst.responseCode}: ${replyRemedy(worst)}`,
+    deferred: replies
+      .filter((reply) => !isPermanent(reply))
+      .flatMap(({ recipient }) => recipient ?? []),
+  };
+}
+
+/** A `Rejection`, an `Unconfirmed`, or a plain error if the failure is likely to pass. */
+export function smtpFailure(error: unknown, stage: SmtpStage): Error {
+  const { success, output: reply } = v.safeParse(replySchema, error);
+  if (success && reply.responseCode >= 400) {
+    const reason = `answered ${reply.responseCode}: ${replyRemedy(reply)}`;
+    return isPermanent(reply) ? new Rejection(reason) : new Error(reason);
+  }
+  // Without a reply, nodemailer itself has refused the login.
+  if (!success && codeOf(error) === "EAUTH")
+    return new Rejection("the login is incomplete: set both user and password");
+  const reason = success
+    ? "the response is not valid SMTP: check the port in the URL, which is usually 25 or 587"
+    : connectionFailure(error, stage);
+  return stage === "sent" ? new Unconfirmed(reason) : new Error(reason);
+}
+
+function isPermanent({ responseCode }: Reply): boolean {
+  return responseCode >= 500;
+}
+
+function connectionFailure(error: unknown, stage: SmtpStage): string {
+  if (v.is(socketErrorSchema, error))
+    Object.assign(error, { code: error.originalCode });
+  const { code, message } = toRequestError(error);
+  return withRemedy(message, connectionRemedy(code, stage));
+}
+
+function connectionRemedy(
+  code: RequestErrorCode,
+  stage: SmtpStage,
+): string | undefined {
+  if (code === "not-tls")
+    return "this port does not start with TLS, so use smtp://, which switches to TLS if the server offers it";
+  const isSilence = code === "timeout" || code === "closed" || code === "other";
+  if (!isSilence || stage === "connecting") return networkRemedies[code];
+  return stage === "greeting"
+    ? "port 465 needs smtps://, and 25 and 587 need smtp://; if that is right, see the mail server's log"
+    : "see the mail server's log";
+}
+
+const CHECK_SENDER =
+  'set "from" in the URL to an address that this node or login may use';
+
+/** Servers agree on the first digit of a code and little else, so the command and some words have to decide. */
+function replyRemedy(reply: Reply): string {
+  const { command, response, responseCode } = reply;
+  const [verb] = command.split(" ");
+  if (verb === "STARTTLS")
+    return "a login needs TLS, so try port 587 or smtps://, or repair STARTTLS on the server";
+  if (responseCode === 530)
+    return "the server needs a login and TLS: add USER:PASSWORD@ before the host";
+  if (/gr[ae]ylist/i.test(response))
+    return "the server delays mail from new senders: exempt this node from greylisting";
+  // Postfix reports an objection to the sender or to relaying only after the recipient, and some of them as temporary.
+  if (verb === "RCPT" && /\bsender\b/i.test(response)) return CHECK_SENDER;
+  if (
+    /\brelay(?:ing)? (?:access )?(?:denied|not)|(?:unable|not permitted) to relay/i.test(
+      response,
+    )
+  )
+    return "the server does not relay for this node: add a login, or allow the node's address there";
+  if (!isPermanent(reply))
+    return "the server asks to try again later; if this lasts, see its log";
+  switch (verb) {
+    case "AUTH":
+      return "check the login; many providers need an app password, or SMTP AUTH to be enabled for the account";
+    case "MAIL":
+      return `${CHECK_SENDER}, or add a login`;
+    case "RCPT":
+      return 'check "to" in the URL';
+    case "DATA":
+      return `${CHECK_SENDER}, and see the log of the server's spam filter`;
+    default:
+      return "the server refuses this node: allow its address there";
+  }
+}
