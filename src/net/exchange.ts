@@ -94,11 +94,16 @@ async function request(
   const protocol =
     url.protocol === "https:" ? await import("node:https") : http;
   return new Promise((resolve, reject) => {
-    protocol
-      .request(url, { ...connection, ...options }, resolve)
+    const outgoing = protocol.request(
+      url,
+      { ...connection, ...options },
+      resolve,
+    );
+    outgoing
       .on("error", reject)
       .on("finish", () => {
-        if (!signal.aborted) onSent?.();
+        // Node.js also reports a request as finished if its write has failed, as in a TLS handshake with a plain port.
+        if (!signal.aborted && !outgoing.socket?.errored) onSent?.();
       })
       // Without this listener, status 101 ends the request with neither a response nor an error.
       .on("upgrade", (_response, socket) => {
