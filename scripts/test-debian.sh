@@ -41,7 +41,10 @@ mount --rbind /dev dev
 for folder in dev/shm run tmp; do
   mount -t tmpfs tmpfs $folder
 done
+
+# apt reaches the mirror as this host does: by its names, through its proxy, and with its rule for the age of a mirror.
 cp --remove-destination /etc/hosts /etc/resolv.conf etc/
+apt-config dump Acquire::http Acquire::Check-Valid-Until >etc/apt/apt.conf.d/99host
 
 # What was compiled on this host does not count there.
 mkdir -p src var/cache/src/build var/cache/src/native/build
