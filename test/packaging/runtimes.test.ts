@@ -13,12 +13,13 @@ import {
   startCluster,
 } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
-import { runCommand, launchCommand } from "../../lab/launcher.ts";
+import { launchCommand } from "../../lab/launcher.ts";
 import type { Machine } from "../../lab/machine.ts";
 import { startAlertmanager, startWebhook } from "../../lab/monitoring.ts";
 import { run } from "../../lab/process.ts";
 import { type MailServer, startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
+import { printsWith } from "../e2e/prints.ts";
 
 const ETC = "/etc/votequorum-exporter";
 
@@ -28,6 +29,7 @@ const { PACKAGE, OTHER_NODE } = process.env;
 if (PACKAGE === undefined) await run("sh scripts/package.sh");
 await run(`dpkg-deb --extract ${PACKAGE ?? "build/packages/*.deb"} ${root}`);
 const launcher = `${root}/usr/bin/votequorum-exporter`;
+const prints = printsWith({ launcher });
 
 const oldest = (await run("sh scripts/oldest-node.sh")).trim();
 for (const binary of new Set([
@@ -175,20 +177,4 @@ async function secure(node: ClusterNode, authority: Authority): Promise<void> {
   for (const [name, content] of Object.entries(files)) {
     await node.writeFile(`${ETC}/${name}`, content);
   }
-}
-
-/** Repeats the command until it does, because nodes learn of a change one after the other. */
-async function prints(
-  node: ClusterNode,
-  words: string,
-  exitCode: number,
-  output: RegExp,
-): Promise<void> {
-  await until(`"${words}" prints ${String(output)}`, async () => {
-    const outcome = await runCommand(node, words.split(" "), { launcher });
-    assert.equal(outcome.stderr, "");
-    assert.match(outcome.stdout, output);
-    assert.equal(outcome.exitCode, exitCode, outcome.stdout);
-    return true;
-  });
 }
