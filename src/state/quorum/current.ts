@@ -101,12 +101,6 @@ export function current(state: State, now: Instant): Current | undefined {
   };
 }
 
-/** Only a node list proves a removal. Without one, corosync forgets a node that is away when it restarts. */
-export function isRemoved(state: State, nodeId: number): boolean {
-  const listed = listedNodeIds(state);
-  return listed.length > 0 && !listed.includes(nodeId);
-}
-
 export function isAnswering(state: State, now: Instant): boolean {
   return (
     state.connection.kind === "answering" &&
@@ -163,8 +157,10 @@ function unreachableMembers(state: State, now: Instant): readonly string[] {
 }
 
 function nodes(state: State): readonly SeenNode[] {
-  const { infos, config, configAt } = state;
-  const configured = listedNodeIds(state);
+  const { infos, config, configAt, isUnlisted } = state;
+  // The others do not miss a node that was removed, and it does not miss them.
+  const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
+  const configured = listed.map((node) => node.nodeId);
   // After a node was removed from the configuration, corosync lists it as dead until its own restart.
   const isListed = configured.length > 0 && configAt !== undefined;
   const seen = infos
@@ -183,16 +179,6 @@ function nodes(state: State): readonly SeenNode[] {
         expectedVotes: info?.expectedVotes,
       };
     });
-}
-
-function listedNodeIds({
-  isUnlisted,
-  infos,
-  config,
-}: State): readonly number[] {
-  // The others do not miss a node that was removed, and it does not miss them.
-  const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
-  return listed.map(({ nodeId }) => nodeId);
 }
 
 function unknownVotes({ config, infos }: State, own: NodeInfo): number {

@@ -8,7 +8,7 @@ import type {
 } from "../../../src/state/cmap/cluster-config.ts";
 import { findings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { current, isRemoved } from "../../../src/state/quorum/current.ts";
+import { current } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { metricsOf } from "../../metrics/metrics-of.ts";
@@ -117,7 +117,7 @@ test("a reload that was accepted just before a refused one counts", () => {
   }
 });
 
-test("without a node list, a node that corosync has not seen is missing, and not removed", async () => {
+test("without a node list, a node that corosync has not seen counts as missing", async () => {
   const { nodes, ...polled } = poll(1000, [1, 2]);
   const { state } = run([
     connected(1000),
@@ -130,8 +130,6 @@ test("without a node list, a node that corosync has not seen is missing, and not
   assert.doesNotMatch(findingsOf(state), /Nothing has failed/);
   const scrape = parseSamples(await metricsOf(() => state, 1001).render());
   assert.equal(scrape.value("votequorum_missing_voters"), 1);
-  assert.equal(isRemoved(state, 3), false);
-  assert.equal(isRemoved(run([read(1002, [one, two])], state).state, 3), true);
 });
 
 test("lowered expected votes are reported while they last, unless corosync or a reload has lowered them", () => {
