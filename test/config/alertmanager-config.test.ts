@@ -221,6 +221,9 @@ const mistakes: readonly [
     `${head}    scheme: https\n`,
     /:3: scheme: expected either url or scheme, not both$/,
   ],
+  ["a code fence", `\`\`\`yaml\n${head}\`\`\`\n`, /:1: expected YAML without/],
+  ["a key twice", head + head, /:3: expected each key once, but line 1 has/],
+  ["capitals", "notify:\n  - URL: s3cret\n", /"URL" .* expected url$/],
   ["two documents", `${head}---\n${head}`, /:4: expected only one YAML/],
   [
     "ISO 8859-1",

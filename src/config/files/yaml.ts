@@ -19,7 +19,7 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
   BAD_INDENT: INDENTATION,
   MULTILINE_IMPLICIT_KEY:
     'a line like "KEY: VALUE", with a space after the colon',
-  BLOCK_AS_IMPLICIT_KEY: `one "KEY: VALUE" in each line, and ${INDENTATION}`,
+  BLOCK_AS_IMPLICIT_KEY: `${INDENTATION}, and 'quotes' around a value with ": "`,
   BAD_SCALAR_START: QUOTES,
   TAG_RESOLVE_FAILED: QUOTES,
   BAD_DQ_ESCAPE: "'single quotes' around a value with a backslash",
@@ -75,7 +75,12 @@ export async function readYaml(path: string): Promise<Item> {
       const key = itemOf(pair.key);
       const name = textOf(key);
       const item = { ...itemOf(pair.value), line: key.line };
-      if (map.has(name)) throw refusal(key, "each key once");
+      const earlier = map.get(name);
+      if (earlier !== undefined)
+        throw refusal(
+          key,
+          `each key once, but line ${earlier.line} has it too`,
+        );
       if (name !== "<<") map.set(name, item);
       else if (Array.isArray(item.value)) sources.push(...listOf(item));
       else sources.push(item);
@@ -96,7 +101,10 @@ export async function readYaml(path: string): Promise<Item> {
   const items = documents.map(({ errors, warnings, contents }) => {
     const [problem] = [...errors, ...warnings];
     if (problem === undefined) return itemOf(contents);
-    throw refusal(at(problem.pos[0]), expectedSyntax(problem.code));
+    const place = at(problem.pos[0]);
+    if (text.split("\n")[place.line - 1]?.startsWith("```"))
+      throw refusal(place, "YAML without the ``` lines around it");
+    throw refusal(place, expectedSyntax(problem.code));
   });
   // A last line `---` begins an empty document.
   const [first, second] = items.filter(({ value }) => value !== undefined);

@@ -198,10 +198,10 @@ export function nearest(
   typed: string,
   names: readonly string[],
 ): string | undefined {
-  const [name = ""] = [...names].sort(
-    (a, b) => distance(a, typed) - distance(b, typed),
-  );
-  return distance(name, typed) <= typed.length / 3 ? name : undefined;
+  const distanceTo = (name: string) =>
+    distance(name.toLowerCase(), typed.toLowerCase());
+  const [name = ""] = [...names].sort((a, b) => distanceTo(a) - distanceTo(b));
+  return distanceTo(name) <= typed.length / 3 ? name : undefined;
 }
 
 /** Levenshtein distance. */
