@@ -26,6 +26,7 @@ const commands: {
   "ok-to-stop": () => import("./commands/ok-to-stop.ts"),
   doctor: () => import("./commands/doctor.ts"),
   "test-alert": () => import("./commands/test-alert.ts"),
+  reload: () => import("./commands/reload.ts"),
   qnetd: () => import("./qnetd/command.ts"),
 };
 
@@ -73,7 +74,10 @@ async function run(argv: readonly string[]): Promise<number> {
     stdout.print(VERSION);
     return 0;
   }
-  if (first === undefined || first.startsWith("-")) {
+  const isExporter = first === undefined || first.startsWith("-");
+  // Loading a service takes a while, and by default SIGHUP would end it. It has not read its files yet.
+  if (isExporter || first === "qnetd") process.on("SIGHUP", () => undefined);
+  if (isExporter) {
     refuseMisplacedCommand(argv);
     const exporter = await import("./service/exporter-command.ts");
     return exporter.run(argv, deps);

@@ -48,7 +48,7 @@ function verdictsOf(
   if (results.length > 0)
     return results.map((result) => verdictOf(result, wanted));
   const text =
-    "This node notifies nobody: set --notify.url, --alertmanager.url or --webhook.url.";
+    "This node notifies nobody: add a receiver to /etc/votequorum-exporter/config.yml, and reload.";
   return [{ isOk: false, text }];
 }
 

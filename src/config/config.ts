@@ -1,5 +1,7 @@
-// The flags of the exporter.
+// The configuration of the exporter: its flags, and the files with receivers.
+import { realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { codeOf } from "../text.ts";
 import {
   readAlertmanagerFile,
   type ReceiversConfig,
@@ -16,6 +18,7 @@ import { webhookMisfit } from "./receivers/services.ts";
 export interface Config extends ServerConfig, ReceiversConfig {
   /** Ends with a slash. */
   readonly externalUrl: string | undefined;
+  /** Those that were read. */
   readonly receiverFiles: readonly string[];
   readonly pollIntervalMs: number;
   /** How long a poll may take. */
@@ -25,15 +28,20 @@ export interface Config extends ServerConfig, ReceiversConfig {
   readonly journalPath: string;
 }
 
-/** Also reads the files with receivers. Rejects with a `UsageError` with flag, value and what is accepted. */
+/**
+ * Also reads the files with receivers. Rejects with a `UsageError` with flag, value and what is accepted.
+ * @param defaultFile for `--config.file`. Without it, only files that the flags name are read.
+ */
 export async function readExporterFlags(
   argv: readonly string[],
   env: Environment,
+  defaultFile?: string,
 ): Promise<Config> {
   const line = readCommandLine(argv, flagTable.exporter);
   const { flags } = line;
   const server = readServerFlags(line, env);
-  const receiverFiles = flags["alertmanager.config.file"];
+  const main = await mainFile(flags, defaultFile);
+  const receiverFiles = [...main.paths, ...flags["alertmanager.config.file"]];
   const files = await Promise.all(
     receiverFiles.map((path) => readAlertmanagerFile(path, env)),
   );
@@ -49,10 +57,50 @@ export async function readExporterFlags(
     ...receivers,
     warnings: [
       ...server.warnings,
+      ...main.warnings,
       ...misfits(receivers),
       ...externalLabelWarnings(receivers.externalLabels),
     ],
   };
+}
+
+/** The file of `--config.file`, if there is one to read. */
+async function mainFile(
+  flags: FlagsOf<"exporter">,
+  defaultFile: string | undefined,
+): Promise<{ paths: readonly string[]; warnings: readonly string[] }> {
+  const none = { paths: [], warnings: [] };
+  const chosen = flags["config.file"];
+  const path = chosen ?? defaultFile;
+  if (path === undefined) return none;
+  if (await isMissing(path)) {
+    if (chosen === undefined) return none;
+    const warning = `--config.file: ${path} does not exist, so it adds no receivers`;
+    return { paths: [], warnings: [warning] };
+  }
+  // An installation from before there was a default can have a file of that name, even as its web configuration.
+  const named = [
+    flags["web.config.file"] ?? [],
+    flags["alertmanager.config.file"],
+  ].flat();
+  if (chosen === undefined && (await isAmong(path, named))) return none;
+  return { paths: [path], warnings: [] };
+}
+
+/** A file in a folder that cannot be entered is not missing: reading it reports that. */
+function isMissing(path: string): Promise<boolean> {
+  return stat(path).then(
+    () => false,
+    (error: unknown) => codeOf(error) === "ENOENT",
+  );
+}
+
+async function isAmong(
+  path: string,
+  others: readonly string[],
+): Promise<boolean> {
+  const resolve = (each: string) => realpath(each).catch(() => each);
+  return (await Promise.all(others.map(resolve))).includes(await resolve(path));
 }
 
 function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
@@ -106,6 +154,14 @@ export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
     // A value is empty if its environment variable is not set.
     externalLabels: JSON.stringify(config.externalLabels),
   };
+}
+
+/** In the folder that systemd names for `ConfigurationDirectory=`. */
+export function defaultConfigFile({
+  CONFIGURATION_DIRECTORY,
+}: Environment): string {
+  const [folder = ""] = CONFIGURATION_DIRECTORY?.split(":") ?? [];
+  return join(folder || "/etc/votequorum-exporter", "config.yml");
 }
 
 /** In the folder that systemd creates for `StateDirectory=`. */

@@ -40,6 +40,10 @@ export const exporter: Section = {
       help: "Failed reads and writes of the journal.",
       read: ({ sources }) => sources.journalErrors(),
     },
+    votequorum_exporter_config_last_reload_successful: {
+      help: "1 if the configuration file was loaded at the last attempt, 0 if it was invalid.",
+      read: ({ sources }) => sources.isConfigLoaded(),
+    },
     votequorum_exporter_build_info: {
       help: "A metric with the constant value 1, labeled by version and revision.",
       read: ({ sources }) => [{ labels: { ...sources.build }, value: 1 }],

@@ -7,11 +7,13 @@ import { controlSocketPath } from "../config/control-socket.ts";
 import type { CommandDeps } from "../runtime/command.ts";
 import {
   type Config,
+  defaultConfigFile,
   readExporterFlags,
   settingsOf,
 } from "../config/config.ts";
-import { readWebConfig } from "../config/web/web-config.ts";
+import { UsageError } from "../config/usage-error.ts";
 import { loadAddon } from "../corosync/addon.ts";
+import { checkFlags, checkService } from "./config-check.ts";
 import { startExporter } from "./exporter.ts";
 import { openJournal } from "../journal/journal.ts";
 import { runService } from "./lifecycle.ts";
@@ -21,51 +23,35 @@ export async function run(
   argv: readonly string[],
   deps: CommandDeps,
 ): Promise<number> {
-  const config = await readExporterFlags(argv, deps.env);
-  if (!config.isCheck) return runExporter(config, deps);
-  await checkConfig(config, deps);
+  if (argv.length === 1 && argv[0] === "--config.check") {
+    await checkService(deps);
+    return 0;
+  }
+  const ofFlags = await readExporterFlags(argv, deps.env);
+  if (!ofFlags.isCheck) return runExporter(argv, ofFlags, deps);
+  await checkFlags(ofFlags, deps);
   return 0;
 }
 
-/** The files with the receivers were already read with the flags. */
-async function checkConfig(
-  config: Config,
-  { print }: CommandDeps,
-): Promise<void> {
-  const {
-    webConfigFile,
-    alertmanagers,
-    notifiers,
-    webhooks,
-    heartbeats,
-    externalLabels,
-  } = config;
-  print("The flags are valid");
-  for (const { url } of alertmanagers) print(`Alertmanager: ${url}`);
-  // Their URLs are secrets.
-  for (const { name, service } of notifiers)
-    print(`Notify: ${name} (${service})`);
-  for (const { name } of webhooks) print(`Webhook: ${name}`);
-  for (const { name } of heartbeats) print(`Heartbeat: ${name}`);
-  for (const [name, value] of Object.entries(externalLabels)) {
-    print(`External label: ${name}=${JSON.stringify(value)}`);
-  }
-  for (const warning of config.warnings) print(`Warning: ${warning}`);
-  // Whoever checks only the web configuration has left out the other flags of the service.
-  const isWebOnly =
-    webConfigFile !== undefined && config.receiverFiles.length === 0;
-  if (!isWebOnly && [...alertmanagers, ...notifiers, ...webhooks].length === 0)
-    print("Warning: with these flags alone, this node will page nobody");
-  if (webConfigFile === undefined) return;
-  await readWebConfig(webConfigFile);
-  print(`${webConfigFile} is valid`);
-}
-
-/** Resolves after SIGTERM or SIGINT. */
+/**
+ * Resolves after SIGTERM or SIGINT.
+ * @param ofFlags the configuration without the default file
+ */
 async function runExporter(
-  config: Config,
+  argv: readonly string[],
+  ofFlags: Config,
   { env, addonDirectory, build }: CommandDeps,
 ): Promise<number> {
+  const readConfig = () => readExporterFlags(argv, env, defaultConfigFile(env));
+  // A mistake in the default file can lie there until the next reboot or upgrade, when nobody watches. The node must
+  // not go unmonitored then.
+  const { config, configError } = await readConfig().then(
+    (complete) => ({ config: complete, configError: undefined }),
+    (error: unknown) => {
+      if (!(error instanceof UsageError)) throw error;
+      return { config: ofFlags, configError: error.message };
+    },
+  );
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
@@ -83,6 +69,8 @@ async function runExporter(
       controlSocket: existsSync(dirname(controlSocket))
         ? controlSocket
         : undefined,
+      readConfig,
+      configError,
       journal,
       log,
       now,

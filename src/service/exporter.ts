@@ -5,13 +5,15 @@ import { watchCorosync } from "../corosync/watch.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import { type Server, startServer } from "./http/server.ts";
 import { addTestAlert } from "./http/test-alert.ts";
+import { addReload } from "./http/reload.ts";
+import { createReloader, type Reloader } from "./reload.ts";
 import { statusDocument, whyUnknown } from "./status-document.ts";
 import type { Journal } from "../journal/journal.ts";
 import { parseSavedState, savedParts } from "../journal/saved-state.ts";
 import { type Log, logChange } from "../runtime/log.ts";
 import { createMetrics } from "../metrics/metrics.ts";
 import { createClient } from "../net/client.ts";
-import type { AskPeer } from "../alerting/delivery/messenger.ts";
+import type { AskPeer } from "../alerting/delivery/turns.ts";
 import { createPager } from "../alerting/delivery/pager.ts";
 import type { SavedPager } from "../alerting/delivery/saved.ts";
 import type { Instant } from "../instant.ts";
@@ -43,6 +45,10 @@ export interface ExporterDeps {
   readonly hostname: string;
   /** Path of a Unix socket for root and this user. */
   readonly controlSocket: string | undefined;
+  /** For a reload. Default: nothing changes. */
+  readonly readConfig?: () => Promise<Config>;
+  /** Why the configuration file was left out, if it was. */
+  readonly configError?: string | undefined;
   readonly journal: Journal;
   readonly log: Log;
   readonly now: () => Instant;
@@ -55,6 +61,7 @@ export interface ExporterDeps {
 export interface RunningExporter {
   /** One-line status. */
   readonly summary: () => string;
+  readonly reload: Reloader["reload"];
   /** Waits at most about 3 s for receivers, the disk and corosync. */
   readonly close: () => Promise<void>;
 }
@@ -66,11 +73,8 @@ export async function startExporter(
 ): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
-  // Only where it is needed, because it takes memory.
-  const peers =
-    config.notifiers.length > 0
-      ? await import("../peers/reports.ts")
-      : undefined;
+  let askPeer = deps.askPeer;
+  await loadPeersFor(config);
   const store = createStore(
     initialState(now(), { freshForMs, bootId: deps.bootId }),
   );
@@ -89,7 +93,15 @@ export async function startExporter(
         explainMissing(nodeIds, state, journal.history()),
       whyReset: (state) => explainReset(state, journal.history()),
     },
-    askPeer: deps.askPeer ?? peers?.peerReports({ status, log }),
+    askPeer: (nodeId) => askPeer?.(nodeId) ?? Promise.resolve([]),
+  });
+  const reloader = createReloader(deps.configError, {
+    read: deps.readConfig ?? (() => Promise.resolve(config)),
+    async apply(next) {
+      await loadPeersFor(next);
+      if (!isStopping) pager.reconfigure(next);
+    },
+    log,
   });
   const metrics = createMetrics({
     ...store,
@@ -98,6 +110,7 @@ export async function startExporter(
     alertmanagers: pager.alertmanagers,
     receivers: pager.receivers,
     missed: pager.missed,
+    isConfigLoaded: reloader.isLoaded,
     build,
   });
 
@@ -146,12 +159,19 @@ export async function startExporter(
     {
       addRoutes(app, options) {
         addTestAlert(app, options, pager.test);
+        addReload(app, options, reloader.reload);
         addRoutes(app, options, routeDeps);
       },
       log,
     },
   );
 
+  /** Only where it is needed, because it takes memory. */
+  async function loadPeersFor({ notifiers }: Config): Promise<void> {
+    if (askPeer !== undefined || notifiers.length === 0) return;
+    const { peerReports } = await import("../peers/reports.ts");
+    askPeer = peerReports({ status, log });
+  }
   function status(): StatusDocument {
     return statusDocument(
       {
@@ -163,7 +183,11 @@ export async function startExporter(
         alertmanagers: pager.alertmanagers(),
         receivers: pager.receivers(),
         listeners: server?.listeners() ?? [],
-        problems: [...(server?.problems() ?? []), ...journal.problems()],
+        problems: [
+          ...reloader.problems(),
+          ...(server?.problems() ?? []),
+          ...journal.problems(),
+        ],
       },
       now(),
     );
@@ -185,6 +209,7 @@ export async function startExporter(
       const quorum = current(state, now());
       return quorum === undefined ? whyUnknown(state) : summary(quorum);
     },
+    reload: reloader.reload,
     async close(): Promise<void> {
       isStopping = true;
       clearInterval(saveTimer);

@@ -13,6 +13,8 @@ export interface Service {
   readonly summary: () => string;
   /** A rejection ends the service. */
   readonly ready: Promise<unknown>;
+  /** For SIGHUP. Never rejects. */
+  readonly reload?: () => Promise<unknown>;
   readonly close: () => Promise<void>;
 }
 
@@ -52,18 +54,28 @@ async function serve(
   const signal: Promise<unknown[]> = Promise.race(
     ["SIGTERM", "SIGINT"].map((name) => once(process, name)),
   );
-  process.on("SIGHUP", () => {
-    log.info("Ignoring SIGHUP: changed files are reloaded automatically");
-  });
   log.info({ ...build, node: process.version }, "Starting votequorum-exporter");
   if (process.geteuid?.() === 0) {
     log.warn("Running as root, which is not necessary: see docs/install.md");
   }
-  const service = await start(log);
+  const starting = start(log);
+  process.on("SIGHUP", () => {
+    // A start that fails is reported below.
+    starting.then(
+      (started) => reload(started, log),
+      () => undefined,
+    );
+  });
+  const service = await starting;
   const stopping = notifySystemd(env, addon.notify, service.summary, log);
   const failure = service.ready.then(() => signal);
   const [name] = await Promise.race([signal, failure]);
   log.info({ signal: name }, "Stopping");
   stopping();
   await service.close();
+}
+
+function reload(service: Service, log: Log): void {
+  if (service.reload) void service.reload();
+  else log.info("Ignoring SIGHUP: changed files are reloaded automatically");
 }

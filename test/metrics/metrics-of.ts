@@ -17,6 +17,7 @@ export function metricsOf(
     alertmanagers: () => [],
     receivers: () => [],
     missed: () => 0,
+    isConfigLoaded: () => true,
     build: { version: "1.2.3", revision: "abc" },
     ...sources,
   });

@@ -15,7 +15,11 @@ const HANG_GUARD = { timeout: 120_000 };
 
 function start(t: TestContext, folder: string, ...args: string[]) {
   const program = ["--import=tsx", "src/main.ts", ...args];
-  const env = { ...process.env, RUNTIME_DIRECTORY: folder };
+  const env = {
+    ...process.env,
+    RUNTIME_DIRECTORY: folder,
+    CONFIGURATION_DIRECTORY: folder,
+  };
   const child = spawn(process.execPath, program, { env });
   t.after(() => child.kill("SIGKILL"));
   return child;
@@ -36,6 +40,7 @@ test(
     for (const args of [
       ["--log.level=loud"],
       ["--config.check", `--web.config.file=${notes}`],
+      [listen, `--config.file=${notes}`],
       [listen, `--journal.path=${notes}`],
     ]) {
       const child = start(t, folder, "--log.level=error", ...args);
@@ -78,7 +83,7 @@ test(
 );
 
 test(
-  "the exporter answers commands, ignores SIGHUP, and exits with 0 on SIGTERM",
+  "the exporter answers commands, reloads on SIGHUP, and exits with 0 on SIGTERM",
   HANG_GUARD,
   async (t) => {
     const folder = folderOf(t);
@@ -98,12 +103,35 @@ test(
     const ready = await fetch(`http://${address}/-/ready`);
     assert.equal(ready.status, 503);
     exporter.kill("SIGHUP");
-    await until(() => log.includes("SIGHUP"));
+    await until(() => log.includes("Configuration reloaded"));
 
     const doctor = start(t, folder, "doctor");
     const said = await text(doctor.stdout);
     assert.match(said, /^ok +The exporter answers at .*control.sock$/m);
 
+    exporter.kill("SIGTERM");
+    assert.equal(await ended(exporter), 0);
+  },
+);
+
+test(
+  "SIGHUP does not end the exporter of the quorum device",
+  HANG_GUARD,
+  async (t) => {
+    const folder = folderOf(t);
+    const exporter = start(
+      t,
+      folder,
+      "qnetd",
+      "--web.listen-address=127.0.0.1:0",
+      `--qnetd.socket=${join(folder, "qnetd.sock")}`,
+      `--journal.path=${join(folder, "journal.jsonl")}`,
+    );
+    let log = "";
+    exporter.stderr.on("data", (chunk) => (log += String(chunk)));
+    await until(() => log.includes("Starting"));
+    exporter.kill("SIGHUP");
+    await until(() => log.includes("Ignoring SIGHUP"));
     exporter.kill("SIGTERM");
     assert.equal(await ended(exporter), 0);
   },

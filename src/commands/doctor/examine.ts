@@ -14,6 +14,7 @@ import {
 import { checkDesign } from "./design.ts";
 import { checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
 import type { Host } from "./host.ts";
+import { checkOtherNetwork } from "./other-network.ts";
 import { checkPeers } from "./peers.ts";
 import { checkRingAddresses } from "./ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
@@ -44,6 +45,7 @@ export async function examine(
     ...checkExporter(status),
     ...(host === undefined ? [] : await checkHost(host, status, nodes)),
     ...checkPeers(status, nodes),
+    ...(host ? await checkOtherNetwork(host, exporter, nodes) : []),
     ...checkReceivers(status),
     ...checkDesign(status),
   ];

@@ -95,7 +95,7 @@ export function checkReceivers({
     checks.push(
       warning(
         "no-receiver",
-        "This node can notify nobody when it loses quorum. Set --notify.url, --alertmanager.url or --webhook.url, unless you rely on alerts from outside the cluster.",
+        "This node can notify nobody when it loses quorum. Add a receiver to /etc/votequorum-exporter/config.yml and reload, unless you rely on alerts from outside the cluster.",
       ),
     );
   }

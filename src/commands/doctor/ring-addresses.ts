@@ -130,7 +130,11 @@ function isLoopback(address: string): boolean {
   return address.startsWith("127.") || canonical(address) === "::1";
 }
 
-function overlap(some: readonly string[], others: readonly string[]): boolean {
+/** Whether they have an IP address in common. */
+export function overlap(
+  some: readonly string[],
+  others: readonly string[],
+): boolean {
   return some.some((a) => others.some((b) => canonical(a) === canonical(b)));
 }
 

@@ -1,11 +1,12 @@
 // The exporter as a service of this host.
+import {
+  ENVIRONMENT_FILES,
+  SERVICE,
+} from "../../config/flags/environment-file.ts";
 import { loadAddon } from "../../corosync/addon.ts";
 import { explainFailure, loadFailure } from "../../corosync/errors.ts";
-import { type Check, failed, passed } from "./check.ts";
+import { type Check, failed, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
-
-const SERVICE = "votequorum-exporter";
-const FLAG_FILES = [`/etc/default/${SERVICE}`, `/etc/sysconfig/${SERVICE}`];
 
 /** Why it does not answer. */
 export async function checkServiceStart(
@@ -23,7 +24,8 @@ export async function checkServiceStart(
 export async function checkServiceFiles(host: Host): Promise<readonly Check[]> {
   const checks = await Promise.all([
     checkDisk(host),
-    ...FLAG_FILES.map((path) => checkFlagFile(host, path)),
+    ...ENVIRONMENT_FILES.map((path) => checkFlagFile(host, path)),
+    checkConfiguration(host),
   ]);
   return checks.flat();
 }
@@ -51,26 +53,21 @@ async function checkUnit(host: Host): Promise<readonly Check[]> {
   }
   const state = property("ActiveState");
   const advice = unitAdvice(state, property("ExecMainStatus"));
-  const checks = [failed("service", `The service is ${state}: ${advice}.`)];
   const log = await host.run("journalctl", [
     `_SYSTEMD_UNIT=${SERVICE}.service`,
     "--lines=1",
     "--output=cat",
   ]);
-  if (log.state === "succeeded" && log.output !== "") {
-    checks.push(
-      passed(
-        "service-log",
-        `Last line of "journalctl -eu ${SERVICE}": ${log.output}`,
-      ),
-    );
-  }
-  return checks;
+  const lastLine =
+    log.state === "succeeded" && log.output !== ""
+      ? ` Last line of "journalctl -eu ${SERVICE}": ${log.output}`
+      : "";
+  return [failed("service", `The service is ${state}: ${advice}.${lastLine}`)];
 }
 
 function unitAdvice(state: string, exitCode: string): string {
   if (exitCode === "2")
-    return `invalid flag or file, see ${FLAG_FILES.join(" or ")}`;
+    return `invalid flag or file, see ${ENVIRONMENT_FILES.join(" or ")}`;
   if (state === "inactive") return `run "systemctl enable --now ${SERVICE}"`;
   return state === "active"
     ? "run this command as root, or check the log"
@@ -125,6 +122,35 @@ async function checkDisk(host: Host): Promise<readonly Check[]> {
   return [
     failed("disk", `The disk of ${folder} is full: events cannot be saved.`),
   ];
+}
+
+/** In another process, because the check takes on the user of the service. Other users cannot read its files. */
+async function checkConfiguration(host: Host): Promise<readonly Check[]> {
+  const files = await Promise.all(ENVIRONMENT_FILES.map(host.read));
+  if (files.every(({ state }) => state === "missing")) return [];
+  const user = await host.run("id", ["-u"]);
+  if (user.state !== "succeeded" || user.output !== "0") return [];
+  const result = await host.run(SERVICE, ["--config.check"]);
+  switch (result.state) {
+    case "succeeded":
+      return [passed("config", "The flags and files of the service are valid")];
+    case "failed": {
+      const reason = result.error.replace(`${SERVICE}: `, "");
+      return [
+        failed(
+          "config",
+          `The service cannot load its configuration: ${reason}`,
+        ),
+      ];
+    }
+    case "not-run":
+      return [
+        warning(
+          "config",
+          `Cannot check the configuration of the service: ${result.error}`,
+        ),
+      ];
+  }
 }
 
 /** Never quotes the file, because flags can contain secrets. */

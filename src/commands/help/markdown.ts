@@ -62,6 +62,7 @@ function section(title: string, mode: ProgramMode): readonly string[] {
 }
 
 function flagRows(flags: readonly Flag[]): readonly string[] {
+  if (flags.length === 0) return [];
   return [
     "| Flag | Meaning |",
     "| --- | --- |",

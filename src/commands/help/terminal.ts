@@ -46,18 +46,15 @@ export function overview(): string {
 
 export function commandHelp(name: CommandName): string {
   const { description, exitCodes, example, page } = topics[name];
+  const flags = flagTable[name].flags.map((flag) => ({
+    term: flagSyntax(flag),
+    text: flagDescription(flag),
+  }));
   return [
     `usage: ${synopsis(name)}`,
     "",
     ...paragraph("", plain(description)),
-    "",
-    "Flags:",
-    ...definitions(
-      flagTable[name].flags.map((flag) => ({
-        term: flagSyntax(flag),
-        text: flagDescription(flag),
-      })),
-    ),
+    ...(flags.length > 0 ? ["", "Flags:", ...definitions(flags)] : []),
     "",
     "Exit codes:",
     ...definitions(

@@ -27,11 +27,11 @@ export const topics: Readonly<Record<ProgramMode, Topic>> = {
     summary:
       "Prometheus exporter and alerting sidecar for corosync's votequorum",
     description:
-      "Without a command, the program runs as a service on a cluster node. It watches corosync, serves metrics and a status page, and sends alerts. The packages read its flags from `ARGS` in `/etc/default/votequorum-exporter` (`/etc/sysconfig/votequorum-exporter` on RHEL and SLES).",
+      "Without a command, the program runs as a service on a cluster node. It watches corosync, serves metrics and a status page, and sends alerts. SIGHUP reloads its configuration file. The packages read its flags from `ARGS` in `/etc/default/votequorum-exporter` (`/etc/sysconfig/votequorum-exporter` on RHEL and SLES).",
     exitCodes: serviceExitCodes,
     example: {
-      purpose: "Check flags before you restart the service",
-      arguments: "--alertmanager.url=http://am1:9093 --config.check",
+      purpose: "Check what the service would load",
+      arguments: "--config.check",
     },
     page: "configure.md",
   },
@@ -106,10 +106,25 @@ export const topics: Readonly<Record<ProgramMode, Topic>> = {
       2: "Invalid flag",
     },
     example: {
-      purpose: "Prove that a page reaches the person on call",
+      purpose: "Prove that an urgent message reaches the person on call",
       arguments: "test-alert --severity=critical",
     },
-    page: "alertmanager.md",
+    page: "notifications.md",
+  },
+  reload: {
+    summary: "Apply changes of the configuration file",
+    description:
+      "Makes the running exporter read its files with receivers again, and prints why if it refuses them. It then goes on as before. `systemctl reload votequorum-exporter` runs this command. Run it as root.",
+    exitCodes: {
+      0: "The new configuration is in use",
+      1: "A file is invalid, or the exporter does not answer",
+      2: "Invalid flag",
+    },
+    example: {
+      purpose: "Apply a new receiver, and test it",
+      arguments: "reload && votequorum-exporter test-alert",
+    },
+    page: "configure.md",
   },
   qnetd: {
     summary: "Run the exporter for a corosync-qnetd server",
@@ -138,8 +153,8 @@ export const generalFlags: readonly Flag[] = [
 /** "votequorum-exporter why [FLAGS] [NODE]" */
 export function synopsis(mode: ProgramMode): string {
   const command = mode === "exporter" ? PROGRAM : `${PROGRAM} ${mode}`;
-  const { words = "" }: Syntax = flagTable[mode];
-  return `${command} [FLAGS] ${words}`.trimEnd();
+  const { flags, words = "" }: Syntax = flagTable[mode];
+  return `${command} ${flags.length > 0 ? "[FLAGS]" : ""} ${words}`.trimEnd();
 }
 
 /** "--since=DURATION" */

@@ -22,6 +22,7 @@ export const commandNames = [
   "ok-to-stop",
   "doctor",
   "test-alert",
+  "reload",
   "qnetd",
 ] as const;
 
@@ -122,6 +123,14 @@ const clientFlags = [
 export const flagTable = {
   exporter: {
     flags: [
+      {
+        name: "config.file",
+        value: "FILE",
+        format: anyText,
+        summary: "File with receivers of any kind",
+        details:
+          "It keeps URLs private, and also sets logins, TLS, a proxy and external labels. The default is `/etc/votequorum-exporter/config.yml`.",
+      },
       ...webFlags(":10064"),
       {
         name: "web.external-url",
@@ -191,13 +200,16 @@ export const flagTable = {
         name: "alertmanager.config.file",
         value: "FILE",
         format: anyText,
-        summary: "File with receivers of any kind; repeatable",
+        summary: "Further file with receivers; repeatable",
         isRepeatable: true,
-        details:
-          "It keeps URLs private, and also sets logins, TLS, a proxy and external labels.",
+        details: "It has the format of `--config.file`.",
       },
       ...logFlags,
-      configCheck,
+      {
+        ...configCheck,
+        details:
+          "Alone, it checks what the service would load: `ARGS` and all files. Otherwise it checks the flags beside it, and the files that they name.",
+      },
     ],
   },
   status: {
@@ -256,6 +268,7 @@ export const flagTable = {
       },
     ],
   },
+  reload: { flags: [] },
   qnetd: {
     words: "[forget CLUSTER]",
     flags: [

@@ -23,7 +23,7 @@ import { watchWebConfig } from "./web-config-watch.ts";
 export interface ServerOptions {
   readonly listen: readonly ListenAddress[];
   readonly webConfigFile?: string | undefined;
-  /** Path of a Unix socket for root and this user, without login and with POST /-/test-alert. */
+  /** Path of a Unix socket for root and this user, without login and with POST /-/test-alert and /-/reload. */
   readonly controlSocket?: string | undefined;
   /** For tests. */
   readonly webConfigIntervalMs?: number;

@@ -13,6 +13,7 @@ test("a full /dev/shm is named, before and after the exporter has to reconnect",
   await using cluster = await startCluster({
     nodes: 2,
     quorum: { two_node: 1 },
+    resolveNames: true,
   });
   const [full, other] = [cluster.node(1), cluster.node(2)];
   const exporter = await startExporter(full);

@@ -1,0 +1,66 @@
+// Whether the exporters can still query each other when the ring is cut, which is when it matters.
+import type { NamedNode } from "../../api/node-names.ts";
+import type { FirstExporter } from "../../peers/find-exporter.ts";
+import { type NodeAnswer, reachPeer } from "../../peers/peers.ts";
+import { listNames } from "../../text.ts";
+import { type Check, warning } from "./check.ts";
+import type { Host } from "./host.ts";
+import { overlap } from "./ring-addresses.ts";
+
+export async function checkOtherNetwork(
+  host: Host,
+  first: FirstExporter,
+  nodes: readonly NodeAnswer[],
+): Promise<readonly Check[]> {
+  const ringAddresses = first.status.config?.boundAddresses ?? [];
+  if (!(await isRingDedicated(host, ringAddresses))) return [];
+  // Other checks report the nodes that cannot be queried at all.
+  const peers = nodes.filter(({ status }) => status && status !== first.status);
+  const isReached = await Promise.all(
+    peers.map((peer) => isReachedBesideRing(host, first, peer)),
+  );
+  const ringOnly = peers.filter((_peer, index) => !isReached[index]);
+  if (ringOnly.length === 0) return [];
+  return [
+    warning(
+      "peers-ring-only",
+      `This node reaches ${listNames(ringOnly)} only over the cluster network. While that is down, "why" lacks their events, and notifications arrive twice. List their addresses on another network under "peers" in ${first.access.file.path}, and allow the exporter's port there.`,
+    ),
+  ];
+}
+
+/** A bridge for guests is an interface as well, so a ring that has the default route counts as the only network. */
+async function isRingDedicated(
+  host: Host,
+  ringAddresses: readonly string[],
+): Promise<boolean> {
+  const ip = async (words: string) => {
+    const result = await host.run("ip", words.split(" "));
+    return result.state === "succeeded" ? result.output : "";
+  };
+  const listed = await ip("-oneline address show scope global");
+  const interfaces = [...listed.matchAll(/^\d+: (\S+) +inet6? ([^\s/]+)/gm)];
+  const rings = interfaces
+    .filter(([, , address = ""]) => overlap([address], ringAddresses))
+    .map(([, name]) => name);
+  const routes = `${await ip("-4 route show default")} ${await ip("-6 route show default")}`;
+  const gateways = [...routes.matchAll(/\bdev (\S+)/g)].map(([, name]) => name);
+  return (
+    rings.length > 0 &&
+    interfaces.some(([, name]) => !rings.includes(name)) &&
+    !gateways.some((name) => rings.includes(name))
+  );
+}
+
+/** Without its ring addresses, a node is tried under `peers` of the client file, or else by its name. */
+async function isReachedBesideRing(
+  host: Host,
+  first: FirstExporter,
+  peer: NamedNode,
+): Promise<boolean> {
+  const { value } = await reachPeer(first, { ...peer, addresses: [] });
+  if (value?.target.kind !== "port") return false;
+  const used = await host.resolve(value.target.address.host);
+  const ring = (await Promise.all(peer.addresses.map(host.resolve))).flat();
+  return used.some((address) => !overlap([address], ring));
+}

@@ -1,0 +1,41 @@
+// Where the packaged service gets its flags: ARGS in an EnvironmentFile= of its unit. The syntax is that of systemd.exec(5),
+// which is not the shell's.
+
+export const SERVICE = "votequorum-exporter";
+
+/** In the order of the unit: a later one overrides variables of an earlier one. */
+export const ENVIRONMENT_FILES = [
+  `/etc/default/${SERVICE}`,
+  `/etc/sysconfig/${SERVICE}`,
+];
+
+const QUOTED = /[ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)")/gs;
+
+/** Quotes count only at the start of a value. A backslash continues a line. */
+const ASSIGNMENT = new RegExp(
+  String.raw`^[ \t]*(?<name>\w+)[ \t]*=(?<quoted>(?:${QUOTED.source})*)(?<rest>(?:[^\\\n]|\\.)*)`,
+  "gms",
+);
+
+export function parseEnvironmentFile(
+  text: string,
+): Readonly<Record<string, string>> {
+  const assignments = [...text.matchAll(ASSIGNMENT)].map(({ groups = {} }) => {
+    const { name = "", quoted = "", rest = "" } = groups;
+    const start = quoted.replace(
+      QUOTED,
+      (_match, single?: string, double?: string) =>
+        single ?? (double ?? "").replace(/\\(?:\n|(["\\`$]))/g, "$1"),
+    );
+    return [name, start + rest.trim().replace(/\\(?:\n|(.))/g, "$1")] as const;
+  });
+  return Object.fromEntries(assignments);
+}
+
+/** As `$ARGS` in ExecStart=: split at white space outside of quotes, which are then removed. */
+export function splitWords(value: string): readonly string[] {
+  const words = value.match(/(?:'[^']*'|"[^"]*"|\\.|[^ \t\r\n])+/gs) ?? [];
+  return words.map((word) =>
+    word.replace(/'([^']*)'|"([^"]*)"|\\(.)/gs, "$1$2$3"),
+  );
+}

@@ -1,0 +1,26 @@
+// The expected words are what systemd 257 passed to a service with each file.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  parseEnvironmentFile,
+  splitWords,
+} from "../../src/config/flags/environment-file.ts";
+
+const cases: readonly (readonly [file: string, words: readonly string[]])[] = [
+  ['ARGS=""\n', []],
+  ['ARGS="--a=1  --b"\r\n', ["--a=1", "--b"]],
+  ["  ARGS = --a --b # c\n", ["--a", "--b", "#", "c"]],
+  ['ARGS="--a \\\n  --b\n--c"\n', ["--a", "--b", "--c"]],
+  ["ARGS=--a \\\n--b\n", ["--a", "--b"]],
+  ['ARGS="--a=\'x y\' --b=\\"$z\\""\n', ["--a=x y", "--b=$z"]],
+  ["ARGS='--a=\"x y\"'\n", ["--a=x y"]],
+  ['ARGS="--a"\n#ARGS="--b"\n;ARGS="--c"\nexport ARGS="--d"\n', ["--a"]],
+  ['ARGS="--a"\nARGS="--b"\nSITE="\nARGS=--c"\n', ["--b"]],
+];
+
+test("ARGS becomes the same flags as under systemd", () => {
+  for (const [file, words] of cases) {
+    const { ARGS = "" } = parseEnvironmentFile(file);
+    assert.deepEqual(splitWords(ARGS), words, file);
+  }
+});
