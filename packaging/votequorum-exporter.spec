@@ -31,6 +31,11 @@ install -D -m 644 %{packaging}/%{name}.default %{buildroot}/etc/sysconfig/%{name
 
 %post
 systemd-sysusers /usr/lib/sysusers.d/%{name}.conf
+# Not in the list of files, because its group does not exist before this script has run.
+config=/etc/%{name}/config.yml
+if [ ! -e $config ] && [ ! -L $config ]; then
+  install -m 640 -g %{name} /usr/lib/%{name}/packaging/config.yml $config
+fi
 systemctl daemon-reload >/dev/null 2>&1 || :
 if [ "$1" -eq 1 ]; then
   systemctl preset %{name}.service %{name}-qnetd.service >/dev/null 2>&1 || :

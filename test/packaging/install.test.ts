@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -15,8 +15,14 @@ import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import { startMailServer } from "../../lab/smtp.ts";
 import { until } from "../../lab/until.ts";
 import { bootDebian, type Debian } from "./debian.ts";
+import { buildRelease } from "./release.ts";
 
 const DROP_INS = "/run/systemd/system/votequorum-exporter.service.d";
+const CONFIG = "/etc/votequorum-exporter/config.yml";
+/** The last release without a default configuration file. */
+const RELEASE = "1b4f3fc";
+const RELEASE_FOLDER = `build/releases/${RELEASE}`;
+const FLAGS = "/etc/default/votequorum-exporter";
 
 let cluster: Cluster;
 let debian: Debian;
@@ -37,6 +43,9 @@ before(async () => {
 
   const app = express()
     .use(express.static("build/repository"))
+    .use("/new", express.static("build/packages"))
+    .use("/old", express.static(`${RELEASE_FOLDER}/build/packages`))
+    .post("/phone/message", (_request, response) => response.json({ id: 1 }))
     .post("/api/v2/alerts", express.json(), (request, response) => {
       alerts.push(...(request.body as typeof alerts));
       response.end();
@@ -71,6 +80,15 @@ async function showsQuorum(): Promise<Scrape> {
     const scrape = parseSamples(await response.text());
     return scrape.value("votequorum_quorate") === 1 && scrape;
   });
+}
+
+function mainPid(): Promise<string> {
+  return debian.run("systemctl show --property=MainPID votequorum-exporter");
+}
+
+/** The output of a command that must fail, as one line. */
+async function failing(command: string): Promise<string> {
+  return (await debian.run(`! ${command} 2>&1`)).replace(/\s+/g, " ");
 }
 
 function losses(scrape: Scrape): number | undefined {
@@ -120,6 +138,51 @@ test("molly-guard finds its question, and a terminal finds the runbooks", async 
   assert.equal(listed.trim().split("\n").length, 2);
 });
 
+test("one line in the shipped file and a reload add a receiver", async () => {
+  const stat = await debian.run(`stat --format='%U:%G %a' ${CONFIG}`);
+  assert.equal(stat, "root:votequorum-exporter 640\n");
+  const said = await debian.run(`
+    echo '  - url: gotify+${url}/phone' >>${CONFIG}
+    systemctl reload votequorum-exporter
+    votequorum-exporter test-alert`);
+  assert.equal(said, `ok    notify ${url} accepted the test alert\n`);
+});
+
+test("a file that the service cannot read fails the reload, the check and doctor with owner and mode, and the service goes on", async () => {
+  const pid = await mainPid();
+  await debian.run(`chgrp root ${CONFIG}`);
+  await assert.rejects(debian.run("systemctl reload votequorum-exporter"));
+  const reason = /config.yml: .* owner root:root and mode 640/;
+  await until("the status has the reason", async () => {
+    assert.match(
+      await debian.run(`systemctl status --full votequorum-exporter`),
+      reason,
+    );
+    return true;
+  });
+  assert.match(await failing("votequorum-exporter --config.check"), reason);
+  assert.match(
+    await failing("votequorum-exporter doctor"),
+    /FAIL The service cannot load .* mode 640/,
+  );
+  await debian.run(`
+    votequorum-exporter test-alert
+    chgrp votequorum-exporter ${CONFIG}
+    systemctl reload votequorum-exporter`);
+  assert.equal(await mainPid(), pid);
+});
+
+test("--config.check alone checks the files that ARGS names", async () => {
+  await debian.run(`
+    echo 'notify: x' >/run/broken.yml
+    chmod 644 /run/broken.yml
+    cp ${FLAGS} /run/flags
+    echo 'ARGS="--alertmanager.config.file=/run/broken.yml"' >${FLAGS}`);
+  const said = await failing("votequorum-exporter --config.check");
+  await debian.run(`mv /run/flags ${FLAGS}`);
+  assert.match(said, /broken.yml:1: notify: expected a list/);
+});
+
 test("corosync accepts the service again after its restart", async () => {
   await debian.run("systemctl restart corosync");
   await showsQuorum();
@@ -157,6 +220,7 @@ test("an upgrade keeps counters and settings, and logs its version", async () =>
   assert.equal(`${version}-${revision}`, installed);
   const settings = await debian.run("cat /etc/default/votequorum-exporter");
   assert.ok(settings.includes(url));
+  assert.ok((await debian.run(`cat ${CONFIG}`)).includes(url));
 });
 
 /** Runs `script` in the service's sandbox before each start, for as long as /run/fault exists. */
@@ -218,4 +282,41 @@ test("purge removes all files, the user and its access to corosync", async () =>
     getent passwd votequorum-exporter || true
     corosync-cmapctl | grep ^uidgid || true`);
   assert.equal(left, "");
+});
+
+/** Fails if dpkg asks a question, as an unattended upgrade would. Resolves with all that it printed. */
+function install(route: string, folder: string): Promise<string> {
+  const file = readdirSync(folder).find((name) => name.endsWith(".deb"));
+  return debian.run(`
+    wget -qO /run/package.deb ${url}/${route}/${file ?? assert.fail(folder)}
+    dpkg --install /run/package.deb </dev/null 2>&1`);
+}
+
+test("it installs without a warning where corosync-qnetd is missing", async () => {
+  await debian.run("dpkg --purge corosync-qnetd");
+  assert.doesNotMatch(await install("new", "build/packages"), /non-existent/);
+  await debian.run(`
+    systemctl is-enabled votequorum-exporter votequorum-exporter-qnetd
+    dpkg --purge votequorum-exporter`);
+});
+
+test("an installation with ARGS and its own config.yml is upgraded without a question, and works as before", async () => {
+  await buildRelease(RELEASE);
+  run("sh", `${RELEASE_FOLDER}/scripts/package.sh`, "0");
+  await install("old", `${RELEASE_FOLDER}/build/packages`);
+  const files = `cat ${CONFIG} ${FLAGS}; stat --format='%U:%G %a' ${CONFIG}`;
+  const before = await debian.run(`
+    touch ${CONFIG}
+    chgrp votequorum-exporter ${CONFIG}
+    chmod 640 ${CONFIG}
+    printf 'notify:\\n  - url: gotify+${url}/phone\\n' >${CONFIG}
+    echo 'ARGS="--alertmanager.config.file=${CONFIG}"' >${FLAGS}
+    systemctl restart votequorum-exporter
+    ${files}`);
+  await install("new", "build/packages");
+  assert.equal(await debian.run(files), before);
+  await showsQuorum();
+  await debian.run("systemctl reload votequorum-exporter");
+  const said = await debian.run("votequorum-exporter test-alert");
+  assert.equal(said, `ok    notify ${url} accepted the test alert\n`);
 });
