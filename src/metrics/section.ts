@@ -15,6 +15,8 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly receivers: () => readonly ReceiverStatus[];
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
+  /** Whether the last attempt to load the configuration succeeded. */
+  readonly isConfigLoaded: () => boolean;
   readonly build: { readonly version: string; readonly revision: string };
 }
 

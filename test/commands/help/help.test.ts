@@ -70,6 +70,7 @@ const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
   "ok-to-stop": [...CLIENT_FLAGS, "--json"],
   doctor: CLIENT_FLAGS,
   "test-alert": ["--severity"],
+  reload: [],
   qnetd: [...SERVER_FLAGS, "--qnetd.socket"],
 };
 
