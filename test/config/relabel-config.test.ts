@@ -28,13 +28,13 @@ const refusals: readonly (readonly [rule: string, reason: RegExp])[] = [
   ["target_label: peer_name, replacement: a", /keep the label peer_name/],
   [`action: keep, regex: '(${"a".repeat(3_000)}){1000}'`, /smaller counts/],
   [`action: keep, regex: '${"a{1000}".repeat(500)}'`, /smaller counts/],
-  [`action: keep, regex: '(${"a".repeat(50)}){1000}'`, /simpler regular/],
+  [`action: keep, regex: '(${"a".repeat(10)}){1000}'`, /simpler regular/],
 ];
 
 test("a refusal names the line and the mistake", async (t) => {
   for (const [rule, reason] of refusals) {
     await assert.rejects(
-      readRules(t, ["target_label: team, replacement: infra", rule]),
+      readRules(t, ["action: keep, source_labels: [team], regex: infra", rule]),
       (error) => {
         assert.ok(error instanceof UsageError, rule);
         assert.match(error.message, /rules\.yml:[12]: /);

@@ -1,4 +1,5 @@
 // `alert_relabel_configs`, as in prometheus.yml. What cannot be applied as Prometheus applies it is refused.
+import { getFips } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { RE2JS } from "re2js";
 import { errorText, printable } from "../../text.ts";
@@ -32,8 +33,11 @@ const ruleKeys = [
 type RuleItems = Items<(typeof ruleKeys)[number]>;
 type Compile = (regex: string) => RE2JS;
 
-/** RE2 takes time in proportion to the length of the text and the size of the program. This is for all rules together. */
-const MAX_INSTRUCTIONS = 20_000;
+/**
+ * For all rules together. RE2 takes time in proportion to the text and to its program, which has about one instruction
+ * for each character of a plain expression.
+ */
+const MAX_INSTRUCTIONS = 5_000;
 /** RE2 copies what a count such as {500} repeats, so compiling even a short expression can fill the heap. */
 const MAX_EXPANDED_LENGTH = 100_000;
 /** RE2 refuses nested counts whose product is larger. */
@@ -55,6 +59,13 @@ const distinguishingLabels: LabelSet = {
   node_name: "node3",
   peer_name: "node3",
 };
+
+const selections: readonly RelabelAction[] = [
+  "keep",
+  "drop",
+  "keepequal",
+  "dropequal",
+];
 
 /** Rejects with a `UsageError`. */
 export async function readRelabelRules(
@@ -178,6 +189,8 @@ function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
       return;
     case "hashmod":
       requireTarget();
+      if (getFips() === 1)
+        throw refusal(item, "no hashmod, whose MD5 is forbidden in FIPS mode");
       if (isSet.modulus) return;
       throw refusal(item, "a modulus above 0 for the action hashmod");
     case "lowercase":
@@ -213,10 +226,11 @@ function assertAlertsStayDistinct(
   item: Item,
   rules: readonly RelabelRule[],
 ): void {
-  const sample = relabel(sampleAlert, rules);
-  if (sample === undefined) return;
+  // A rule that selects by the name of the cluster would drop the sample, but not the real alerts.
+  const changes = rules.filter(({ action }) => !selections.includes(action));
+  const sample = relabel(sampleAlert, changes);
   for (const [name, value] of Object.entries(distinguishingLabels)) {
-    const other = relabel({ ...sampleAlert, [name]: value }, rules);
+    const other = relabel({ ...sampleAlert, [name]: value }, changes);
     if (!isDeepStrictEqual(other, sample)) continue;
     throw refusal(
       item,

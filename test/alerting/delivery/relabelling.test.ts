@@ -11,13 +11,20 @@ import {
   connectAlertmanager,
 } from "../../../src/alerting/delivery/alertmanager-api.ts";
 import { connectEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
+import {
+  createPager,
+  type Pager,
+} from "../../../src/alerting/delivery/pager.ts";
 import type {
   Labels,
   Notification,
 } from "../../../src/alerting/rules/alert.ts";
+import { readExporterFlags } from "../../../src/config/config.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
 import { relabel } from "../../../src/config/receivers/relabel.ts";
 import { readRules, rulesText } from "../../config/relabel-rules.ts";
+import { folderOf } from "../../service/http/serve.ts";
+import { cmap, healthy, membership, run } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
 
 const network = await startNetwork();
@@ -204,4 +211,43 @@ test("the labels of an alert that has expired are not used for the next", async 
   assert.equal(await api.hasAlert(labels), false);
   await api.post(page("expired"));
   assert.deepEqual(await firing("expired"), [{ ...labels, severity: "p1" }]);
+});
+
+test("the rules of the file apply in Prometheus' order, and a page keeps its labels over a restart with others", async (t) => {
+  const quorate = run([cmap(2_000)], healthy).state;
+  const lost = run(membership(2_000, [1]), quorate);
+
+  async function pageWith(rank: number, saved?: unknown): Promise<Pager> {
+    const folder = folderOf(t, {
+      yml: `
+        global: { external_labels: { level: p } }
+        alerting:
+          alert_relabel_configs:
+            - { source_labels: [level], target_label: severity, replacement: '\${1}${rank}' }
+            - { target_label: cluster_name, replacement: restarted }
+          alertmanagers:
+            - url: ${url}
+              alert_relabel_configs: [{ action: labeldrop, regex: level }]`,
+    });
+    const flags = [`--alertmanager.config.file=${folder}/yml`];
+    const pager = createPager(await readExporterFlags(flags, {}), {
+      ...realDeps,
+      now: () => ({ realtimeMs: Date.now(), monotonicMs: 2_500 }),
+    });
+    t.after(() => pager.close());
+    pager.restore(saved, { isStale: false });
+    pager.update(lost.changes, lost.state);
+    await until("the page is accepted", () =>
+      pager.alertmanagers().some(({ sent }) => sent > 0),
+    );
+    await pager.close();
+    return pager;
+  }
+
+  const first = await pageWith(1);
+  await pageWith(2, JSON.parse(JSON.stringify(first.saved())));
+  assert.deepEqual(
+    (await firing("restarted")).map(({ severity, level }) => [severity, level]),
+    [["p1", undefined]],
+  );
 });
