@@ -3,7 +3,7 @@ import type { Cause } from "../api/incidents.ts";
 import type { NodeAnswer } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { readEvidence } from "./system-log/evidence.ts";
-import type { Incident } from "../why/causes/incidents.ts";
+import type { Incident } from "../why/incidents/incidents.ts";
 import { firstStart, maxOf, nodesOf } from "../why/periods.ts";
 import type { ClusterRecords, NodeId } from "../why/records.ts";
 import { type LogFact, SLOWEST_FENCING_MS } from "../why/text/text.ts";

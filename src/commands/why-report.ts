@@ -3,10 +3,13 @@ import { explainFailures } from "../peers/failure.ts";
 import type { Journals } from "../peers/journals.ts";
 import { paragraph } from "./help/layout.ts";
 import { dateText, durationText, listText } from "../text.ts";
-import type { Incident } from "../why/causes/incidents.ts";
+import type { Incident } from "../why/incidents/incidents.ts";
 import { recordedSince } from "../why/clocks/merge.ts";
 import type { NameOf } from "../why/records.ts";
-import { affectsQuorum, type IncidentQuery } from "../why/causes/selection.ts";
+import {
+  affectsQuorum,
+  type IncidentQuery,
+} from "../why/incidents/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text/text.ts";
 import type { ClusterManager } from "../why/text/wording.ts";
 import type { LogFacts } from "./why-log.ts";

@@ -6,7 +6,7 @@ import { displayName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Fault } from "./causes/fault.ts";
 import { findFaults } from "./causes/faults.ts";
-import { findIncidents } from "./causes/incidents.ts";
+import { findIncidents } from "./incidents/incidents.ts";
 import { isUsed } from "./events.ts";
 import { sortByStart } from "./periods.ts";
 import {
@@ -24,7 +24,7 @@ import {
   explainFault,
   explainIncident,
 } from "./text/text.ts";
-import { buildTimeline } from "./timeline/timeline.ts";
+import { buildTimeline } from "./timeline/build.ts";
 
 const MAX_EVENTS_FOR_ALERTS = 300;
 const MAX_EVENTS_FOR_PAGE = 500;

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { IncidentDocument } from "../../src/api/incidents.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import type { NodeRecord } from "../../src/why/records.ts";
 import {
   clusterOf,

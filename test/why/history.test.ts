@@ -1,8 +1,8 @@
 // It never lies and misses nothing when faults follow each other: each is told once, in order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
-import { mainIncident } from "../../src/why/causes/selection.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
+import { mainIncident } from "../../src/why/incidents/selection.ts";
 import {
   absence,
   before,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import {
   absence,
   clusterOf,

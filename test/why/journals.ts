@@ -7,7 +7,7 @@ import {
   isKnownChange,
 } from "../../src/state/quorum/change.ts";
 import { bootedAfter } from "../../src/why/causes/fault.ts";
-import type { Incident } from "../../src/why/causes/incidents.ts";
+import type { Incident } from "../../src/why/incidents/incidents.ts";
 import type {
   ClusterRecords,
   NodeJournal,

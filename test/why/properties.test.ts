@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
 import { changeKinds } from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { indexPeriods } from "../../src/why/periods.ts";
 import {
   clusterOf,

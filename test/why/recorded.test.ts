@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import type { FaultDocument } from "../../src/api/incidents.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { judge } from "../chains/judge.ts";
 import { readRecording } from "../chains/recording.ts";
 import { replayIncidents } from "../chains/replay.ts";

@@ -2,19 +2,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Cause, causes } from "../../src/api/incidents.ts";
-import { createFault, type Fault } from "../../src/why/causes/fault.ts";
+import { conclude } from "../../src/why/causes/decide.ts";
+import { extentOf } from "../../src/why/causes/extent.ts";
+import type { Fault } from "../../src/why/causes/fault.ts";
 import { headline } from "../../src/why/text/headline.ts";
-import type { Impact, Incident } from "../../src/why/causes/incidents.ts";
-import type { Downtime } from "../../src/why/timeline/observations.ts";
+import type { Impact } from "../../src/why/incidents/impact.ts";
+import type { Incident } from "../../src/why/incidents/incidents.ts";
+import type { Downtime } from "../../src/why/timeline/timeline.ts";
 import { explainFault } from "../../src/why/text/text.ts";
 import { shortName } from "./journals.ts";
 
 const period = { nodes: [3], startMs: 0, endMs: 1 };
+const faultOf = (cause: Cause) =>
+  conclude({ name: "", cause }, extentOf([period]));
 const message = (cause: Cause, more: Partial<Fault> = {}) =>
-  explainFault(
-    { ...createFault(cause, [period]), links: [1], ...more },
-    shortName,
-  ).message;
+  explainFault({ ...faultOf(cause), links: [1], ...more }, shortName).message;
 
 /** What each must say, and the possibilities that it must leave open. */
 const sentences: Readonly<Record<Cause, RegExp>> = {
@@ -142,7 +144,7 @@ test("a headline gives a true duration, or none", () => {
       {
         startMs: 0,
         endMs: 1,
-        faults: [createFault("isolated", [period])],
+        faults: [faultOf("isolated")],
         impact,
         quorumLost: [3],
         lostMs: 9000,

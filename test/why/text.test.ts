@@ -1,7 +1,7 @@
 // The headline is what happened to the cluster, and evidence replaces guesses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import {
   type ExplainedFault,
   explainIncident,

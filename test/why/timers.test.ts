@@ -1,7 +1,7 @@
 // It never lies, whatever the timeouts: windows follow the cluster's timers, and a stall is an incident.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findIncidents } from "../../src/why/causes/incidents.ts";
+import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import {
   absence,
   clusterOf,

@@ -1,13 +1,15 @@
 // Which fault explains an observation. What a fault explains is not reported as a fault of its own.
-import type { Fault } from "./fault.ts";
-import type { Downtime, Stall, VotesChange } from "../timeline/observations.ts";
+import { linkDelayMs, tokenHoldMs } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
-import {
-  linkDelayMs,
-  type LinkFailure,
-  type Timeline,
+import type {
+  Downtime,
+  LinkFailure,
+  Stall,
+  Timeline,
+  VotesChange,
 } from "../timeline/timeline.ts";
-import { LAST_SIGN_MS, tokenHoldMs, TOLERANCE_MS } from "../clocks/timers.ts";
+import { LAST_SIGN_MS, SKEW_MS } from "../tolerances.ts";
+import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /** The faults that were found so far. */
 export interface Known {
@@ -15,7 +17,10 @@ export interface Known {
   readonly timeline: Timeline;
 }
 
-/** The fault that tells of a downtime. */
+/** When a node is back, votes and the quorum device can take this long to settle. */
+const AFTERMATH_MS = 18_000;
+
+/** The fault to which a downtime belongs. */
 export function faultBehindDowntime(
   { node, startMs, endMs }: Downtime,
   { faults }: Known,
@@ -27,21 +32,25 @@ export function faultBehindDowntime(
     );
 }
 
-/** The token stops when a fault begins, and can stop again when the nodes rejoin. */
+/** The token stops when a fault begins, and can stop again when its nodes resume or rejoin. */
 export function faultBehindStall(
   { startMs, latestStartMs, endMs }: Stall,
   { faults, timeline }: Known,
 ): Fault | undefined {
-  const slackMs = TOLERANCE_MS + tokenHoldMs(timeline.timersAt(startMs));
+  const slackMs = SKEW_MS + tokenHoldMs(timeline.timersAt(startMs));
+  const isAtBeginning = (fault: Fault) =>
+    startMs < fault.lastNoticedMs + slackMs;
+  const isAtEnd = (fault: Fault) =>
+    fault.endMs < Infinity && endMs > fault.endMs - SKEW_MS;
+  const isAtResume = (fault: Fault) =>
+    fault.downtimes.some((each) => Math.abs(each.endMs - startMs) < slackMs);
   return faults
-    .during(startMs - TOLERANCE_MS, latestStartMs + slackMs)
+    .during(startMs - SKEW_MS, latestStartMs + slackMs)
     .findLast(
       (fault) =>
-        startMs < fault.lastNoticedMs + slackMs ||
-        (endMs > fault.endMs - TOLERANCE_MS && fault.endMs < Infinity) ||
-        fault.downtimes.some(
-          (each) => Math.abs(each.endMs - startMs) < slackMs,
-        ) ||
+        isAtBeginning(fault) ||
+        isAtEnd(fault) ||
+        isAtResume(fault) ||
         keepsRingUnstable(fault) ||
         isRejoining(fault, startMs, timeline),
     );
@@ -57,16 +66,11 @@ function isRejoining(
     ({ nodes, endMs, links }) =>
       endMs > atMs &&
       links.kind !== "up" &&
-      linksOf(nodes)(atMs + TOLERANCE_MS).kind === "up",
+      linksOf(nodes).at(atMs + SKEW_MS).kind === "up",
   );
 }
 
-/** Nodes that partly reach each other form one membership after another. */
-export function keepsRingUnstable({ cause }: Fault): boolean {
-  return cause === "path" || cause === "packet-loss";
-}
-
-/** A node that fails also loses its links. */
+/** A node that fails also loses its links. A failed link explains only the same link of other pairs, at the same time. */
 export function faultBehindLinkFailure(
   failure: LinkFailure,
   { faults, timeline }: Known,
@@ -77,7 +81,7 @@ export function faultBehindLinkFailure(
     cause === "link" &&
     (!links.includes(link) || startMs > lastNoticedMs + delayMs);
   return faults
-    .during(startMs - delayMs, startMs + TOLERANCE_MS)
+    .during(startMs - delayMs, startMs + SKEW_MS)
     .findLast(
       (fault) => sharesNode(fault, failure) && !isOtherLinkFault(fault),
     );
@@ -86,14 +90,12 @@ export function faultBehindLinkFailure(
 /** A node can lose the vote of the quorum device when it fails, and when it comes back. */
 export function faultBehindQdeviceLoss(
   loss: Period,
-  { faults, timeline }: Known,
+  known: Known,
 ): Fault | undefined {
   const { startMs } = loss;
-  const waitMs =
-    timeline.timersAt(startMs).detectionMs + timeline.qdeviceWaitMs;
-  return faults
-    .during(startMs - LAST_SIGN_MS, startMs + TOLERANCE_MS)
-    .filter((fault) => fault.cause !== "link" && sharesNode(fault, loss))
+  const waitMs = longestVoteDelayMs(startMs, known.timeline);
+  return faultsAffectingVotes(startMs, known)
+    .filter((fault) => sharesNode(fault, loss))
     .findLast(
       ({ lastNoticedMs, endMs }) =>
         startMs < lastNoticedMs + waitMs || startMs > endMs - waitMs,
@@ -103,30 +105,51 @@ export function faultBehindQdeviceLoss(
 /** Expected votes are lowered while nodes are away, and rise when they come back. */
 export function faultBehindExpectedVotes(
   { startMs, isDecrease }: VotesChange,
-  { faults }: Known,
+  known: Known,
 ): Fault | undefined {
-  return faults
-    .during(startMs - LAST_SIGN_MS, startMs + TOLERANCE_MS)
-    .filter(({ cause }) => cause !== "link")
-    .findLast(({ endMs }) => isDecrease || endMs < startMs + TOLERANCE_MS);
+  return faultsAffectingVotes(startMs, known).findLast(
+    ({ endMs }) => isDecrease || endMs < startMs + SKEW_MS,
+  );
 }
 
-/** A node that has been away for hours does not explain why other nodes lose quorum now. */
+/** The latest recent fault, or else one of the same nodes: a node that left hours ago does not cost others quorum now. */
 export function faultBehindQuorumChange(
   change: Period,
-  { faults, timeline }: Known,
+  known: Known,
 ): Fault | undefined {
   const { startMs } = change;
-  const { detectionMs } = timeline.timersAt(startMs);
-  const candidates = faults
-    .during(startMs - detectionMs - LAST_SIGN_MS, startMs + TOLERANCE_MS)
-    .filter(({ cause }) => cause !== "link");
+  const { timeline } = known;
+  // A fault that is over still costs quorum if corosync's timeouts were already running.
+  const candidates = faultsAffectingVotes(
+    startMs,
+    known,
+    timeline.timersAt(startMs).detectionMs,
+  );
   return (
     candidates.findLast(
       ({ lastNoticedMs }) =>
-        startMs < lastNoticedMs + detectionMs + timeline.qdeviceWaitMs,
+        startMs < lastNoticedMs + longestVoteDelayMs(startMs, timeline),
     ) ?? candidates.findLast((fault) => sharesNode(fault, change))
   );
+}
+
+/** Those that last at a time or have just ended. A failed link that parts no nodes changes no votes. */
+function faultsAffectingVotes(
+  atMs: number,
+  { faults }: Known,
+  lookBackMs = 0,
+): readonly Fault[] {
+  return faults
+    .during(atMs - lookBackMs - AFTERMATH_MS, atMs + SKEW_MS)
+    .filter(({ cause }) => cause !== "link");
+}
+
+/** From a fault until the last node has its new votes: that node's own timeouts, and then the quorum device's. */
+function longestVoteDelayMs(
+  atMs: number,
+  { timersAt, qdeviceWaitMs }: Timeline,
+): number {
+  return timersAt(atMs).detectionMs + qdeviceWaitMs;
 }
 
 function sharesNode(fault: Fault, { nodes }: Period): boolean {

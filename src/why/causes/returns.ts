@@ -1,20 +1,13 @@
-// When nodes are back.
-import { keepsRingUnstable } from "./consequences.ts";
-import type { Fault } from "./fault.ts";
-import type { Loss } from "../timeline/losses.ts";
-import {
-  concerns,
-  concernsAll,
-  lastEnd,
-  maxOf,
-  minOf,
-  nodesOf,
-} from "../periods.ts";
+// When the nodes of a fault are back: members again, and with quorum.
+import { concerns, lastEnd, maxOf, minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { type Timeline, unwatched } from "../timeline/timeline.ts";
-import { JITTER_MS, TOLERANCE_MS } from "../clocks/timers.ts";
+import { contactLossesOf, quorateFrom } from "../timeline/lookups.ts";
+import type { Loss } from "../timeline/losses.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import { QUORUM_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import { type Fault, keepsRingUnstable } from "./fault.ts";
 
-/** A node is back when it is a member with quorum. */
+/** In an unstable ring nodes rejoin all the time, so such a fault keeps the end of its last separation. */
 export function untilBack(fault: Fault, timeline: Timeline): Fault {
   if (keepsRingUnstable(fault)) return fault;
   return {
@@ -35,12 +28,12 @@ function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
     maxOf(downtimes, ({ startMs }) => startMs),
   );
   const resumedMs = lastEnd(downtimes);
-  // A node that nobody has dropped has nobody to rejoin.
-  const isDropped =
+  // A node that nobody has dropped has nobody to rejoin. It is back as soon as it runs with quorum.
+  const hasToRejoin =
     downtimes.length === 0 ||
-    droppedMs >= fromMs - TOLERANCE_MS ||
+    droppedMs >= fromMs - SKEW_MS ||
     isShutOut(node, resumedMs, timeline);
-  let backMs = isDropped ? Infinity : quorateFrom(node, resumedMs, timeline);
+  let backMs = hasToRejoin ? Infinity : quorateFrom(timeline, node, resumedMs);
   for (const loss of timeline.reunionsOf(node, fromMs)) {
     if (loss.endMs >= backMs) break;
     backMs = Math.min(backMs, quorateTogetherFrom(loss, node, timeline));
@@ -51,40 +44,21 @@ function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
 /** Whether others have quorum without the node. */
 function isShutOut(node: NodeId, atMs: number, timeline: Timeline): boolean {
   return nodesOf(timeline.contactLosses.of(node, atMs, atMs)).some(
-    (other) => other !== node && quorateFrom(other, atMs, timeline) === atMs,
+    (other) => other !== node && quorateFrom(timeline, other, atMs) === atMs,
   );
 }
 
-/** When two nodes had quorum after they met again. Infinity if they parted before. */
+/** When two nodes had quorum after they met again. Infinity if they had parted again by then. */
 function quorateTogetherFrom(
   { nodes, endMs }: Loss,
   node: NodeId,
   timeline: Timeline,
 ): number {
-  const quorateMs = minOf(nodes, (each) => quorateFrom(each, endMs, timeline));
-  const haveParted =
-    quorateMs > endMs + JITTER_MS &&
-    (timeline.downtimes
-      .of(node, quorateMs - JITTER_MS, quorateMs)
-      .some((downtime) => downtime.endMs > quorateMs) ||
-      timeline.contactLosses
-        .of(node, quorateMs, quorateMs)
-        .filter(concernsAll(nodes))
-        .some((loss) => loss.endMs > quorateMs));
+  const quorateMs = minOf(nodes, (each) => quorateFrom(timeline, each, endMs));
+  if (quorateMs <= endMs + QUORUM_LAG_MS) return quorateMs;
+  const haveParted = [
+    ...timeline.downtimes.of(node, quorateMs, quorateMs),
+    ...contactLossesOf(timeline, nodes, quorateMs),
+  ].some((each) => each.endMs > quorateMs);
   return haveParted ? Infinity : quorateMs;
-}
-
-/** The first time from `fromMs` on at which a node's journal shows that it ran with quorum. */
-function quorateFrom(node: NodeId, fromMs: number, timeline: Timeline): number {
-  if (!timeline.answering.includes(node)) return Infinity;
-  let atMs = fromMs;
-  for (;;) {
-    const untilMs = lastEnd([
-      ...unwatched(node, atMs, atMs, timeline),
-      // Quorum follows a moment after the members.
-      ...timeline.quorumLosses.of(node, atMs, atMs + JITTER_MS),
-    ]);
-    if (untilMs <= atMs) return atMs;
-    atMs = untilMs;
-  }
 }

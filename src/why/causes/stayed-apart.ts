@@ -1,8 +1,7 @@
-// What keeps nodes out when their fault no longer does.
-import type { Known } from "./consequences.ts";
-import { canBeNetwork, createFault, type Fault } from "./fault.ts";
-import { isReportedBy, type Loss } from "../timeline/losses.ts";
-import { blameSides, sidesByMembers } from "./network-rules.ts";
+// Nodes that stay apart for longer than any known fault explains. What keeps them apart began while nobody could see it,
+// for example while one of them was down.
+import { asAssumed } from "../clocks/standstills.ts";
+import { linkUpMs, rejoinMs } from "../clocks/timers.ts";
 import {
   concernsAll,
   groupByTime,
@@ -14,119 +13,174 @@ import {
   without,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { untilBack } from "./returns.ts";
-import { asAssumed } from "../clocks/standstills.ts";
+import { dateLinkFailure } from "../timeline/links.ts";
 import {
-  isBoot,
-  type Timeline,
+  downtimesAndGaps,
+  runStateOf,
   undatedPausesIn,
-  unwatched,
-} from "../timeline/timeline.ts";
-import {
-  JITTER_MS,
-  linkFailedAt,
-  linkUpMs,
-  pingsToLinkUpMs,
-  rejoinMs,
-  TOLERANCE_MS,
-} from "../clocks/timers.ts";
+  wereApart,
+} from "../timeline/lookups.ts";
+import { isReportedBy, type Loss } from "../timeline/losses.ts";
+import { isBoot, type Timeline } from "../timeline/timeline.ts";
+import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import type { Known } from "./consequences.ts";
+import { conclude, decide } from "./decide.ts";
+import { extentOf } from "./extent.ts";
+import { canBeNetwork, type Fault } from "./fault.ts";
+import { sideRules } from "./network-rules.ts";
+import { untilBack } from "./returns.ts";
+import { sidesByMembers, suspectsAmong } from "./sides.ts";
 
-/** Nodes that stay apart for longer than any known fault explains. What keeps them apart began while nobody could see it. */
 export function stayedApart(known: Known): readonly Fault[] {
-  const { timeline } = known;
-  const told = new Set(
-    known.faults.all
+  return [...runningButApart(known), ...missingNow(known)].map((fault) =>
+    untilBack({ ...fault, doubt: "found-late" }, known.timeline),
+  );
+}
+
+function runningButApart(known: Known): readonly Fault[] {
+  const { faults, timeline } = known;
+  // A failure of the network, or a removal, explains its separations however long they last.
+  const explained = new Set(
+    faults.all
       .filter(({ cause }) => canBeNetwork[cause] || cause === "removed")
       .filter((fault) => !isStillOutAfterPause(fault))
-      .flatMap(({ separations }) => separations.map(({ reports }) => reports)),
+      .flatMap(({ separations }) => separations.map(({ loss }) => loss)),
   );
-  const running = timeline.contactLosses.all
-    .filter(({ reports }) => !told.has(reports))
-    .flatMap((loss) => whileBothRan(sinceLinksFailed(loss, timeline), known));
-  const ofNetwork = groupByTime(running, () => TOLERANCE_MS).flatMap((pairs) =>
-    blameSides(sidesByMembers([...pairs, ...alsoApart(pairs, timeline)])).map(
-      ({ cause, nodes }) => ({
-        ...createFault(cause, pairs),
-        nodes,
-      }),
+  const unexplained = timeline.contactLosses.all
+    .filter((loss) => !explained.has(loss))
+    .flatMap(
+      (loss) =>
+        firstUnexplainedPart(sinceLinksFailed(loss, timeline), known) ?? [],
+    );
+  return groupByTime(unexplained, () => SKEW_MS).flatMap((pairs) =>
+    suspectsAmong(
+      sidesByMembers([...pairs, ...alsoApart(pairs, timeline)]),
+    ).map(({ kind, nodes }) =>
+      decide(
+        sideRules,
+        { suspect: kind, isFoundLate: true },
+        { ...extentOf(pairs), nodes },
+      ),
     ),
   );
-  return [...ofNetwork, ...missingNow(known)].map((fault) =>
-    untilBack({ ...fault, doubt: "found-late" }, timeline),
+}
+
+/** Each attempt to join restarts the timeouts, so two nodes can drop each other long after their links have failed. */
+function sinceLinksFailed(loss: Loss, { linksOf, timersAt }: Timeline): Loss {
+  const { nodes, startMs } = loss;
+  const links = linksOf(nodes).beforeDrop(startMs);
+  const failure =
+    links.kind === "down"
+      ? dateLinkFailure(links.lastUpMs, timersAt(startMs))
+      : undefined;
+  return failure
+    ? { ...loss, startMs: Math.min(startMs, failure.likelyMs) }
+    : loss;
+}
+
+/** The first part of a loss of contact in which both nodes ran, and should have found each other. */
+function firstUnexplainedPart(loss: Loss, known: Known): Period | undefined {
+  const { timeline } = known;
+  const timers = timeline.timersAt(loss.startMs);
+  if (!outlastsLinkUp(loss, timeline) || !timers.areKnown) return undefined;
+  if (!loss.nodes.every((node) => isWitness(node, loss, timeline)))
+    return undefined;
+  const parts = without(loss, explainedParts(loss, known));
+  if (timers.links.length > 0)
+    return parts.flatMap((part) => timesWithoutLinks(part, timeline))[0];
+  // Without knet there is only the wait. But totem lets nobody in during a membership change, so stalls do not count.
+  const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
+  return parts.find((part) =>
+    without(part, stalls).some((idle) => outlastsLinkUp(idle, timeline)),
   );
 }
 
-/** Nodes drop each other only when the timeouts have run out, and each attempt to join starts them anew. */
-function sinceLinksFailed(loss: Loss, timeline: Timeline): Loss {
-  const { nodes, startMs } = loss;
-  const links = timeline.linksOf(nodes)(startMs);
-  if (links.kind !== "down" || links.lastUpMs === -Infinity) return loss;
-  const failedMs = linkFailedAt(links.lastUpMs, timeline.timersAt(startMs));
-  return { ...loss, startMs: Math.min(startMs, failedMs) };
+/** Whether a node has recorded the loss, and its journal shows when corosync ran. */
+function isWitness(node: NodeId, loss: Loss, timeline: Timeline): boolean {
+  const { startMs, endMs, foundBy = [] } = loss;
+  if (!isReportedBy(loss, node) && !foundBy.includes(node)) return false;
+  if (timeline.recordingStarts.has(node)) return true;
+  // An older exporter records its own start but not corosync's, so it is a witness only if it ran throughout.
+  const fromMs = startMs - rejoinMs(timeline.timersAt(startMs));
+  return (
+    timeline.recordingDowntimes.has(node) &&
+    timeline.gaps.of(node, fromMs, endMs).length === 0 &&
+    !timeline.downtimes.of(node, fromMs, endMs).some(isBoot)
+  );
 }
 
-function whileBothRan(
+/** The times in which one of the two nodes may not have run, or a known fault kept them apart. */
+function explainedParts(
   loss: Loss,
   { faults, timeline }: Known,
 ): readonly Period[] {
   const { nodes, startMs, endMs } = loss;
-  const timers = timeline.timersAt(startMs);
-  if (!outlastsLinkUp(loss, timeline) || !timers.areKnown) return [];
-  const fromMs = startMs - rejoinMs(timers);
-  // That an exporter has started does not show that corosync has.
-  const isRecorded = (node: NodeId) =>
-    timeline.recordingStarts.has(node) ||
-    (timeline.recordingDowntimes.has(node) &&
-      timeline.gaps.of(node, fromMs, endMs).length === 0 &&
-      !timeline.downtimes.of(node, fromMs, endMs).some(isBoot));
-  const hasNoticed = (node: NodeId) =>
-    isReportedBy(loss, node) || loss.foundBy?.includes(node) === true;
-  if (!nodes.every((node) => hasNoticed(node) && isRecorded(node))) return [];
-  const explained = nodes.flatMap((node) => [
-    ...unwatched(node, startMs, endMs, timeline),
-    ...timeline.undatedPauses.of(node, startMs, endMs).map(asAssumed),
-    ...faults
-      .of(node, startMs, endMs)
-      .filter((fault) => keepsApart(fault, loss, timeline))
-      .map((fault) =>
-        isStillOutAfterPause(fault) ? untilRunning(fault, timeline) : fault,
-      ),
-  ]);
-  const parts = without(loss, explained);
-  if (timers.links.length > 0)
-    return parts.flatMap((part) => withoutLinks(part, timeline)).slice(0, 1);
-  // While totem is busy with a membership change, it lets nobody in. That can take a token timeout without a stall.
-  const stalls = timeline.stalls.during(startMs, endMs);
-  const hasWaitedInVain = (part: Period) =>
-    without(part, stalls).some((idle) => outlastsLinkUp(idle, timeline));
-  return parts.filter(hasWaitedInVain).slice(0, 1);
+  const keepingApart = nodes
+    .flatMap((node) => faults.of(node, startMs, endMs))
+    .filter((fault) => keepsApart(fault, loss, timeline))
+    .map((fault) =>
+      isStillOutAfterPause(fault)
+        ? { ...fault, endMs: lastEnd(timesNotRunning(fault, timeline)) }
+        : fault,
+    );
+  return [...timesNotRunning(loss, timeline), ...keepingApart];
 }
 
-/** From each time on at which the links were down for too long. They can come up and fail again before the nodes have joined. */
-function withoutLinks(part: Period, timeline: Timeline): readonly Period[] {
+function timesNotRunning(
+  period: Period,
+  timeline: Timeline,
+): readonly Period[] {
+  const { nodes, startMs, endMs } = period;
+  return [
+    ...nodes.flatMap((node) =>
+      downtimesAndGaps(timeline, node, startMs, endMs),
+    ),
+    ...undatedPausesIn(timeline, period).map(asAssumed),
+  ];
+}
+
+/** The node's exporter answers, so it is not paused any more. If it is still out, that has another reason. */
+function isStillOutAfterPause({ doubt, endMs }: Fault): boolean {
+  return doubt === "stood-still" && endMs === Infinity;
+}
+
+/** Any failure of the network can. But that two nodes lost each other does not explain why a third reaches neither. */
+function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
+  if (fault.cause !== "apart") return canBeNetwork[fault.cause];
+  const third = loss.nodes.find((node) => !fault.nodes.includes(node));
+  if (third === undefined) return true;
+  const atMs =
+    Math.min(loss.endMs, fault.endMs, timeline.nowMs) - RECORDING_LAG_MS;
+  return fault.nodes.some((node) => !wereApart(timeline, [third, node], atMs));
+}
+
+/**
+ * The rest of a time in which both nodes ran, from each failure of their links on that outlasts knet's start-up. Links can
+ * come up and fail again before the nodes have joined.
+ */
+function timesWithoutLinks(
+  part: Period,
+  timeline: Timeline,
+): readonly Period[] {
   const { nodes, startMs, endMs } = part;
-  const failures = timeline.linkFailures
+  const laterFailures = timeline.linkFailures
     .of(nodes[0] ?? 0, startMs, endMs)
     .filter(concernsAll(nodes))
     .flatMap(({ episodes }) => episodes)
     .filter((episode) => episode.startMs > startMs);
-  return [part, ...failures].flatMap(({ startMs: fromMs }) => {
+  return [part, ...laterFailures].flatMap(({ startMs: fromMs }) => {
     if (!outlastsLinkUp({ ...part, startMs: fromMs }, timeline)) return [];
     const timers = timeline.timersAt(fromMs);
-    const atMs = fromMs + linkUpMs(timers);
-    const links = timeline.linksOf(nodes)(atMs);
-    if (links.kind !== "down" || !includes(links.lastFailure, atMs)) return [];
+    const dueMs = fromMs + linkUpMs(timers);
+    const links = timeline.linksOf(nodes).at(dueMs);
+    if (links.kind !== "down" || links.downMs > dueMs) return [];
     const failedMs =
-      links.lastUpMs > startMs
-        ? linkFailedAt(links.lastUpMs, timers)
-        : // Links that never came up can have failed at any time until they would have.
-          Math.max(fromMs, Math.round(startMs + pingsToLinkUpMs(timers) / 2));
-    return { ...part, startMs: Math.max(startMs, failedMs) };
+      dateLinkFailure(links.lastUpMs, timers, startMs)?.likelyMs ?? fromMs;
+    return {
+      ...part,
+      startMs: Math.max(links.lastUpMs > startMs ? startMs : fromMs, failedMs),
+    };
   });
-}
-
-function includes({ startMs, endMs }: Period, atMs: number): boolean {
-  return startMs <= atMs && atMs <= endMs;
 }
 
 function outlastsLinkUp(
@@ -136,71 +190,52 @@ function outlastsLinkUp(
   return Math.min(endMs, nowMs) - startMs > linkUpMs(timersAt(startMs));
 }
 
-/** A node that answers is not paused any more, so something else keeps it out now. */
-function isStillOutAfterPause({ doubt, endMs }: Fault): boolean {
-  return doubt === "stood-still" && endMs === Infinity;
-}
-
-function untilRunning(fault: Fault, timeline: Timeline): Period {
-  const { nodes, startMs, endMs } = fault;
-  const down = [
-    ...nodes.flatMap((node) => unwatched(node, startMs, endMs, timeline)),
-    ...undatedPausesIn(fault, timeline).map(asAssumed),
-  ];
-  return { nodes, startMs, endMs: lastEnd(down) };
-}
-
-/** That two nodes lost each other does not explain why a third reaches neither. */
-function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
-  if (fault.cause !== "apart") return canBeNetwork[fault.cause];
-  const third = loss.nodes.find((node) => !fault.nodes.includes(node));
-  if (third === undefined) return true;
-  const atMs = Math.min(loss.endMs, fault.endMs, timeline.nowMs) - JITTER_MS;
-  const unreached = nodesOf(timeline.contactLosses.of(third, atMs, atMs));
-  return fault.nodes.some((node) => !unreached.includes(node));
-}
-
-/** Other losses between the same nodes that lasted all that time. Nodes with a working link are only slow to join. */
+/**
+ * The sides depend on all pairs, so this adds the other losses between the same nodes that lasted all that time. Nodes with
+ * a working link are left out: they are only slow to join.
+ */
 function alsoApart(
   pairs: readonly Period[],
   { contactLosses, linksOf, nowMs }: Timeline,
 ): readonly Period[] {
   const nodes = nodesOf(pairs);
   const fromMs = maxOf(pairs, ({ startMs }) => startMs);
-  const untilMs = Math.min(
-    nowMs,
-    minOf(pairs, ({ endMs }) => endMs),
-  );
+  const untilMs =
+    Math.min(
+      nowMs,
+      minOf(pairs, ({ endMs }) => endMs),
+    ) - RECORDING_LAG_MS;
   return contactLosses
     .during(fromMs, fromMs)
     .filter(
       (loss) =>
-        loss.endMs > untilMs - JITTER_MS &&
+        loss.endMs > untilMs &&
         loss.nodes.every((node) => nodes.includes(node)) &&
-        linksOf(loss.nodes)(untilMs - JITTER_MS).kind !== "up",
+        linksOf(loss.nodes).at(untilMs).kind !== "up",
     );
 }
 
-/** Nodes without a journal that nobody saw leave. */
+/** Nodes without a journal that nobody saw leave, and that all running nodes miss now. */
 function missingNow({ faults, timeline }: Known): readonly Fault[] {
   const { nodeIds, answering, contactLosses, nowMs } = timeline;
-  const isOut = (node: NodeId) =>
-    faults.of(node, nowMs, nowMs).some(({ cause }) => cause === "alone");
+  const faultsNow = (node: NodeId) => faults.of(node, nowMs, nowMs);
+  const isAlone = (node: NodeId) =>
+    faultsNow(node).some(({ cause }) => cause === "alone");
   return nodeIds
-    .filter(
-      (node) =>
-        !answering.includes(node) && faults.of(node, nowMs, nowMs).length === 0,
-    )
+    .filter((node) => !answering.includes(node) && faultsNow(node).length === 0)
     .flatMap((node) => {
       const losses = contactLosses.of(node, Infinity, Infinity);
       const missedBy = nodesOf(losses);
       const isSeen = answering.some(
         (other) =>
           !missedBy.includes(other) &&
-          unwatched(other, nowMs, nowMs, timeline).length === 0,
+          runStateOf(timeline, other, nowMs) === "ran",
       );
       const last = losses.at(-1);
-      if (last === undefined || isSeen || missedBy.some(isOut)) return [];
-      return { ...createFault("vanished", [last]), nodes: [node] };
+      if (last === undefined || isSeen || missedBy.some(isAlone)) return [];
+      return conclude(
+        { name: "found-missing", cause: "vanished" },
+        { ...extentOf([last]), nodes: [node] },
+      );
     });
 }

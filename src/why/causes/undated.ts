@@ -1,17 +1,26 @@
-// Tells what happened at an unknown time, because the clock of the node stood still or was wrong.
+// Places the downtimes whose time is unknown, because the clock of their node was paused or wrong.
 import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
-import { isPartOfShutdown } from "./departure.ts";
-import type { Fault } from "./fault.ts";
-import { downtimeFault, untold } from "./history.ts";
-import { causeOfExit } from "./node-rules.ts";
-import type { Downtime } from "../timeline/observations.ts";
 import { indexPeriods, type PeriodIndex } from "../periods.ts";
+import {
+  type Downtime,
+  isBoot,
+  isDated,
+  type Timeline,
+} from "../timeline/timeline.ts";
+import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import { isPartOfShutdown } from "./downtime-match.ts";
+import { downtimeFault, undroppedCase } from "./downtime-rules.ts";
+import type { Fault } from "./fault.ts";
+import { unclaimed, withLater } from "./history.ts";
 import { untilBack } from "./returns.ts";
-import { isBoot, isDated, type Timeline } from "../timeline/timeline.ts";
-import { JITTER_MS, TOLERANCE_MS } from "../clocks/timers.ts";
 
-/** An undated downtime becomes part of the fault that kept its node out. Without such a fault, its time is guessed. */
+export interface UndatedPart extends Downtime {
+  /** What the node's own record says. Missing for a reboot that the exporter did not see. */
+  readonly cause: Cause | undefined;
+}
+
+/** Each becomes part of the fault that kept its node out. Without one, it is a fault of its own whose time is a guess. */
 export function withUndated(
   faults: readonly Fault[],
   timeline: Timeline,
@@ -19,34 +28,18 @@ export function withUndated(
   const index = indexPeriods(faults);
   const undated = groupBy(
     [...undatedDowntimes(faults, timeline), ...pausesWhileOut(index, timeline)],
-    ({ node, startMs, endMs }) =>
-      index.of(node, startMs, Math.min(startMs + JITTER_MS, endMs)).at(-1) ??
-      index.of(node, startMs, endMs)[0],
+    (downtime) => faultAround(downtime, index),
   );
-  const completed = faults.map((fault) => {
-    const downtimes = undated.get(fault);
-    if (downtimes === undefined) return fault;
-    return {
-      ...fault,
-      downtimes: [...fault.downtimes, ...downtimes],
-      boots: [...fault.boots, ...downtimes.filter(isBoot)],
-    };
-  });
-  const guessed = (undated.get(undefined) ?? []).map((downtime) =>
-    untilBack(
-      { ...downtimeFault(downtime, timeline), doubt: "undated" },
-      timeline,
-    ),
-  );
-  return [...completed, ...guessed];
+  const guessed = (undated.get(undefined) ?? [])
+    .map((downtime) => downtimeFault(undroppedCase(downtime, timeline)))
+    .map((fault) => untilBack({ ...fault, doubt: "undated" }, timeline));
+  return [
+    ...faults.map((fault) => withLater(fault, undated.get(fault) ?? [])),
+    ...guessed,
+  ];
 }
 
-export interface UndatedPart extends Downtime {
-  /** Missing for a boot after an unknown end. */
-  readonly cause: Cause | undefined;
-}
-
-/** What is told as a part of a fault, without a time. */
+/** What is reported as a part of a fault, without a time. */
 export function undatedParts({
   downtimes,
   doubt,
@@ -54,28 +47,28 @@ export function undatedParts({
   if (doubt === "undated") return [];
   return downtimes
     .filter((downtime) => !isDated(downtime))
-    .map((downtime) => ({ ...downtime, cause: recordedCause(downtime) }));
+    .map((downtime) => ({ ...downtime, cause: recordedAs(downtime) }));
 }
 
-function recordedCause(downtime: Downtime): Cause | undefined {
-  const { kind } = downtime;
+function recordedAs({ kind, hasCrashed }: Downtime): Cause | undefined {
   if (kind === "rebooted") return undefined;
-  return kind === "ended" ? causeOfExit(downtime) : kind;
+  if (kind !== "ended" || hasCrashed === undefined) return kind;
+  return hasCrashed ? "crashed" : "stopped";
 }
 
-/** A shutdown stands for the exit with which it began. */
+/** The exit with which a shutdown begins is left out, because the shutdown stands for it. */
 function undatedDowntimes(
   faults: readonly Fault[],
   timeline: Timeline,
 ): readonly Downtime[] {
-  return untold(faults, timeline).filter(
+  return unclaimed(faults, timeline).filter(
     (downtime) =>
       !isDated(downtime) &&
       (isBoot(downtime) || !isPartOfShutdown(downtime, timeline)),
   );
 }
 
-/** Those for which nobody dropped the node, because one fault kept it out for long enough to hold the pause. */
+/** Pauses for which nobody dropped the node, because another fault kept it out for all of the time in question. */
 function pausesWhileOut(
   faults: PeriodIndex<Fault>,
   { undatedPauses }: Timeline,
@@ -84,14 +77,25 @@ function pausesWhileOut(
     .filter(({ isProven }) => isProven)
     .flatMap<Downtime>(({ node, nodes, startMs, endMs }) => {
       const around = faults.of(node, startMs, endMs);
-      const isTold = around.some(({ doubt }) => doubt === "stood-still");
+      const isReported = around.some(({ doubt }) => doubt === "stood-still");
       const isOut = around.some(
         (fault) =>
-          fault.startMs < startMs + TOLERANCE_MS &&
-          fault.endMs > endMs - TOLERANCE_MS,
+          fault.startMs < startMs + SKEW_MS && fault.endMs > endMs - SKEW_MS,
       );
-      return isOut && !isTold
+      return isOut && !isReported
         ? { kind: "paused", node, nodes, startMs, endMs, isUndated: true }
         : [];
     });
+}
+
+/** The latest fault of the node at the assumed beginning of the downtime, or else the first one during it. */
+function faultAround(
+  { node, startMs, endMs }: Downtime,
+  faults: PeriodIndex<Fault>,
+): Fault | undefined {
+  return (
+    faults
+      .of(node, startMs, Math.min(startMs + RECORDING_LAG_MS, endMs))
+      .at(-1) ?? faults.of(node, startMs, endMs)[0]
+  );
 }

@@ -1,8 +1,10 @@
 // Finds shutdowns that the other journals contradict: they show the node running while it says that it was off. Its clock
 // has then stood still before the shutdown, or corosync was started again without the exporter.
-import { getOrAdd, indexPeriods, type Period } from "../periods.ts";
+import { indexPeriods } from "../periods.ts";
+import { RECORDING_LAG_MS } from "../tolerances.ts";
+import { endsWithExit, isBootAfterStop, ringIdOf } from "./clues.ts";
+import { timesLinked } from "./sightings.ts";
 import { type Draft, type Stretch, undate } from "./stretches.ts";
-import { JITTER_MS } from "./timers.ts";
 
 /** Takes away the times of such a shutdown, and of what the node recorded since its last ring. */
 export function undateOutlivedShutdowns(
@@ -12,14 +14,16 @@ export function undateOutlivedShutdowns(
   if (shutdowns.length === 0) return;
   const links = indexPeriods(journals.flat().flatMap(timesLinked));
   for (const { stretch, boot } of shutdowns) {
-    const fromMs = stretch.endMs + JITTER_MS;
-    // A link that stays up can be of the next boot, in which corosync may start before the exporter.
+    const fromMs = stretch.endMs + RECORDING_LAG_MS;
+    // Only a link that went down again counts. In the next boot, corosync can start before the exporter records that boot.
     const isOutlived = links
       .of(stretch.by, fromMs, boot.atMs)
       .some(({ startMs, endMs }) => startMs > fromMs && endMs < boot.atMs);
     if (!isOutlived) continue;
     const { entries } = stretch;
-    const lastRing = entries.findLastIndex(({ change }) => "ringId" in change);
+    const lastRing = entries.findLastIndex(
+      (entry) => ringIdOf(entry) !== undefined,
+    );
     undate([...entries.slice(lastRing + 1), boot]);
   }
 }
@@ -36,35 +40,8 @@ function shutdownsIn(journal: readonly Stretch[]): readonly Shutdown[] {
   return journal.flatMap((stretch, index) => {
     const next = journal[index + 1];
     if (!stretch.isPlaced || next?.isPlaced !== true) return [];
-    const { change } = next.first;
-    const wasStopped = change.kind === "host-booted" && change.wasStopped;
-    return wasStopped && endsWithoutCorosync(stretch)
+    return isBootAfterStop(next.first) && endsWithExit(stretch.entries)
       ? { stretch, boot: next.first }
       : [];
   });
-}
-
-function endsWithoutCorosync({ entries }: Stretch): boolean {
-  const last = entries.findLast(
-    ({ change }) =>
-      change.kind === "corosync-lost" || change.kind === "corosync-back",
-  )?.change;
-  return last?.kind === "corosync-lost" && last.code !== "TIMEOUT";
-}
-
-/** From when a link to a node was last read as down until it was read as down again. */
-function timesLinked({ entries, isPlaced }: Stretch): readonly Period[] {
-  if (!isPlaced) return [];
-  const times: Period[] = [];
-  const upSince = new Map<number, Map<number, number>>();
-  for (const { change, atMs, sinceMs = atMs } of entries) {
-    if (change.kind !== "link-up" && change.kind !== "link-down") continue;
-    const { link, nodeId } = change;
-    const byNode = getOrAdd(upSince, link, () => new Map<number, number>());
-    const startMs = byNode.get(nodeId);
-    if (change.kind === "link-up") byNode.set(nodeId, sinceMs);
-    else if (startMs !== undefined)
-      times.push({ nodes: [nodeId], startMs, endMs: atMs });
-  }
-  return times;
 }

@@ -1,9 +1,9 @@
 // Compares the clocks of the past: all members of a new ring record it at the same moment.
 import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
 import { getOrAdd } from "../periods.ts";
+import { ringIdOf } from "./clues.ts";
 import {
   type Draft,
-  isBootEntry,
   moveEntry,
   moveStretch,
   type Stretch,
@@ -19,6 +19,8 @@ export interface Slip {
   /** Whether one of the comparisons only assumes that the wall clock was right, at that end of the stretch. */
   readonly assumes: "nothing" | "beginning" | "end";
   readonly stretch: Stretch;
+  /** The node's stretch before that one. */
+  readonly previous: Stretch | undefined;
 }
 
 /** A stretch that is corrected from its end towards its beginning. */
@@ -68,29 +70,22 @@ export function alignByRings(
       if (slip) slips.push(slip);
     }
   }
+  // Before its first ring, a stretch can only be compared with its own wall clock.
   for (const cursor of cursors) {
     const entries = advance(cursor, 0);
     const { first, isPlaced } = cursor.stretch;
     const lostMs = first.atMs - first.wallMs;
-    if (isPlaced && lostMs > RING_AGREEMENT_MS && canHaveBegunRight(cursor))
+    if (isPlaced && lostMs > RING_AGREEMENT_MS)
       slips.push({
         entries,
         untilMs: cursor.atMs,
         lostMs,
         assumes: "beginning",
         stretch: cursor.stretch,
+        previous: cursor.previous,
       });
   }
   return slips;
-}
-
-/** Not if the clock showed a time at which the previous boot was still running, or had only just ended. */
-function canHaveBegunRight({ stretch: { first }, previous }: Cursor): boolean {
-  return (
-    previous?.isPlaced !== true ||
-    !isBootEntry(first) ||
-    first.wallMs > previous.endMs + RING_AGREEMENT_MS
-  );
 }
 
 function align(member: RingEntry, formedMs: number): Slip | undefined {
@@ -98,7 +93,8 @@ function align(member: RingEntry, formedMs: number): Slip | undefined {
   const { stretch, next } = cursor;
   const wasPlaced = stretch.isPlaced;
   if (!wasPlaced) {
-    // If a clock that was right is set forward later, it may have stood still. But not if it is then ahead by that much.
+    // A clock that was right at this ring and was stepped forward later has probably lost that time in a pause, so keep the
+    // step as a slip. But if the next boot's clock is ahead by just that much, the step itself was the error.
     const stepMs =
       stretch.wallEndMs - stretch.endMs + entry.atMs - entry.wallMs;
     const isLeftAhead =
@@ -123,6 +119,7 @@ function align(member: RingEntry, formedMs: number): Slip | undefined {
     untilMs,
     lostMs,
     stretch,
+    previous: cursor.previous,
     assumes: wasPlaced ? "nothing" : "end",
   };
 }
@@ -146,14 +143,13 @@ function sharedRings(
   for (const cursor of cursors) {
     let previousId: string | undefined;
     cursor.stretch.entries.forEach((entry, index) => {
-      const { change } = entry;
-      const ringId = "ringId" in change ? change.ringId : undefined;
+      const ringId = ringIdOf(entry);
       if (ringId === undefined || ringId === previousId) return;
       previousId = ringId;
       getOrAdd(rings, ringId, () => []).push({ cursor, index, entry });
     });
   }
-  // IDs are used again if all nodes lose the file in which corosync keeps them.
+  // If all nodes lose the file in which corosync keeps the last ring ID, IDs repeat. Such a ring has no single time.
   const isUnique = (ring: readonly RingEntry[]) =>
     ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
   return [...rings]
@@ -193,7 +189,7 @@ function agreedTime(
       ? earliestFirst(placed)
       : timesOfEarlierBoots(members, onceRight);
   const readings = [...counted, ...members.map(({ entry }) => entry.wallMs)];
-  // Clocks that agree when counted back have all been set, if they read something else then.
+  // If the times derived from two monotonic clocks agree, ignore the recorded wall times: those clocks were stepped since.
   const isConfirmed = counted.some((ms, index) =>
     agree(ms, counted[index + 1] ?? Infinity),
   );
@@ -207,7 +203,7 @@ function agreedTime(
   return best.atMs;
 }
 
-/** Counted back from a later time, a clock that stood still makes everything before seem late. */
+/** Counted back from now, a clock that was paused makes everything before the pause seem late. So trust the earliest. */
 function earliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(timeOf).sort((a, b) => a - b);
 }
@@ -218,7 +214,7 @@ function timesOfEarlierBoots(
   onceRight: ReadonlySet<Stretch>,
 ): readonly number[] {
   const trusted = members.filter(({ cursor }) => onceRight.has(cursor.stretch));
-  // A clock that was right before can only have fallen behind since.
+  // A clock that once agreed with another can since have lost time in a pause, but not gained any. So trust the latest.
   if (trusted.length > 0) return trusted.map(timeOf).sort((a, b) => b - a);
   const inOrder = members.filter(({ cursor }) => !isBehind(cursor.stretch));
   return earliestFirst(inOrder.length > 0 ? inOrder : members);

@@ -1,8 +1,14 @@
 // When other nodes saw that a node was running. Whatever they did not see can hide a pause.
-import { type Period, type PeriodIndex, without } from "../periods.ts";
+import {
+  getOrAdd,
+  type Period,
+  type PeriodIndex,
+  without,
+} from "../periods.ts";
 import type { NodeId } from "../records.ts";
+import { RECORDING_LAG_MS } from "../tolerances.ts";
 import type { JournalEntry, Stretch } from "./stretches.ts";
-import { JITTER_MS, pingTimeoutMs, type TimersAt } from "./timers.ts";
+import { pingTimeoutMs, type TimersAt } from "./timers.ts";
 
 /**
  * A pause of the node has ended by `startMs`, or begins after `endMs`. The two are in reverse order if the node is only
@@ -17,7 +23,7 @@ const EXIT_SEEN_MS = 2500;
 
 /**
  * The longest times in which the node can have been paused. They can overlap, but none lies within another.
- * @param misdated when other nodes stood still too, as on one hypervisor
+ * @param misdated when other nodes were paused too, as on one hypervisor. What they recorded then has wrong times.
  */
 export function timesUnseen(
   node: NodeId,
@@ -91,11 +97,11 @@ function timesInRing(
   let startMs: number | undefined;
   function end(endMs: number): void {
     // After a stall or a gap, the list of members can be out of date for a moment.
-    if (startMs !== undefined && endMs > startMs + JITTER_MS)
+    if (startMs !== undefined && endMs > startMs + RECORDING_LAG_MS)
       sightings.push({ nodes: [node], startMs, endMs });
     startMs = undefined;
   }
-  /** The token may have stopped before, without that being recorded. */
+  /** The witness stops seeing the node. The token can have stopped a whole detection time earlier without a record. */
   function loseSight(atMs: number): void {
     end(atMs - timersAt(atMs).detectionMs);
     isMember = false;
@@ -131,4 +137,21 @@ function timesInRing(
   }
   loseSight(lastSignMs);
   return sightings;
+}
+
+/** For each link to another node that came up and went down again: from its last reading as down until the next one. */
+export function timesLinked({ entries, isPlaced }: Stretch): readonly Period[] {
+  if (!isPlaced) return [];
+  const times: Period[] = [];
+  const upSince = new Map<number, Map<number, number>>();
+  for (const { change, atMs, sinceMs = atMs } of entries) {
+    if (change.kind !== "link-up" && change.kind !== "link-down") continue;
+    const { link, nodeId } = change;
+    const byNode = getOrAdd(upSince, link, () => new Map<number, number>());
+    const startMs = byNode.get(nodeId);
+    if (change.kind === "link-up") byNode.set(nodeId, sinceMs);
+    else if (startMs !== undefined)
+      times.push({ nodes: [nodeId], startMs, endMs: atMs });
+  }
+  return times;
 }

@@ -1,9 +1,6 @@
 // Finds when a clock lost time. A virtual machine whose clocks stop with it records nothing about its pause: it shows
 // only in that the others did not see the node for as long as its clock has fallen behind.
-import {
-  type ChangeKind,
-  RING_AGREEMENT_MS,
-} from "../../state/quorum/change.ts";
+import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
 import {
   firstStart,
   getOrAdd,
@@ -14,23 +11,23 @@ import {
   indexPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
+import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import {
+  isBootEntry,
+  isCorosyncBack,
+  isCorosyncLost,
+  isSignOfLife,
+  isWithOthers,
+} from "./clues.ts";
 import type { Slip } from "./rings.ts";
 import { timesUnseen } from "./sightings.ts";
+import { type Draft, moveEntry, type Stretch } from "./stretches.ts";
 import {
-  type Draft,
-  isBootEntry,
-  isWithOthers,
-  moveEntry,
-  type Stretch,
-} from "./stretches.ts";
-import {
-  JITTER_MS,
   pingTimeoutMs,
   rejoinMs,
   type TotemTimers,
   type TimersAt,
   tokenHoldMs,
-  TOLERANCE_MS,
 } from "./timers.ts";
 
 export interface Standstill extends Period {
@@ -52,19 +49,6 @@ const MAX_DRIFT = 0.0005;
 
 /** What a node records this shortly before the ring that shows its pause, it has recorded after the pause. */
 const RESUME_MS = 500;
-
-/** A node that records one of these while it is missed has not stood still. */
-const signsOfLife: readonly ChangeKind[] = [
-  "token-lost",
-  "token-late",
-  "link-down",
-  "node-left",
-  "corosync-lost",
-  "corosync-back",
-  "corosync-paused",
-  "exporter-started",
-  "host-booted",
-];
 
 /** Also moves the entries that came before the loss of time to where they belong. */
 export function resolveSlips(
@@ -119,10 +103,12 @@ function findStandstill(
   const { lostMs, assumes, stretch } = slip;
   const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
   const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
-  if (!isProven && needsUnseenBoot(slip, unseen)) return undefined;
-  // A host that went down was missed from about its last sign of life on.
+  if (wasWrongFromBoot(slip, unseen, isProven)) return undefined;
+  // The node has to be unseen for the lost time. If the stretch ends there, it is also missed for going down, so ask for more.
   const shortestMs =
-    assumes === "end" ? lostMs + tokenHoldMs(timers) : lostMs - JITTER_MS;
+    assumes === "end"
+      ? lostMs + tokenHoldMs(timers)
+      : lostMs - RECORDING_LAG_MS;
   const longEnough = unseen
     .during(fromMs, untilMs)
     .filter((time) => isProven || wasSilentlyMissed(time, slip, timers))
@@ -143,7 +129,7 @@ function findStandstill(
     const startMs = Math.min(only.startMs, latestMs);
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
   }
-  // A clock that was right is not set forward for nothing.
+  // Without proof, only a clock that was right and was then stepped forward counts: something made it lose that time.
   if (longEnough.length === 0 || (!isProven && assumes !== "end"))
     return undefined;
   const possible = fitting.length > 0 ? fitting : longEnough;
@@ -167,7 +153,10 @@ function contradictsOthers(
   const wasUnseen = (atMs: number) =>
     unseen
       .during(atMs, atMs)
-      .some(({ startMs, endMs }) => startMs < atMs && endMs > atMs + JITTER_MS);
+      .some(
+        ({ startMs, endMs }) =>
+          startMs < atMs && endMs > atMs + RECORDING_LAG_MS,
+      );
   return (
     assumes === "beginning" &&
     together !== undefined &&
@@ -176,12 +165,23 @@ function contradictsOthers(
   );
 }
 
-/** The opposite: they rule out that it was right, because they saw the node all the time in which it would have booted. */
-function needsUnseenBoot(
-  { assumes, stretch: { first }, lostMs }: Slip,
+/**
+ * A clock that is behind at its first ring has either lost time since the boot, or was wrong from the boot on. It was wrong
+ * if, by that clock, the host booted while its previous boot still ran, or while the others saw the node all the time.
+ */
+function wasWrongFromBoot(
+  { assumes, stretch: { first }, previous, lostMs }: Slip,
   unseen: PeriodIndex<Period>,
+  isPauseProven: boolean,
 ): boolean {
   if (assumes !== "beginning" || !isBootEntry(first)) return false;
+  if (
+    previous?.isPlaced === true &&
+    first.wallMs <= previous.endMs + RING_AGREEMENT_MS
+  )
+    return true;
+  // What the others saw is no stronger than a proof of the pause, which rests on the same records.
+  if (isPauseProven) return false;
   const { atMs, sinceMs = atMs } = first;
   const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
   return unseen.during(lastSignMs, atMs - lostMs).length === 0;
@@ -193,23 +193,24 @@ function wasSilentlyMissed(
   slip: Slip,
   { tokenMs }: TotemTimers,
 ): boolean {
-  const untilMs = startMs + slip.lostMs - JITTER_MS;
-  // A node that runs records nothing either, until its token times out.
-  const wouldHaveNoticed = untilMs > startMs + tokenMs + JITTER_MS;
+  const untilMs = startMs + slip.lostMs - RECORDING_LAG_MS;
+  // A running node that is cut off records nothing either until its token times out, so a shorter silence proves nothing.
+  const wouldHaveNoticed = untilMs > startMs + tokenMs + RECORDING_LAG_MS;
   return (
     startMs > periodOf(slip).startMs &&
     wouldHaveNoticed &&
-    isSilent(slip, startMs - TOLERANCE_MS, untilMs)
+    isSilent(slip, startMs - SKEW_MS, untilMs)
   );
 }
 
 /** Whether the lost time explains all of a time in which the node was not seen. */
 function isFilledBy(slip: Slip, time: Period, timers: TotemTimers): boolean {
   const restMs = lengthOf(time) - slip.lostMs;
-  // Joining can take much longer than the links do. But a node that saw a failure may have run in that time.
+  // After the pause, the node stays unseen until it has rejoined. But if it recorded failures in that rest, it ran and was
+  // cut off, so allow only the time that its links need.
   const limitMs = isSilent(slip, time.endMs - restMs, time.endMs)
     ? rejoinMs(timers)
-    : pingTimeoutMs(timers) + TOLERANCE_MS;
+    : pingTimeoutMs(timers) + SKEW_MS;
   return restMs < limitMs;
 }
 
@@ -221,15 +222,13 @@ function hidesOwnDowntimes(
 ): boolean {
   const dated = (atMs: number, pausedMs: number) =>
     atMs - lostMs < pausedMs ? atMs - lostMs : atMs;
-  return entries.every(({ change, atMs }, index) => {
-    if (change.kind !== "corosync-lost") return true;
-    const back = entries
-      .slice(index)
-      .find((each) => each.change.kind === "corosync-back");
+  return entries.every((entry, index) => {
+    if (!isCorosyncLost(entry)) return true;
+    const back = entries.slice(index).find(isCorosyncBack);
     // The shortest that the downtime can have been.
-    const downMs = dated(atMs, time.startMs) + JITTER_MS;
+    const downMs = dated(entry.atMs, time.startMs) + RECORDING_LAG_MS;
     const backMs =
-      dated(back?.atMs ?? untilMs, time.endMs - lostMs) - JITTER_MS;
+      dated(back?.atMs ?? untilMs, time.endMs - lostMs) - RECORDING_LAG_MS;
     return (
       backMs <= downMs ||
       unseen.during(downMs, downMs).some(({ endMs }) => endMs >= backMs)
@@ -239,12 +238,12 @@ function hidesOwnDowntimes(
 
 function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
   return !entries.some(
-    ({ atMs, change }) =>
-      atMs > fromMs && atMs < untilMs && signsOfLife.includes(change.kind),
+    (entry) =>
+      entry.atMs > fromMs && entry.atMs < untilMs && isSignOfLife(entry),
   );
 }
 
-/** An assumption that no standstill bears out is dropped. */
+/** The entries that came before the loss of time. If the slip rests on an assumption and no standstill fits, it never was. */
 function beforeLoss(
   { entries, untilMs, lostMs, assumes }: Slip,
   standstill: StandstillEstimate | undefined,
@@ -255,7 +254,7 @@ function beforeLoss(
     ({ atMs }) => standstill && atMs - lostMs < standstill.startMs,
   );
   if (standstill?.isDated === true) return surely;
-  // Events come in bursts, which belong together.
+  // Events come in bursts that belong together, so put a pause of unknown time into the longest silence between them.
   const silences = entries.map(({ atMs }, index) =>
     index < surely.length - 1
       ? 0

@@ -3,6 +3,13 @@ import { journalUpgrade } from "../../api/upgrade-journal.ts";
 import { CLOCK_STEP_MS } from "../../state/quorum/change.ts";
 import { isUsed, type UsedChange } from "../events.ts";
 import type { NodeId, NodeRecord } from "../records.ts";
+import {
+  isBackdated,
+  isBootEntry,
+  isMonotonic,
+  mayFollowBoot,
+  previousUptimeSeconds,
+} from "./clues.ts";
 
 /** An event, who recorded it, and when by the cluster's clock. */
 export interface JournalEntry {
@@ -23,7 +30,7 @@ export interface Draft extends JournalEntry {
   readonly wallMs: number;
 }
 
-/** At first its times are those of the node's clock as it was set at the end. */
+/** Its times start out as those of the node's wall clock, as that was set at the end of the stretch. */
 export interface Stretch {
   readonly by: NodeId;
   readonly first: Draft;
@@ -91,15 +98,15 @@ function cutJournal(
 }
 
 function continues({ first, entries }: Stretch, entry: Draft): boolean {
-  const { change, wallMs } = entry;
   if (isBootEntry(entry) || isMonotonic(entry) !== isMonotonic(first))
     return false;
-  // An exporter that has lost its saved state does not know whether the host has booted.
-  if (isMonotonic(entry))
-    return change.kind !== "exporter-started" || change.since !== undefined;
-  const isBackdated = change.kind === "corosync-paused";
+  if (isMonotonic(entry)) return !mayFollowBoot(entry);
+  // Without a monotonic clock, a step of the wall clock shows only if it makes time run backwards, or if a host that
+  // booted with its clock before its last sign of life passes that time again.
+  const { wallMs } = entry;
   const isSetBack =
-    !isBackdated && wallMs < (entries.at(-1) ?? first).wallMs - DISORDER_MS;
+    !isBackdated(entry) &&
+    wallMs < (entries.at(-1) ?? first).wallMs - DISORDER_MS;
   const { sinceMs: lastSignMs = 0 } = first;
   const hasCaughtUp = first.wallMs < lastSignMs && wallMs > lastSignMs;
   return !isSetBack && !hasCaughtUp;
@@ -120,9 +127,9 @@ function undoSteps(
   }
 }
 
-function previousZero({ change, sinceMs }: Draft): number | undefined {
-  const seconds =
-    change.kind === "host-booted" ? change.sinceMonotonicSeconds : undefined;
+function previousZero(boot: Draft): number | undefined {
+  const { sinceMs } = boot;
+  const seconds = previousUptimeSeconds(boot);
   return sinceMs === undefined || seconds === undefined
     ? undefined
     : sinceMs - seconds * 1000;
@@ -141,19 +148,4 @@ export function moveStretch(stretch: Stretch, ms: number): void {
 
 export function undate(entries: readonly Draft[]): void {
   for (const entry of entries) entry.isUndated = true;
-}
-
-export function isBootEntry({ change }: JournalEntry): boolean {
-  return change.kind === "host-booted";
-}
-
-export function isWithOthers({ change }: JournalEntry): boolean {
-  return (
-    change.kind === "node-joined" ||
-    (change.kind === "observation-started" && change.members.length > 1)
-  );
-}
-
-export function isMonotonic({ change }: JournalEntry): boolean {
-  return change.monotonicSeconds !== undefined;
 }

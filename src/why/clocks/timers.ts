@@ -1,20 +1,14 @@
-// How long things take: by the cluster's own timers as they were at the time, and by how exporters observe.
+// corosync's timeouts as they were at the time, and the durations that follow from them.
 import type { TotemSettings } from "../../state/cmap/cluster-config.ts";
-import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import type { JournalEntry } from "./stretches.ts";
 import { countStarted } from "../periods.ts";
 import type { ClusterRecords } from "../records.ts";
+import { SKEW_MS } from "../tolerances.ts";
+import type { JournalEntry } from "./stretches.ts";
 
-/** Nodes record one change up to so far apart. */
-export const JITTER_MS = 3_000;
-/** The same, if their clocks differed by 5 s more than they do today. */
-export const TOLERANCE_MS = JITTER_MS + 5_000;
-/** The same for the last signs of life before a reset. */
-export const LAST_SIGN_MS = TOLERANCE_MS + SAVE_INTERVAL_MS;
-/** What begins again so soon after its end is flapping. */
-export const FLAP_MS = 20_000;
 /** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
 const SYNC_TIMEOUT_MS = 30_000;
+/** With a short token timeout, the exporter's interval between readings of the links matters more than knet's timers. */
+const MIN_LINK_DELAY_MS = 20_000;
 
 export interface TotemTimers {
   /** False if no exporter reports them. Then these are corosync's defaults. */
@@ -50,12 +44,12 @@ export function readTimers(
 export function qdeviceWaitMs({
   syncTimeoutMs = SYNC_TIMEOUT_MS,
 }: ClusterRecords): number {
-  return syncTimeoutMs + TOLERANCE_MS;
+  return syncTimeoutMs + SKEW_MS;
 }
 
 /** How long a working link can take to be read as up: knet waits for a few pings. */
 export function linkUpMs({ tokenMs }: TotemTimers): number {
-  return tokenMs + TOLERANCE_MS;
+  return tokenMs + SKEW_MS;
 }
 
 /** How long knet takes to use a working link: up to three pings, with corosync's default `knet_ping_interval`. */
@@ -68,14 +62,14 @@ export function pingTimeoutMs({ tokenMs }: TotemTimers): number {
   return tokenMs / 2;
 }
 
-/** When a link has probably failed: in the middle of the ping timeout before it was last read as up. */
-export function linkFailedAt(lastUpMs: number, timers: TotemTimers): number {
-  return Math.round(lastUpMs - pingTimeoutMs(timers) / 2);
+/** How long the links to a node that is gone can still be read as up: knet's ping timeout, and the exporter's next reading. */
+export function linkDelayMs({ tokenMs }: TotemTimers): number {
+  return Math.max(MIN_LINK_DELAY_MS, tokenMs);
 }
 
 /** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
 export function rejoinMs({ detectionMs }: TotemTimers): number {
-  return detectionMs + TOLERANCE_MS;
+  return detectionMs + SKEW_MS;
 }
 
 /** By how much corosync can overstate a pause: the period of the timer that measures it. */

@@ -5,7 +5,7 @@ import {
 } from "../../state/ring/degradation.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import { durationText, listText } from "../../text.ts";
-import type { Degradation } from "../timeline/observations.ts";
+import type { Degradation } from "../timeline/timeline.ts";
 import { maxOf } from "../periods.ts";
 import type { NameOf } from "../records.ts";
 

@@ -2,7 +2,7 @@
 import type { FaultDocument, IncidentDocument } from "../../api/incidents.ts";
 import { bootedAfter, type Fault } from "../causes/fault.ts";
 import { headline } from "./headline.ts";
-import type { Incident } from "../causes/incidents.ts";
+import type { Incident } from "../incidents/incidents.ts";
 import type { NameOf, NodeId } from "../records.ts";
 import { explainFault, linkName } from "./text.ts";
 import { undatedParts } from "../causes/undated.ts";

@@ -1,7 +1,8 @@
 // One line on what an incident did to the cluster.
 import { durationText, listText } from "../../text.ts";
-import { keepsRingUnstable } from "../causes/consequences.ts";
-import type { Incident } from "../causes/incidents.ts";
+import { keepsRingUnstable } from "../causes/fault.ts";
+import type { Incident } from "../incidents/incidents.ts";
+import { isImpactOngoing } from "../incidents/selection.ts";
 import type { NameOf, NodeId } from "../records.ts";
 
 const ONGOING = " (still going on)";
@@ -35,10 +36,9 @@ function impactText(
     case "quorum-moved":
       return `Quorum moved from ${names(impact.from)} to ${names(impact.to)} with the vote of the quorum device`;
     case "quorum-lost": {
-      const who =
-        impact.isEverywhere && quorumLost.length > 1
-          ? "All nodes"
-          : names(quorumLost);
+      const areAll = impact.isEverywhere && quorumLost.length > 1;
+      const who = areAll && !isKept ? "All nodes" : names(quorumLost);
+      const inTurn = areAll && isKept ? " in turn" : "";
       const isExact =
         impact.isEndObserved &&
         lostMs === maxLostMs &&
@@ -46,7 +46,7 @@ function impactText(
         isOnce;
       const noneLeft =
         impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
-      const lost = `${who} lost quorum${forText(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
+      const lost = `${who} lost quorum${inTurn}${forText(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
       if (blockedMs === 0)
         return isKept ? `${lost}; other nodes kept it` : lost;
       const others = isKept
@@ -64,21 +64,6 @@ function impactText(
       return impact.down.length > 0
         ? `corosync was down on ${names(impact.down)}; the state of the other nodes is unknown`
         : "No node recorded a loss of quorum";
-  }
-}
-
-function isImpactOngoing({ impact, lostMs, blockedMs }: Incident): boolean {
-  switch (impact.kind) {
-    case "split-brain":
-      return impact.lengthMs === Infinity;
-    case "all-down":
-      return impact.isOngoing;
-    case "quorum-lost":
-    case "quorum-kept":
-      return Math.max(lostMs, blockedMs) === Infinity;
-    case "quorum-moved":
-    case "unknown":
-      return false;
   }
 }
 

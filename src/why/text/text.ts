@@ -5,12 +5,12 @@ import { listText } from "../../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
 import { bootedAfter, canBeNetwork, type Fault } from "../causes/fault.ts";
 import { headline } from "./headline.ts";
-import type { Incident } from "../causes/incidents.ts";
+import type { Incident } from "../incidents/incidents.ts";
 import { nodesOf } from "../periods.ts";
 import type { NameOf, NodeId } from "../records.ts";
-import { affectsQuorum } from "../causes/selection.ts";
+import { affectsQuorum } from "../incidents/selection.ts";
 import { isDated } from "../timeline/timeline.ts";
-import { LAST_SIGN_MS } from "../clocks/timers.ts";
+import { LAST_SIGN_MS } from "../tolerances.ts";
 import { undatedParts } from "../causes/undated.ts";
 import {
   doubtWordings,

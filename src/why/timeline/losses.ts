@@ -1,12 +1,24 @@
 // Pairs the events that begin and end a loss: of contact or a link between two nodes, of quorum, or of a device's vote.
 // Either event can be missing, because the first value after a restart is not a change.
-import type { JournalEntry } from "../clocks/stretches.ts";
 import { getOrAdd, maxOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 
+/** A node's record of a change. */
+export interface LossReport {
+  readonly by: NodeId;
+  readonly atMs: number;
+  /** If it was not observed directly: it happened between this and `atMs`. */
+  readonly sinceMs: number | undefined;
+}
+
+/** corosync announces a clean stop, so the others keep the token. A node that fails takes it along. */
+export type TokenBefore = "lost" | "kept" | "unknown";
+
 export interface Loss extends Period {
   /** Of its beginning. Empty if it was already so when the node started. */
-  readonly reports: readonly JournalEntry[];
+  readonly reports: readonly LossReport[];
+  /** Of a loss of contact: what the nodes that reported it saw of the token. */
+  readonly token: TokenBefore;
   /** The nodes that found it without having seen it begin. */
   readonly foundBy?: readonly NodeId[] | undefined;
   /** Whether it ends only because the next one begins. */
@@ -23,10 +35,14 @@ export interface LossHistory {
 /** Takes events in the order of their time. `peer` is the other node of a loss between two. */
 export interface LossTracker {
   readonly histories: () => readonly LossHistory[];
-  readonly begin: (report: JournalEntry, peer?: NodeId) => void;
-  readonly end: (report: JournalEntry, peer?: NodeId) => void;
+  readonly begin: (
+    report: LossReport,
+    peer?: NodeId,
+    token?: TokenBefore,
+  ) => void;
+  readonly end: (report: LossReport, peer?: NodeId) => void;
   /** Takes a loss that began at some earlier time. */
-  readonly find: (report: JournalEntry, peer?: NodeId) => void;
+  readonly find: (report: LossReport, peer?: NodeId) => void;
   /** The beginning of a loss that has not ended. */
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
   /** The end of the latest loss. */
@@ -39,7 +55,8 @@ export interface LossTracker {
 
 interface OpenLoss extends Loss {
   endMs: number;
-  readonly reports: JournalEntry[];
+  readonly reports: LossReport[];
+  token: TokenBefore;
   foundBy?: readonly NodeId[] | undefined;
   isContinued?: boolean;
 }
@@ -72,7 +89,7 @@ export function trackLosses(
     return reports.some(({ by, atMs }) => by === node && atMs >= lastStart(by));
   }
 
-  /** The restart that hid the end of a loss. */
+  /** A node that restarts has no earlier state to compare with, and records no end. Then the restart counts as the end. */
   function hiddenEnd({ nodes, startMs }: Loss): number | undefined {
     const endMs = maxOf(nodes, (node) => {
       const starts = startsOf(node);
@@ -88,21 +105,24 @@ export function trackLosses(
   ): void {
     const startMs = lastStart(by);
     const isCovered = (losses.at(-1)?.endMs ?? -1) >= startMs;
-    if (!isCovered) losses.push({ nodes, startMs, endMs, reports: [] });
+    if (!isCovered)
+      losses.push({ nodes, startMs, endMs, reports: [], token: "unknown" });
   }
 
   return {
     histories: () =>
       [...histories.values()].flatMap((byPeer) => [...byPeer.values()]),
-    begin(report, peer) {
+    begin(report, peer, token = "unknown") {
       const { nodes, losses } = historyOf(report.by, peer);
       const last = losses.at(-1);
       if (last?.endMs === Infinity) {
+        // The second node of a pair reports the same loss, unless a restart since the first report may have hidden its end.
         const isWatched = last.reports.some(
           ({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by),
         );
         if (isWatched && !isReportedBy(last, report.by)) {
           last.reports.push(report);
+          last.token = combine(last.token, token);
           return;
         }
         last.endMs = hiddenEnd(last) ?? report.atMs;
@@ -113,6 +133,7 @@ export function trackLosses(
         startMs: report.atMs,
         endMs: Infinity,
         reports: [report],
+        token,
         foundBy: last?.endMs === report.atMs ? last.foundBy : undefined,
       });
     },
@@ -127,13 +148,14 @@ export function trackLosses(
           startMs: atMs,
           endMs: Infinity,
           reports: [],
+          token: "unknown",
           foundBy: [by],
         });
     },
     end({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
-      // Of two nodes that watched it, the later one ends it.
+      // If both nodes saw it begin, both record its end. It lasts until the later of the two.
       if (last && (last.endMs === Infinity || hasWatched(last, by)))
         last.endMs = atMs;
       else addSinceStart({ nodes, losses }, by, atMs);
@@ -169,15 +191,12 @@ export function allLosses(histories: readonly LossHistory[]): readonly Loss[] {
   return histories.flatMap(({ losses }) => losses);
 }
 
-/** What the nodes that dropped others saw of the token before. A clean stop does not cost it. */
-export type TokenBefore = "lost" | "kept" | "unknown";
-
 export function tokenBefore(drops: readonly Loss[]): TokenBefore {
-  const recorded = drops.flatMap(({ reports }) =>
-    reports.map(({ change }) =>
-      change.kind === "node-left" ? change.isTokenLost : undefined,
-    ),
-  );
-  if (recorded.includes(true)) return "lost";
-  return recorded.includes(false) ? "kept" : "unknown";
+  return drops.map(({ token }) => token).reduce(combine, "unknown");
+}
+
+/** One node that lost the token is enough to rule out a clean stop. */
+function combine(a: TokenBefore, b: TokenBefore): TokenBefore {
+  if (a === "lost" || b === "lost") return "lost";
+  return a === "unknown" ? b : a;
 }

@@ -1,50 +1,19 @@
-// Turns events into periods. This is the one place that says what each kind of event means for `why`.
-import type { DegradationSign } from "../../state/ring/degradation.ts";
-import type { DegradedLink } from "../../state/quorum/change.ts";
+// Turns events into periods. This is the one place that says what each kind of event means for the cluster.
 import type { Failure } from "../../state/quorum/corosync-event.ts";
-import { type JournalEntry, isMonotonic } from "../clocks/stretches.ts";
-import { type LossHistory, type LossTracker, trackLosses } from "./losses.ts";
+import { isMonotonic } from "../clocks/clues.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
+import type { JournalEntry } from "../clocks/stretches.ts";
+import type { TimersAt } from "../clocks/timers.ts";
 import { getOrAdd, lengthOf, type Period } from "../periods.ts";
 import type { ClusterRecords, CurrentView, NodeId } from "../records.ts";
-import { JITTER_MS, type TimersAt, TOLERANCE_MS } from "../clocks/timers.ts";
-
-/** A time in which corosync did not run, by the node's own record. */
-export interface Downtime extends Period {
-  readonly node: NodeId;
-  /** `rebooted`: the exporter was stopped while corosync still ran, so it has not seen how that boot ended. */
-  readonly kind:
-    "shut-down" | "rebooted" | "reset" | "ended" | "hung" | "paused";
-  /** Whether its beginning is only a guess. */
-  readonly isUndated?: boolean;
-  /** Of an exit, if the node knows. */
-  readonly hasCrashed?: boolean | undefined;
-}
-
-/** A time in which a node saw no token. */
-export interface Stall extends Period {
-  /** A node that gets resent tokens only estimates `startMs`, and too early if another node joins or leaves meanwhile. */
-  readonly latestStartMs: number;
-  /** False if it came back before its timeout. */
-  readonly isTokenLost: boolean;
-  /** Near misses are recorded in batches. A batch has the time of its first and the length of its longest. */
-  readonly times: number;
-}
-
-export interface VotesChange extends Period {
-  readonly from: number;
-  readonly to: number;
-  readonly isDecrease: boolean;
-}
-
-/** Signs of a bad network that a node saw before an incident. */
-export interface Degradation extends Period {
-  readonly by: NodeId;
-  readonly signs: readonly DegradationSign[];
-  readonly retransmits: number;
-  readonly isMulticast: boolean;
-  readonly links: readonly DegradedLink[];
-}
+import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import {
+  type LossHistory,
+  type LossTracker,
+  type TokenBefore,
+  trackLosses,
+} from "./losses.ts";
+import type { Degradation, Downtime, Stall, VotesChange } from "./timeline.ts";
 
 export interface Observations {
   readonly downtimes: readonly Downtime[];
@@ -64,7 +33,7 @@ type Open<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
 
 /** What is remembered about a node between its events. */
 interface NodeReading {
-  /** Of corosync and of the exporter. */
+  /** When corosync or the exporter started. */
   readonly starts: number[];
   /** Set while corosync does not answer. */
   silence?: Open<Period> & { hasCrashed?: boolean | undefined };
@@ -72,8 +41,8 @@ interface NodeReading {
   waitingSinceMs?: number;
   /** Set while the token is lost. */
   stall?: Open<Stall>;
-  /** When another node last saw it join, and which. */
-  welcome?: JournalEntry;
+  /** The latest record of another node that this one joined. */
+  lastJoin?: JournalEntry;
   /** The latest hang or pause. */
   freeze?: Downtime;
 }
@@ -95,12 +64,16 @@ interface Reading {
 
 interface Pause extends Period {
   readonly node: NodeId;
-  /** If not, corosync has reported it. */
+  /** True if it was found by comparing clocks; false if corosync has measured it. */
   readonly hasClockStopped: boolean;
 }
 
-/** What a node records after a pause can be dated so long before its end. */
+/** corosync reports a pause a moment after it has resumed, so other events can be dated this long before the pause's end. */
 const PAUSE_ORDER_MS = 500;
+/** A corosync that resumes first works through what was queued, which takes no longer than the freeze or than this. */
+const CATCH_UP_MS = 2 * SKEW_MS;
+/** A corosync that is exiting can leave the exporter's poll unanswered for this long. That is no hang. */
+const EXITING_MS = 3_000;
 
 export function observe(
   { entries, standstills, timersAt }: MergedJournals,
@@ -175,10 +148,15 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
     case "node-left":
       if (isOldNews(reading, entry, change.nodeId))
         reading.contact.find(entry, change.nodeId);
-      else reading.contact.begin(entry, change.nodeId);
+      else
+        reading.contact.begin(
+          entry,
+          change.nodeId,
+          tokenOf(change.isTokenLost),
+        );
       break;
     case "node-joined":
-      if (sinceMs === undefined) reading.node(change.nodeId).welcome = entry;
+      if (sinceMs === undefined) reading.node(change.nodeId).lastJoin = entry;
       reading.contact.end(entry, change.nodeId);
       break;
     case "link-down":
@@ -226,33 +204,13 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       restart(node, entry);
       break;
     case "observation-started":
-      node.starts.push(atMs);
-      reading.quorum.settle(!change.quorate, by);
-      reading.gaps.push(endingAt(entry, sinceMs ?? atMs));
-      delete node.waitingSinceMs;
-      for (const peer of reading.nodeIds.filter((id) => id !== by)) {
-        if (!change.members.includes(peer)) reading.contact.find(entry, peer);
-        else if (!isStale(reading, by, peer))
-          reading.contact.settle(false, by, peer);
-      }
+      beginObservation(reading, entry, change.quorate, change.members);
       break;
     case "token-late":
       reading.stalls.push(nearMisses(entry, change.gapSeconds, change.count));
       break;
     case "token-lost":
-      endStall(node, sinceMs ?? atMs);
-      node.stall = {
-        nodes: [by],
-        startMs: sinceMs ?? atMs,
-        latestStartMs: Math.max(
-          sinceMs ?? atMs,
-          atMs - reading.timersAt(atMs).tokenMs,
-        ),
-        endMs: Infinity,
-        isTokenLost: true,
-        times: 1,
-      };
-      reading.stalls.push(node.stall);
+      beginStall(reading, entry);
       break;
     case "token-back":
       endStall(node, atMs);
@@ -267,15 +225,23 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
         links: change.links,
       });
       break;
-    case "total-votes-changed": // Follows from the members and the quorum device.
+    case "total-votes-changed": // Only a sign of life: it follows from the members and the quorum device.
     case "corosync-paused": // See recordedPauses().
-    case "ring-renewed": // See rings.ts.
-    case "totem-configured": // See timers.ts.
+    case "ring-renewed": // Only for comparing clocks.
+    case "totem-configured": // See clocks/timers.ts.
       break;
   }
 }
 
-/** A node that was frozen or unobserved learns late that others left, or that they dropped it. But not after it has rejoined them. */
+function tokenOf(isTokenLost: boolean | undefined): TokenBefore {
+  if (isTokenLost === undefined) return "unknown";
+  return isTokenLost ? "lost" : "kept";
+}
+
+/**
+ * Whether a node records the loss of a peer only because it was frozen or unobserved when that happened. Such a record
+ * does not show that the node ran at the time.
+ */
 function isOldNews(
   reading: Reading,
   { by, atMs, sinceMs }: JournalEntry,
@@ -285,24 +251,43 @@ function isOldNews(
   if (sinceMs !== undefined) return true;
   if (freeze === undefined) return false;
   const metMs = reading.contact.endedAt(by, peer) ?? 0;
-  if (metMs > freeze.endMs - JITTER_MS && metMs < atMs - JITTER_MS)
-    return false;
+  const hasRejoined =
+    metMs > freeze.endMs - RECORDING_LAG_MS && metMs < atMs - RECORDING_LAG_MS;
+  if (hasRejoined) return false;
   const { tokenMs, detectionMs } = reading.timersAt(atMs);
   const frozenMs = lengthOf(freeze);
-  const lateMs =
-    frozenMs > tokenMs
-      ? detectionMs + Math.min(frozenMs, 2 * TOLERANCE_MS)
-      : frozenMs;
-  const apartMs =
-    frozenMs > tokenMs ? reading.contact.lostSince(by, peer) : undefined;
-  return (apartMs ?? atMs) < freeze.endMs + lateMs;
+  // A freeze that is too short to cost the token only delays the node's records by its length.
+  if (frozenMs <= tokenMs) return atMs < freeze.endMs + frozenMs;
+  // After a longer one, the node's own timeouts have to run out before it notices that it was dropped.
+  const apartMs = reading.contact.lostSince(by, peer) ?? atMs;
+  return apartMs < freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_MS);
+}
+
+/** The first values after a start are no changes, but they show which losses exist and which have ended unseen. */
+function beginObservation(
+  reading: Reading,
+  entry: JournalEntry,
+  isQuorate: boolean,
+  members: readonly NodeId[],
+): void {
+  const { by, atMs, sinceMs = atMs } = entry;
+  const node = reading.node(by);
+  node.starts.push(atMs);
+  reading.quorum.settle(!isQuorate, by);
+  reading.gaps.push(endingAt(entry, sinceMs));
+  delete node.waitingSinceMs;
+  for (const peer of reading.nodeIds.filter((id) => id !== by)) {
+    if (!members.includes(peer)) reading.contact.find(entry, peer);
+    else if (!isStaleMember(reading, by, peer))
+      reading.contact.settle(false, by, peer);
+  }
 }
 
 /**
  * A corosync that was frozen lists its old members until it has noticed that they are gone. Even if the freeze is not
  * known, a peer that saw the node leave would have seen it join.
  */
-function isStale(reading: Reading, by: NodeId, peer: NodeId): boolean {
+function isStaleMember(reading: Reading, by: NodeId, peer: NodeId): boolean {
   if (reading.contact.isWatchedBy(peer, by)) return true;
   const { freeze } = reading.node(by);
   const apartMs = reading.contact.lostSince(by, peer);
@@ -319,7 +304,7 @@ function beginSilence(
   { call, code }: Failure,
 ): void {
   const node = reading.node(by);
-  // It has exited while it hung.
+  // A second report during a hang means that corosync has exited while it hung.
   if (node.silence && node.silence === node.freeze && code !== "TIMEOUT") {
     node.silence.endMs = atMs;
     forgetHangOfExit(reading, node, atMs);
@@ -344,13 +329,12 @@ function beginSilence(
   else delete node.freeze;
 }
 
-/** A corosync that is exiting can leave a poll unanswered. */
 function forgetHangOfExit(
   { downtimes }: Reading,
   { freeze, silence }: NodeReading,
   exitMs: number,
 ): void {
-  if (freeze && freeze === silence && exitMs - freeze.startMs < JITTER_MS)
+  if (freeze && freeze === silence && exitMs - freeze.startMs < EXITING_MS)
     downtimes.splice(downtimes.lastIndexOf(freeze), 1);
 }
 
@@ -383,25 +367,28 @@ function addBoot(
   });
 }
 
-/** A node that joined before its host booted, or failed again before it recorded that, has outlived its last sign of life. */
+/**
+ * A node's last sign of life can be older than another node's record that it joined. That record belongs to the same boot
+ * if it lies before the next boot, or if the node has been lost again since. 0 if there is no such record.
+ */
 function lastSeenByOthers(
   reading: Reading,
   { by: node, atMs, change }: JournalEntry,
 ): number {
-  const { welcome } = reading.node(node);
-  if (welcome === undefined) return 0;
+  const { lastJoin } = reading.node(node);
+  if (lastJoin === undefined) return 0;
+  const { by: witness, atMs: joinedMs } = lastJoin;
   const bootedMs = atMs - (change.monotonicSeconds ?? Infinity) * 1000;
-  if (welcome.atMs < bootedMs) return welcome.atMs;
-  const hasFailedAgain =
-    reading.contact.lostSince(welcome.by, node) !== undefined ||
-    reading.node(welcome.by).stall !== undefined ||
+  if (joinedMs < bootedMs) return joinedMs;
+  const isLostAgain =
+    reading.contact.lostSince(witness, node) !== undefined ||
+    reading.node(witness).stall !== undefined ||
     reading
-      .timersAt(welcome.atMs)
+      .timersAt(joinedMs)
       .links.some(
-        (link) =>
-          (reading.link(link).lostSince(welcome.by, node) ?? 0) > welcome.atMs,
+        (link) => (reading.link(link).lostSince(witness, node) ?? 0) > joinedMs,
       );
-  return hasFailedAgain ? welcome.atMs : 0;
+  return isLostAgain ? joinedMs : 0;
 }
 
 function recordedPauses(entries: readonly JournalEntry[]): readonly Pause[] {
@@ -426,9 +413,9 @@ function addPause(
   const pause: Downtime = { ...period, kind: "paused" };
   const isInHang =
     node.freeze?.kind === "hung" &&
-    node.freeze.endMs > Math.max(pause.startMs, pause.endMs - JITTER_MS);
+    node.freeze.endMs > Math.max(pause.startMs, pause.endMs - RECORDING_LAG_MS);
   if (!isInHang) node.freeze = pause;
-  // corosync also reports a hang as a pause. But the exporter saw that one, so the host was running.
+  // After a hang, corosync reports the same time as a pause. The hang says more: the exporter saw it, so the host ran.
   if (!isInHang || hasClockStopped) reading.downtimes.push(pause);
 }
 
@@ -454,11 +441,29 @@ function restart(node: NodeReading, { atMs, sinceMs }: JournalEntry): void {
   endStall(node, sinceMs ?? atMs);
 }
 
+function beginStall(
+  reading: Reading,
+  { by, atMs, sinceMs = atMs }: JournalEntry,
+): void {
+  const node = reading.node(by);
+  endStall(node, sinceMs);
+  node.stall = {
+    nodes: [by],
+    startMs: sinceMs,
+    latestStartMs: Math.max(sinceMs, atMs - reading.timersAt(atMs).tokenMs),
+    endMs: Infinity,
+    isTokenLost: true,
+    times: 1,
+  };
+  reading.stalls.push(node.stall);
+}
+
 function endStall(node: NodeReading, atMs: number): void {
   if (node.stall) node.stall.endMs = Math.max(node.stall.startMs, atMs);
   delete node.stall;
 }
 
+/** What a node sees now ends the losses whose end no journal has. */
 function readView(reading: Reading, node: NodeId, view: CurrentView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);

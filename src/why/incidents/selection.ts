@@ -1,6 +1,6 @@
 // Which incidents answer a question.
-import type { Incident } from "./incidents.ts";
 import type { NodeId } from "../records.ts";
+import type { Incident } from "./incidents.ts";
 
 export interface IncidentQuery {
   readonly sinceMs: number;
@@ -24,16 +24,42 @@ export function selectIncidents(
     );
 }
 
-/** The one to explain in full. What is not over comes first; then the latest of a node, or the latest that affected quorum. */
+/**
+ * The one to explain in full: the latest whose impact goes on, else the latest that matters, else the latest. A node that
+ * is only still off, such as a spare, must not hide for days what happens after it.
+ */
 export function mainIncident(
   selected: readonly Incident[],
-  { nodes }: IncidentQuery,
+  { sinceMs, nodes }: IncidentQuery,
 ): Incident | undefined {
-  const ongoing = selected.filter(({ endMs }) => endMs === Infinity);
-  const candidates = ongoing.length > 0 ? ongoing : selected;
-  const serious =
-    nodes.length === 0 ? candidates.findLast(affectsQuorum) : undefined;
-  return serious ?? candidates.at(-1);
+  const matters = (incident: Incident) =>
+    nodes.length > 0 ||
+    affectsQuorum(incident) ||
+    (incident.endMs === Infinity && incident.startMs >= sinceMs);
+  return (
+    selected.findLast(isImpactOngoing) ??
+    selected.findLast(matters) ??
+    selected.at(-1)
+  );
+}
+
+export function isImpactOngoing({
+  impact,
+  lostMs,
+  blockedMs,
+}: Incident): boolean {
+  switch (impact.kind) {
+    case "split-brain":
+      return impact.lengthMs === Infinity;
+    case "all-down":
+      return impact.isOngoing;
+    case "quorum-lost":
+    case "quorum-kept":
+      return Math.max(lostMs, blockedMs) === Infinity;
+    case "quorum-moved":
+    case "unknown":
+      return false;
+  }
 }
 
 export function affectsQuorum({ impact, blockedMs }: Incident): boolean {

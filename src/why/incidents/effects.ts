@@ -1,7 +1,13 @@
-// What happened to the cluster as a whole, beyond single nodes losing quorum.
+// What the faults did to the cluster: losses of quorum, stalls, split brains, moves of quorum and blackouts.
+import { groupBy } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import { isReported, isReportedBy, type Loss } from "../timeline/losses.ts";
-import type { Downtime } from "../timeline/observations.ts";
+import {
+  faultBehindDowntime,
+  faultBehindQuorumChange,
+  faultBehindStall,
+  type Known,
+} from "../causes/consequences.ts";
+import type { Fault } from "../causes/fault.ts";
 import {
   firstStart,
   lengthOf,
@@ -12,26 +18,72 @@ import {
   sortByStart,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
+import { hadQuorum, undatedPausesIn } from "../timeline/lookups.ts";
+import { isReported, isReportedBy, type Loss } from "../timeline/losses.ts";
 import {
+  type Downtime,
   isDated,
   isFreeze,
   type Timeline,
-  undatedPausesIn,
 } from "../timeline/timeline.ts";
-import { JITTER_MS, TOLERANCE_MS } from "../clocks/timers.ts";
+import { QUORUM_LAG_MS, RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+
+export interface Effects {
+  readonly quorumLosses: readonly Period[];
+  readonly stalls: readonly Period[];
+  readonly splitBrains: readonly SplitBrain[];
+  readonly moves: readonly QuorumMove[];
+  /** Times in which corosync ran on none of the nodes that answer. */
+  readonly blackouts: readonly Period[];
+}
 
 /** Two nodes each had quorum without the other. */
-export interface SplitBrain extends Period {
+interface SplitBrain extends Period {
   /** The nodes whose reset ended it. */
   readonly reset: readonly NodeId[];
 }
 
 /** `nodes` got quorum with the vote of the quorum device, which the other side had held. */
-export interface QuorumMove extends Period {
+interface QuorumMove extends Period {
   readonly from: readonly NodeId[];
 }
 
-export function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
+/** An exporter reconnects up to this long after corosync has started, so the end of an exit is recorded that late. */
+const RECONNECT_MS = 3_000;
+
+/** Gives each effect to the one fault behind it. The result looks up the effects of some faults. */
+export function indexEffects(
+  known: Known,
+): (faults: readonly Fault[]) => Effects {
+  const { timeline } = known;
+  function byFault<Effect>(
+    effects: readonly Effect[],
+    faultBehind: (effect: Effect, known: Known) => Fault | undefined,
+  ): (fault: Fault) => readonly Effect[] {
+    const groups = groupBy(effects, (effect) => faultBehind(effect, known));
+    return (fault) => groups.get(fault) ?? [];
+  }
+  const quorumLosses = byFault(
+    timeline.quorumLosses.all.filter(isReported),
+    faultBehindQuorumChange,
+  );
+  const stalls = byFault(timeline.stalls.all, faultBehindStall);
+  const splitBrains = byFault(
+    findSplitBrains(timeline),
+    faultBehindQuorumChange,
+  );
+  const moves = byFault(findQuorumMoves(timeline), faultBehindQuorumChange);
+  const blackouts = byFault(findBlackouts(timeline), faultBehindDowntime);
+  return (faults) => ({
+    quorumLosses: faults.flatMap(quorumLosses),
+    stalls: faults.flatMap(stalls),
+    splitBrains: faults.flatMap(splitBrains),
+    moves: faults.flatMap(moves),
+    blackouts: faults.flatMap(blackouts),
+  });
+}
+
+function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
   // With two_node both sides keep quorum by design. Otherwise one of them may just not have been told yet.
   const isLongEnough = ({ startMs, endMs }: Period) =>
     timeline.isTwoNode ||
@@ -48,7 +100,7 @@ export function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
 
 /** A node may have spent all of a shorter time in a pause, and have dropped the other only afterwards. */
 function outlastsPauses(period: Period, timeline: Timeline): boolean {
-  return undatedPausesIn(period, timeline).every(
+  return undatedPausesIn(timeline, period).every(
     ({ lostMs }) => lengthOf(period) > lostMs,
   );
 }
@@ -61,7 +113,7 @@ function whileBothQuorate(
   const downtimes = nodes
     .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
-  // A corosync that starts anew may lack quorum without having lost it.
+  // A corosync that restarts lacks quorum without recording a loss, so nothing after a downtime counts.
   const untilMs = Math.max(apartMs, Math.min(endMs, firstStart(downtimes)));
   const inquorate = sortByStart(
     nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)),
@@ -70,7 +122,7 @@ function whileBothQuorate(
   let startMs = apartMs;
   for (const loss of inquorate) {
     const lostMs = loss.reports[0]?.sinceMs ?? loss.startMs;
-    if (lostMs > startMs + JITTER_MS)
+    if (lostMs > startMs + QUORUM_LAG_MS)
       found.push({ nodes, startMs, endMs: lostMs, reset: [] });
     startMs = Math.max(startMs, loss.endMs);
   }
@@ -81,7 +133,7 @@ function whileBothQuorate(
   return [...found, { nodes, startMs, endMs: untilMs, reset: nodesOf(resets) }];
 }
 
-export function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
+function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
   return timeline.quorumLosses.all
     .filter((loss) => isReported(loss) && endedWithDeviceVote(loss, timeline))
     .flatMap((loss) => {
@@ -89,12 +141,18 @@ export function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
       const stillApart = nodes
         .flatMap((node) => timeline.separations.of(node, endMs, endMs))
         .filter(
-          (each) => each.startMs < endMs && each.endMs > endMs + JITTER_MS,
+          (each) =>
+            each.startMs < endMs && each.endMs > endMs + RECORDING_LAG_MS,
         );
       const from = nodesOf(stillApart).filter(
         (node) =>
-          hadQuorum(node, loss.startMs, loss.startMs + JITTER_MS, timeline) &&
-          !hadQuorum(node, endMs, endMs + timeline.qdeviceWaitMs, timeline),
+          hadQuorum(
+            timeline,
+            node,
+            loss.startMs,
+            loss.startMs + QUORUM_LAG_MS,
+          ) &&
+          !hadQuorum(timeline, node, endMs, endMs + timeline.qdeviceWaitMs),
       );
       return from.length === 0 ? [] : { nodes, from, startMs: endMs, endMs };
     });
@@ -105,55 +163,12 @@ function endedWithDeviceVote(
   { qdeviceLosses }: Timeline,
 ): boolean {
   return nodes
-    .flatMap((node) => qdeviceLosses.of(node, endMs - TOLERANCE_MS, endMs))
-    .some((loss) => loss.endMs < endMs + TOLERANCE_MS);
+    .flatMap((node) => qdeviceLosses.of(node, endMs - SKEW_MS, endMs))
+    .some((loss) => loss.endMs < endMs + SKEW_MS);
 }
 
-/** Whether its journal shows that a node ran with quorum all that time. */
-export function hadQuorum(
-  node: NodeId,
-  fromMs: number,
-  untilMs: number,
-  timeline: Timeline,
-): boolean {
-  const { answering, downtimes, undatedPauses, gaps, quorumLosses } = timeline;
-  return (
-    answering.includes(node) &&
-    [downtimes, undatedPauses, gaps, quorumLosses].every(
-      (index) => index.of(node, fromMs, untilMs).length === 0,
-    )
-  );
-}
-
-/** Whether another node still had quorum, whenever one lost it or went down during that time. */
-export function hadSomebodyQuorum(
-  fromMs: number,
-  untilMs: number,
-  timeline: Timeline,
-): boolean {
-  const { answering, downtimes, quorumLosses } = timeline;
-  return [downtimes, quorumLosses]
-    .flatMap<Period>((index) => index.during(fromMs, untilMs))
-    .filter(({ startMs }) => startMs > fromMs)
-    .every(({ startMs }) =>
-      answering.some((node) => hadQuorum(node, startMs, startMs, timeline)),
-    );
-}
-
-/** Whether the journal of each node shows that it was down or without quorum. */
-export function hadNobodyQuorum(
-  atMs: number,
-  { nodeIds, downtimes, quorumLosses }: Timeline,
-): boolean {
-  const without = nodesOf([
-    ...quorumLosses.during(atMs, atMs),
-    ...downtimes.during(atMs, atMs),
-  ]);
-  return nodeIds.every((node) => without.includes(node));
-}
-
-/** The times in which corosync ran on none of the nodes that answer. Each is the downtime of the last one, cut short. */
-export function findBlackouts({
+/** Each is the downtime of the last node to go down, until the first one is up again. */
+function findBlackouts({
   downtimes,
   answering,
 }: Timeline): readonly Downtime[] {
@@ -164,9 +179,8 @@ export function findBlackouts({
     const down = downtimes
       .during(atMs, atMs)
       .filter((each) => isDown(each) && surelyDownMs(each) <= atMs)
-      // An exporter reconnects a moment after corosync has started.
       .filter(
-        ({ kind, endMs }) => kind !== "ended" || endMs > atMs + JITTER_MS,
+        ({ kind, endMs }) => kind !== "ended" || endMs > atMs + RECONNECT_MS,
       );
     if (nodesOf(down).length < answering.length) return [];
     return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };

@@ -1,0 +1,76 @@
+// Sorts out each change of membership: which nodes were gone, and which ran but lost each other.
+import { groupByTime, lengthOf, nodesOf } from "../periods.ts";
+import type { Separation, Timeline } from "../timeline/timeline.ts";
+import { SKEW_MS } from "../tolerances.ts";
+import { type Departure, departureOf } from "./departure.ts";
+import { signOfLife } from "./signs-of-life.ts";
+
+/** Separations that began at about the same time. */
+export interface Breakup {
+  /** The nodes that others dropped, and that are not known to have run. */
+  readonly departures: readonly Departure[];
+  /** The separations between all other nodes. The network is to blame for these. */
+  readonly betweenRunning: readonly Separation[];
+  /** For `--debug`: the nodes that did not drop the others in turn, and why they count as running all the same. */
+  readonly signsOfLife: readonly string[];
+}
+
+/** A membership that corosync replaces within this time was only a step towards the next one. */
+const TRANSIENT_MEMBERSHIP_MS = 3_000;
+
+export function findBreakups(timeline: Timeline): readonly Breakup[] {
+  return groupSeparations(timeline).map((group) =>
+    sortOut(withoutBystanders(group), timeline),
+  );
+}
+
+/** If two nodes meet and part again within one group, their second separation begins the next. */
+function groupSeparations({
+  separations,
+}: Timeline): readonly (readonly Separation[])[] {
+  return groupByTime(separations.all, () => SKEW_MS).flatMap((close) => {
+    const groups: [Separation, ...Separation[]][] = [];
+    for (const separation of close) {
+      const group = groups.at(-1);
+      if (group && separation.togetherSinceMs <= group[0].startMs)
+        group.push(separation);
+      else groups.push([separation]);
+    }
+    return groups;
+  });
+}
+
+/** If a fault ends just as corosync decides, nodes that reached each other all the time can part for a moment. */
+function withoutBystanders(
+  separations: readonly Separation[],
+): readonly Separation[] {
+  const haveLinksFailed = separations.some(
+    ({ links }) => links.kind === "down",
+  );
+  const isOfBystanders = (each: Separation) =>
+    each.links.kind === "up" &&
+    each.token === "lost" &&
+    lengthOf(each) < TRANSIENT_MEMBERSHIP_MS;
+  return haveLinksFailed
+    ? separations.filter((each) => !isOfBystanders(each))
+    : separations;
+}
+
+function sortOut(
+  separations: readonly Separation[],
+  timeline: Timeline,
+): Breakup {
+  const departures: Departure[] = [];
+  const signsOfLife: string[] = [];
+  for (const node of nodesOf(separations)) {
+    const departure = departureOf(node, separations, timeline);
+    if (departure === undefined) continue;
+    const sign = signOfLife(departure, timeline);
+    if (sign === undefined) departures.push(departure);
+    else signsOfLife.push(`node ${node} ${sign}`);
+  }
+  const betweenRunning = separations.filter(
+    ({ nodes }) => !departures.some(({ node }) => nodes.includes(node)),
+  );
+  return { departures, betweenRunning, signsOfLife };
+}

@@ -1,0 +1,49 @@
+// Every cause is decided here, by a table of rules that see nothing but named facts.
+import type { Cause } from "../../api/incidents.ts";
+import type { Extent } from "./extent.ts";
+import type { Doubt, Fault } from "./fault.ts";
+
+export interface RuleTable<Facts> {
+  /** The first one that applies wins. */
+  readonly rules: readonly CauseRule<Facts>[];
+  readonly otherwise: Conclusion;
+}
+
+export interface Conclusion {
+  /** Unique, so that the output of `why --debug` leads to one place in the code. */
+  readonly name: string;
+  readonly cause: Cause;
+  readonly doubt?: Doubt;
+}
+
+export interface CauseRule<Facts> extends Conclusion {
+  readonly when: (evidence: Facts) => boolean;
+}
+
+export function decide<Facts extends object>(
+  { rules, otherwise }: RuleTable<Facts>,
+  evidence: Facts,
+  extent: Extent,
+): Fault {
+  return conclude(
+    rules.find(({ when }) => when(evidence)) ?? otherwise,
+    extent,
+    evidence,
+  );
+}
+
+/** For an observation that can have only one cause. */
+export function conclude(
+  { name, cause, doubt }: Conclusion,
+  extent: Extent,
+  evidence: object = {},
+): Fault {
+  return {
+    ...extent,
+    cause,
+    doubt,
+    decisions: [{ rule: name, nodes: extent.nodes, evidence }],
+    degradations: [],
+    forcedQuorum: [],
+  };
+}

@@ -1,0 +1,257 @@
+// The cause of a downtime that a node has recorded itself, whether or not the others dropped the node for it.
+import type { Group } from "../../groups.ts";
+import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
+import { pauseExcessMs, rejoinMs, tokenHoldMs } from "../clocks/timers.ts";
+import { lengthOf } from "../periods.ts";
+import { shutdownAfter, wasWatching, wereApart } from "../timeline/lookups.ts";
+import {
+  type Downtime,
+  type DowntimeKind,
+  isDated,
+  type Stall,
+  type Timeline,
+} from "../timeline/timeline.ts";
+import { LAST_SIGN_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import {
+  type Announcement,
+  announcementAtDrop,
+  announcementWithoutDrop,
+  companionsOf,
+} from "./announcement.ts";
+import { decide, type RuleTable } from "./decide.ts";
+import { type Departure, departureExtent } from "./departure.ts";
+import { dateDowntime, type Extent, extentOf } from "./extent.ts";
+import type { Fault } from "./fault.ts";
+
+export interface DowntimeEvidence {
+  readonly record: DowntimeKind;
+  readonly isDropped: boolean;
+  /** Whether another node went on with this one as a member, for much longer than it takes to miss one. */
+  readonly isContradicted: boolean;
+  /** Of an exit: whether the PID file was left behind. Undefined if the exporter could not tell. */
+  readonly hasCrashed?: boolean | undefined;
+  /** Of an exit. */
+  readonly announcement?: Announcement;
+  /** Of an exit: whether a clean shutdown of the host followed at once. */
+  readonly isBeforeShutdown?: boolean;
+  /** Of a reboot that the exporter did not see: whether other nodes stalled or were reset at that time. */
+  readonly hadOthersTrouble?: boolean;
+  /** Only for `--debug`. */
+  readonly ruledOut?: readonly string[];
+}
+
+const downtimeRules: RuleTable<DowntimeEvidence> = {
+  rules: [
+    {
+      name: "contradicted-by-others",
+      when: ({ isContradicted }) => isContradicted,
+      cause: "vanished",
+      doubt: "not-missed",
+    },
+    {
+      name: "host-reset",
+      when: ({ record }) => record === "reset",
+      cause: "reset",
+    },
+    {
+      name: "host-shut-down",
+      when: ({ record }) => record === "shut-down",
+      cause: "shut-down",
+    },
+    {
+      // The exporter had been stopped. That is how a shutdown begins, but the host may also have failed later.
+      name: "unseen-reboot-with-trouble",
+      when: ({ hadOthersTrouble }) => hadOthersTrouble === true,
+      cause: "vanished",
+    },
+    {
+      name: "unseen-reboot",
+      when: ({ record }) => record === "rebooted",
+      cause: "shut-down",
+    },
+    {
+      name: "corosync-hung",
+      when: ({ record }) => record === "hung",
+      cause: "hung",
+    },
+    {
+      name: "corosync-paused",
+      when: ({ record }) => record === "paused",
+      cause: "paused",
+    },
+    // Only exits are left. The node's own PID file counts for more than what the others saw.
+    { name: "crash", when: isCrash, cause: "crashed" },
+    {
+      name: "stop-before-shutdown",
+      when: isStartOfShutdown,
+      cause: "shut-down",
+    },
+    { name: "clean-stop", when: isCleanStop, cause: "stopped" },
+  ],
+  otherwise: { name: "unclear-exit", cause: "ended" },
+};
+
+function isCrash({ hasCrashed, announcement }: DowntimeEvidence): boolean {
+  return hasCrashed ?? announcement === "missing";
+}
+
+function isCleanStop({ hasCrashed, announcement }: DowntimeEvidence): boolean {
+  return hasCrashed === undefined ? announcement === "received" : !hasCrashed;
+}
+
+function isStartOfShutdown(evidence: DowntimeEvidence): boolean {
+  return (
+    evidence.isBeforeShutdown === true &&
+    !evidence.isContradicted &&
+    !isCrash(evidence)
+  );
+}
+
+/** A downtime that has no cause yet. */
+export interface DowntimeCase extends Extent {
+  readonly downtimes: Group<Downtime>;
+  readonly evidence: DowntimeEvidence;
+}
+
+export function downtimeFault({ evidence, ...extent }: DowntimeCase): Fault {
+  return decide(downtimeRules, evidence, extent);
+}
+
+/** Of a downtime for which the others dropped the node. */
+export function droppedCase(
+  downtime: Downtime,
+  departure: Departure,
+  timeline: Timeline,
+): DowntimeCase {
+  const { kind } = downtime;
+  const evidence: DowntimeEvidence = {
+    record: kind,
+    isDropped: true,
+    isContradicted: false,
+    ...(kind === "ended" &&
+      exitEvidence(
+        downtime,
+        announcementAtDrop(downtime, departure),
+        timeline,
+      )),
+    ruledOut: departure.ruledOut,
+  };
+  const isClean =
+    kind === "shut-down" || kind === "rebooted" || isCleanStop(evidence);
+  return {
+    ...departureExtent(departure, !isClean, timeline),
+    downtimes: withShutdown(downtime, evidence, timeline),
+    evidence,
+  };
+}
+
+/** Of a downtime for which nobody dropped the node: it was out already, or back in time. */
+export function undroppedCase(
+  downtime: Downtime,
+  timeline: Timeline,
+): DowntimeCase {
+  const { kind, startMs } = downtime;
+  const stall = stallOfOthers(downtime, timeline);
+  const evidence: DowntimeEvidence = {
+    record: kind,
+    isDropped: false,
+    isContradicted: isContradicted(downtime, timeline),
+    ...(kind === "ended" &&
+      exitEvidence(
+        downtime,
+        announcementWithoutDrop(downtime, timeline),
+        timeline,
+      )),
+    ...(kind === "rebooted" && {
+      hadOthersTrouble:
+        stall !== undefined || wereOthersReset(downtime, timeline),
+    }),
+  };
+  return {
+    ...extentOf([downtime]),
+    startMs: dateDowntime(downtime, stall?.startMs, timeline.timersAt(startMs)),
+    blockedMs:
+      kind === "paused" && !evidence.isContradicted
+        ? blockedByPause(downtime, timeline)
+        : 0,
+    downtimes: withShutdown(downtime, evidence, timeline),
+    evidence,
+  };
+}
+
+/** The stop of corosync and the shutdown that it begins are one fault. */
+function withShutdown(
+  downtime: Downtime,
+  evidence: DowntimeEvidence,
+  timeline: Timeline,
+): Group<Downtime> {
+  const shutdown = isStartOfShutdown(evidence)
+    ? shutdownAfter(timeline, downtime)
+    : undefined;
+  return shutdown ? [downtime, shutdown] : [downtime];
+}
+
+function exitEvidence(
+  exit: Downtime,
+  announcement: Announcement,
+  timeline: Timeline,
+): Partial<DowntimeEvidence> {
+  return {
+    hasCrashed: exit.hasCrashed,
+    announcement,
+    isBeforeShutdown:
+      isDated(exit) && shutdownAfter(timeline, exit) !== undefined,
+  };
+}
+
+/** The first stall of another node that began with the downtime. */
+function stallOfOthers(
+  { node, startMs, endMs }: Downtime,
+  { stalls, timersAt }: Timeline,
+): Stall | undefined {
+  const fromMs = startMs - tokenHoldMs(timersAt(startMs)) - RECORDING_LAG_MS;
+  return stalls
+    .during(startMs, endMs)
+    .find((stall) => stall.startMs > fromMs && !stall.nodes.includes(node));
+}
+
+function wereOthersReset(
+  { startMs, endMs }: Downtime,
+  { downtimes }: Timeline,
+): boolean {
+  return downtimes
+    .during(startMs, endMs)
+    .some(
+      (each) =>
+        each.kind === "reset" && each.startMs > startMs - SAVE_INTERVAL_MS,
+    );
+}
+
+function isContradicted(
+  { node, startMs, endMs }: Downtime,
+  timeline: Timeline,
+): boolean {
+  const timers = timeline.timersAt(startMs);
+  const untilMs = Math.min(endMs, timeline.nowMs);
+  if (!timers.areKnown || untilMs - startMs < rejoinMs(timers) + LAST_SIGN_MS)
+    return false;
+  return timeline.answering.some(
+    (other) =>
+      wasWatching(timeline, other, startMs, untilMs) &&
+      !wereApart(
+        timeline,
+        [node, other],
+        startMs,
+        untilMs - RECORDING_LAG_MS,
+      ) &&
+      timeline.stalls.of(other, startMs, untilMs).length === 0,
+  );
+}
+
+/** A paused member holds up the token until it resumes or is dropped, whether or not another node recorded that. */
+function blockedByPause(pause: Downtime, timeline: Timeline): number {
+  const timers = timeline.timersAt(pause.startMs);
+  if (!timers.areKnown || companionsOf(pause, timeline).length === 0) return 0;
+  const certainMs = Math.max(0, lengthOf(pause) - pauseExcessMs(timers));
+  return Math.min(certainMs, timers.detectionMs);
+}

@@ -1,0 +1,170 @@
+// Which nodes a fault concerns, when it happened, and what it accounts for. All of that is known before its cause.
+import type { Group } from "../../groups.ts";
+import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
+import { pauseExcessMs, type TotemTimers } from "../clocks/timers.ts";
+import {
+  commonNodes,
+  firstStart,
+  lastEnd,
+  maxOf,
+  minOf,
+  nodesOf,
+  type Period,
+} from "../periods.ts";
+import { dateLinkFailure } from "../timeline/links.ts";
+import { isReportedBy, type Loss } from "../timeline/losses.ts";
+import type { Downtime, Separation, Timeline } from "../timeline/timeline.ts";
+import { RECORDING_LAG_MS } from "../tolerances.ts";
+
+/** It starts when it happened, which can be a minute before anybody noticed. */
+export interface Extent extends Period {
+  /** When it was first recorded: usually, when the other nodes dropped these. */
+  readonly noticedMs: number;
+  /** When it was last recorded to begin. */
+  readonly lastNoticedMs: number;
+  /** How often at least, if it began again soon after its end. */
+  readonly times: number;
+  /** For how long it must have blocked the cluster, by its timers. 0 if that is not known. */
+  readonly blockedMs: number;
+  /** If links failed: their numbers. */
+  readonly links: readonly number[];
+  readonly separations: readonly Separation[];
+  /** Each downtime belongs to at most one fault. */
+  readonly downtimes: readonly Downtime[];
+  /** Those of the downtimes that are boots after the fault, while the node was still out. */
+  readonly boots: readonly Downtime[];
+}
+
+/** The exporter reports a hang only after it has waited this long for an answer. */
+const HANG_WAIT_MS = 3_000;
+
+export function extentOf(periods: readonly Period[]): Extent {
+  const startMs = firstStart(periods);
+  return {
+    nodes: commonNodes(periods),
+    startMs,
+    endMs: lastEnd(periods),
+    noticedMs: startMs,
+    lastNoticedMs: maxOf(periods, (period) => period.startMs),
+    times: 1,
+    blockedMs: 0,
+    links: [],
+    separations: [],
+    downtimes: [],
+    boots: [],
+  };
+}
+
+/** Of losses that may have been flapping. Both ends of a pair report each episode, so only one end's reports count. */
+export function flappingExtent(
+  losses: readonly (Period & Pick<Loss, "reports">)[],
+): Extent {
+  return {
+    ...extentOf(losses),
+    lastNoticedMs: maxOf(losses, ({ reports }) =>
+      maxOf(reports, ({ atMs }) => atMs),
+    ),
+    times: maxOf(
+      losses,
+      ({ reports }) => reports.filter(({ by }) => by === reports[0]?.by).length,
+    ),
+  };
+}
+
+/** Of nodes that were dropped as soon as it happened. */
+export function immediateExtent(separations: readonly Separation[]): Extent {
+  return { ...flappingExtent(separations), separations };
+}
+
+/** Of nodes that were dropped only when the timeouts had run out. It is dated back to when the token stopped. */
+export function timedOutExtent(
+  separations: readonly Separation[],
+  timeline: Timeline,
+): Extent {
+  const extent = immediateExtent(separations);
+  const { noticedMs } = extent;
+  const timers = timeline.timersAt(noticedMs);
+  const { areKnown, detectionMs } = timers;
+  const lastTokenMs =
+    lastTokenBefore(separations, timeline) ??
+    noticedMs - (areKnown ? detectionMs : 0);
+  const linksDownMs = minOf(separations, ({ links }) =>
+    links.kind === "down" ? links.downMs : Infinity,
+  );
+  const linksUpMs = minOf(separations, ({ links }) =>
+    links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
+  );
+  const linkFailure = dateLinkFailure(linksUpMs, timers);
+  // If all these links still worked after the last token, that had stopped for an earlier fault.
+  const failedMs =
+    linkFailure && linkFailure.earliestMs > lastTokenMs
+      ? linkFailure.likelyMs
+      : lastTokenMs;
+  return {
+    ...extent,
+    startMs: Math.min(failedMs, linksDownMs),
+    blockedMs: noticedMs - lastTokenMs,
+  };
+}
+
+/** When the token was last seen, if the nodes that dropped others had recorded its loss. */
+export function lastTokenBefore(
+  separations: readonly Separation[],
+  { stalls }: Timeline,
+): number | undefined {
+  const atMs = firstStart(separations);
+  const lost = stalls
+    .during(atMs - RECORDING_LAG_MS, atMs)
+    .filter(
+      ({ isTokenLost, nodes }) =>
+        isTokenLost &&
+        nodes.some((node) =>
+          separations.some((each) => isReportedBy(each, node)),
+        ),
+    );
+  return lost.length === 0 ? undefined : maxOf(lost, ({ startMs }) => startMs);
+}
+
+/**
+ * A node's own record gives only a range for the beginning of some downtimes. This is the time in that range that is
+ * closest to what the other nodes saw.
+ */
+export function dateDowntime(
+  { kind, startMs }: Downtime,
+  seenByOthersMs: number | undefined,
+  timers: TotemTimers,
+): number {
+  const within = (fromMs: number, untilMs: number) =>
+    Math.round(Math.min(Math.max(seenByOthersMs ?? startMs, fromMs), untilMs));
+  switch (kind) {
+    case "ended":
+    case "shut-down":
+      return startMs;
+    case "rebooted":
+      return seenByOthersMs ?? startMs;
+    case "reset":
+      return within(startMs, startMs + SAVE_INTERVAL_MS);
+    case "hung":
+      return within(startMs - HANG_WAIT_MS, startMs);
+    case "paused":
+      return within(startMs, startMs + pauseExcessMs(timers));
+  }
+}
+
+/** @param group sorted by start */
+export function joinExtents(group: Group<Extent>): Extent {
+  const [{ startMs, times, links }] = group;
+  return {
+    nodes: nodesOf(group),
+    startMs,
+    endMs: lastEnd(group),
+    noticedMs: minOf(group, ({ noticedMs }) => noticedMs),
+    lastNoticedMs: maxOf(group, ({ lastNoticedMs }) => lastNoticedMs),
+    times,
+    blockedMs: maxOf(group, ({ blockedMs }) => blockedMs),
+    links,
+    separations: group.flatMap(({ separations }) => separations),
+    downtimes: group.flatMap(({ downtimes }) => downtimes),
+    boots: group.flatMap(({ boots }) => boots),
+  };
+}

@@ -1,0 +1,81 @@
+// Why several hosts went down together without a shutdown.
+import type { Group } from "../../groups.ts";
+import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
+import { firstStart, maxOf } from "../periods.ts";
+import type { Downtime, Timeline } from "../timeline/timeline.ts";
+import { RECORDING_LAG_MS } from "../tolerances.ts";
+import { decide, type RuleTable } from "./decide.ts";
+import { type DowntimeCase, downtimeFault } from "./downtime-rules.ts";
+import { joinExtents } from "./extent.ts";
+import type { Fault } from "./fault.ts";
+import { groupSimultaneous } from "./repeats.ts";
+
+interface ResetEvidence {
+  /** Whether each of the hosts had lost the token by its last sign of life. */
+  readonly wereAllBlocked: boolean;
+}
+
+const resetRules: RuleTable<ResetEvidence> = {
+  rules: [
+    {
+      // In a blocked cluster, the watchdogs of all nodes run out at the same time.
+      name: "reset-together-while-blocked",
+      when: ({ wereAllBlocked }) => wereAllBlocked,
+      cause: "reset",
+    },
+  ],
+  otherwise: { name: "reset-together", cause: "power-failure" },
+};
+
+/** Whether its cause depends on which other hosts were reset at that time. */
+export function isReset({ evidence }: DowntimeCase): boolean {
+  return evidence.record === "reset" && !evidence.isContradicted;
+}
+
+export function resetFaults(
+  resets: readonly DowntimeCase[],
+  timeline: Timeline,
+): readonly Fault[] {
+  return groupSimultaneous(
+    resets,
+    () => "reset",
+    (a, b) => wentDownTogether(a.downtimes[0], b.downtimes[0], timeline),
+  ).map((group) =>
+    group.length === 1 ? downtimeFault(group[0]) : commonFault(group, timeline),
+  );
+}
+
+/**
+ * The last signs of life of hosts that fail together are up to one interval apart. But if one of them recorded that it
+ * dropped the other in between, it has outlived it.
+ */
+function wentDownTogether(
+  a: Downtime,
+  b: Downtime,
+  { separations }: Timeline,
+): boolean {
+  const fromMs = firstStart([a, b]);
+  const untilMs = Math.max(a.startMs, b.startMs);
+  if (untilMs - fromMs >= SAVE_INTERVAL_MS + RECORDING_LAG_MS) return false;
+  return !separations
+    .of(a.node, fromMs, untilMs)
+    .some(
+      ({ nodes, startMs, reports }) =>
+        nodes.includes(b.node) && startMs > fromMs && reports.length === 1,
+    );
+}
+
+function commonFault(group: Group<DowntimeCase>, { stalls }: Timeline): Fault {
+  const extent = joinExtents(group);
+  const wereAllBlocked = extent.downtimes.every(({ node, startMs }) =>
+    stalls
+      .of(node, startMs - RECORDING_LAG_MS, startMs)
+      .some(({ isTokenLost }) => isTokenLost),
+  );
+  // Hosts that went down together did so after the last sign of life of each.
+  const startMs = Math.max(
+    extent.startMs,
+    maxOf(extent.downtimes, (each) => each.startMs),
+  );
+  return decide(resetRules, { wereAllBlocked }, { ...extent, startMs });
+}

@@ -1,0 +1,85 @@
+// The sides of a network failure, and which of them to blame.
+import { groupBy } from "../../groups.ts";
+import { rejoinMs } from "../clocks/timers.ts";
+import { concerns, firstStart, nodesOf, type Period } from "../periods.ts";
+import type { NodeId } from "../records.ts";
+import { contactLossesOf, runStateOf } from "../timeline/lookups.ts";
+import type { Separation, Timeline } from "../timeline/timeline.ts";
+
+/** Groups of nodes that reached each other, and nobody else. */
+type Sides = readonly (readonly NodeId[])[];
+
+export interface Suspect {
+  readonly kind: "one-node" | "group" | "everyone";
+  readonly nodes: readonly NodeId[];
+}
+
+/** All sides but the largest count as cut off. If no two nodes stayed together, nothing shows whose network failed. */
+export function suspectsAmong(sides: Sides): readonly Suspect[] {
+  if (sides.every((side) => side.length === 1))
+    return [{ kind: "everyone", nodes: sides.flat() }];
+  const [, ...smaller] = [...sides].sort((a, b) => b.length - a.length);
+  return smaller.map((nodes) => ({
+    kind: nodes.length > 1 ? "group" : "one-node",
+    nodes,
+  }));
+}
+
+/** Nodes that lost the same others still reached each other. */
+export function sidesByMembers(pairs: readonly Period[]): Sides {
+  const lostBy = (node: NodeId) =>
+    nodesOf(pairs.filter(concerns(node)))
+      .filter((each) => each !== node)
+      .join();
+  return [...groupBy(nodesOf(pairs), lostBy).values()];
+}
+
+/**
+ * If the network changes again while corosync forms a membership, that membership can part nodes that reach each other, or
+ * not include them yet. The links then show the true sides. Undefined if they agree with the memberships, or show no sides.
+ */
+export function sidesByLinks(
+  separations: readonly Separation[],
+  timeline: Timeline,
+): Sides | undefined {
+  const atMs = firstStart(separations);
+  const areLinked = (a: NodeId, b: NodeId) =>
+    a === b ||
+    timeline.linksOf(a < b ? [a, b] : [b, a]).beforeDrop(atMs).kind === "up";
+  // A link that nobody has read counts as up, so it takes a membership to show that two nodes reached each other.
+  const joinedMs = atMs + rejoinMs(timeline.timersAt(atMs));
+  const haveJoined = (a: NodeId, b: NodeId) =>
+    contactLossesOf(timeline, [a, b], atMs).every(
+      ({ endMs }) => endMs <= joinedMs,
+    );
+  const parted = nodesOf(separations);
+  const joining = timeline.nodeIds.filter(
+    (node) =>
+      !parted.includes(node) &&
+      runStateOf(timeline, node, atMs) !== "down" &&
+      parted.some((other) => areLinked(node, other) && haveJoined(node, other)),
+  );
+  if (joining.length === 0 && !separations.some(hadLinkUp)) return undefined;
+  return closedGroups(
+    [...parted, ...joining].sort((a, b) => a - b),
+    areLinked,
+  );
+}
+
+export function hadLinkUp({ links }: Separation): boolean {
+  return links.kind === "up";
+}
+
+/** Undefined if all nodes reach each other, or if one reaches two that do not reach each other. */
+function closedGroups(
+  nodes: readonly NodeId[],
+  areLinked: (a: NodeId, b: NodeId) => boolean,
+): Sides | undefined {
+  const byReach = groupBy(nodes, (node) =>
+    nodes.filter((other) => areLinked(node, other)).join(),
+  );
+  const areClosed = [...byReach].every(
+    ([reach, side]) => reach === side.join(),
+  );
+  return areClosed && byReach.size > 1 ? [...byReach.values()] : undefined;
+}

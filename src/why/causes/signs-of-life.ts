@@ -1,0 +1,125 @@
+// Evidence that a node ran when it was dropped, although it did not drop the others in turn. A node that is cut off can
+// hang, or be stopped or fenced, before its own timeouts run out. The network has then failed first.
+import { pauseExcessMs } from "../clocks/timers.ts";
+import { concerns, type Period } from "../periods.ts";
+import { wereApart } from "../timeline/lookups.ts";
+import type { LossReport } from "../timeline/losses.ts";
+import { isFreeze, type Timeline } from "../timeline/timeline.ts";
+import { LAST_SIGN_MS, RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import type { Departure } from "./departure.ts";
+import { wasDownAround } from "./downtime-match.ts";
+
+interface SignOfLife {
+  readonly name: string;
+  readonly holds: (departure: Departure, timeline: Timeline) => boolean;
+}
+
+const signs: readonly SignOfLife[] = [
+  { name: "saw-links-fail", holds: sawLinksFail },
+  { name: "saw-token-loss", holds: sawTokenLoss },
+  { name: "stayed-with-witness", holds: stayedWithWitness },
+];
+
+/** The name of the first sign that holds. */
+export function signOfLife(
+  departure: Departure,
+  timeline: Timeline,
+): string | undefined {
+  const { isInUndatedPause, downtime, token } = departure;
+  // If the node went down and the others kept the token, its announcement reached them: the network worked to the end.
+  const hasLeftCleanly = downtime !== undefined && token === "kept";
+  if (isInUndatedPause || hasLeftCleanly) return undefined;
+  return signs.find(({ holds }) => holds(departure, timeline))?.name;
+}
+
+/** knet notices a dead link long before corosync drops a node. This node noticed it for each of those that dropped it. */
+function sawLinksFail(departure: Departure, timeline: Timeline): boolean {
+  const { node, drops, downtime } = departure;
+  const untilMs = lastRecordMs(departure);
+  return drops.every(({ links, nodes }) => {
+    if (links.kind !== "down") return false;
+    const { reports, startMs, endMs } = links.lastFailure;
+    const hasSeenIt = reports.some(
+      ({ by, atMs }) => by === node && atMs <= untilMs,
+    );
+    const hadHealed = downtime !== undefined && endMs <= downtime.startMs;
+    // A link also fails when the node at either end does.
+    const hadEndFailed = otherDowntimes(departure, startMs, timeline).some(
+      (other) => other.nodes.some((each) => nodes.includes(each)),
+    );
+    return hasSeenIt && !hadHealed && !hadEndFailed;
+  });
+}
+
+/**
+ * The node had lost the token when it went down or was dropped. But the failure of any member stops the token, so this
+ * counts only if no other failure can have done that.
+ */
+function sawTokenLoss(departure: Departure, timeline: Timeline): boolean {
+  const { node, downtime, isOnlyOne, droppedMs } = departure;
+  // A freeze costs the token by itself. And if other nodes were separated too, it may have been lost for them.
+  if (downtime && (isFreeze(downtime) || !isOnlyOne)) return false;
+  const atMs = failureMs(departure);
+  const hasOtherNodeFailed = (lostMs: number) =>
+    otherDowntimes(departure, lostMs, timeline).some(
+      ({ startMs }) => startMs >= lostMs - LAST_SIGN_MS && startMs < atMs,
+    );
+  const hasOtherLinkFailed = (lostMs: number) =>
+    downtime !== undefined &&
+    timeline.linkFailures
+      .during(lostMs, droppedMs)
+      .some(({ nodes, startMs }) => startMs > lostMs && !nodes.includes(node));
+  return timeline.stalls
+    .of(node, atMs, atMs)
+    .some(
+      ({ isTokenLost, startMs }) =>
+        isTokenLost &&
+        !hasOtherNodeFailed(startMs) &&
+        !hasOtherLinkFailed(startMs),
+    );
+}
+
+/** A running node dropped others at that time, but not this one. So this one is on its side of a split. */
+function stayedWithWitness(
+  { node, drops, breakup, downtime, droppedMs }: Departure,
+  timeline: Timeline,
+): boolean {
+  if (downtime) return false;
+  // The witness can drop this node a moment later, in its next membership.
+  const hasKeptNode = ({ by, atMs }: LossReport) =>
+    !wereApart(timeline, [by, node], atMs, atMs + RECORDING_LAG_MS);
+  return breakup
+    .flatMap(({ reports }) => reports)
+    .some(
+      (report) =>
+        !drops.some(concerns(report.by)) &&
+        hasKeptNode(report) &&
+        !wasDownAround(report.by, droppedMs, timeline),
+    );
+}
+
+/** When the node went down, or else when it was dropped. */
+function failureMs({ downtime, droppedMs }: Departure): number {
+  return downtime?.startMs ?? droppedMs;
+}
+
+/** What the node recorded until this time, it recorded before that failure. */
+function lastRecordMs({ downtime, droppedMs, timers }: Departure): number {
+  if (downtime === undefined) return droppedMs + SKEW_MS;
+  return (
+    downtime.startMs + (downtime.kind === "paused" ? pauseExcessMs(timers) : 0)
+  );
+}
+
+/** Of all nodes, from a time until that failure. */
+function otherDowntimes(
+  departure: Departure,
+  fromMs: number,
+  { downtimes, undatedPauses }: Timeline,
+): readonly Period[] {
+  const untilMs = failureMs(departure);
+  return [
+    ...downtimes.during(fromMs, untilMs),
+    ...undatedPauses.during(fromMs, untilMs),
+  ].filter((other) => other !== departure.downtime);
+}

@@ -1,0 +1,179 @@
+// Why nodes were dropped whose own journals show no reason, or cannot be read. Only the view from outside is left.
+import type { Group } from "../../groups.ts";
+import { minOf, nodesOf } from "../periods.ts";
+import { wasWatching } from "../timeline/lookups.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import { decide, type RuleTable } from "./decide.ts";
+import { type Departure, departureExtent } from "./departure.ts";
+import { earliestFailure, OWN_RECORD_LAG_MS } from "./downtime-match.ts";
+import { type Extent, joinExtents, lastTokenBefore } from "./extent.ts";
+import type { Fault } from "./fault.ts";
+import { haveVotesFallen } from "./removal.ts";
+import { beganTogether, groupSimultaneous } from "./repeats.ts";
+
+/** Of nodes that left together, and in the same way. */
+interface SilentEvidence {
+  readonly ownJournal: OwnJournal;
+  readonly appearance: Appearance;
+  /** Whether they are all nodes but the one that reports them, and more than one. */
+  readonly areAllOthers: boolean;
+  readonly haveVotesFallen: boolean;
+  /** Only for `--debug`. */
+  readonly ruledOut: readonly string[];
+}
+
+type OwnJournal = "undated-pause" | "claims-all-was-well" | "says-nothing";
+type Appearance = "clean-stop" | "links-up" | "unreachable";
+
+const silentRules: RuleTable<SilentEvidence> = {
+  rules: [
+    {
+      name: "dropped-in-undated-pause",
+      when: ({ ownJournal }) => ownJournal === "undated-pause",
+      cause: "vanished",
+      doubt: "stood-still",
+    },
+    {
+      // That does not prove that the node ran: its clock may have stopped with it.
+      name: "dropped-without-noticing",
+      when: ({ ownJournal }) => ownJournal === "claims-all-was-well",
+      cause: "vanished",
+      doubt: "not-noticed",
+    },
+    { name: "lost-all-others", when: isAlone, cause: "alone" },
+    {
+      name: "left-as-votes-fell",
+      when: ({ haveVotesFallen }) => haveVotesFallen,
+      cause: "removed",
+    },
+    {
+      name: "left-like-clean-stop",
+      when: ({ appearance }) => appearance === "clean-stop",
+      cause: "seems-stopped",
+    },
+    {
+      name: "left-with-links-up",
+      when: ({ appearance }) => appearance === "links-up",
+      cause: "seems-hung",
+    },
+  ],
+  otherwise: { name: "unreachable", cause: "vanished" },
+};
+
+/** If the only node that can report has lost all others, it may itself be the one that failed. */
+function isAlone({
+  ownJournal,
+  appearance,
+  areAllOthers,
+}: SilentEvidence): boolean {
+  return (
+    ownJournal === "says-nothing" &&
+    appearance === "unreachable" &&
+    areAllOthers
+  );
+}
+
+interface SilentNode
+  extends
+    Extent,
+    Pick<SilentEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
+
+/** A little more than token + consensus as cloud providers recommend them. */
+const LONGEST_USUAL_DETECTION_MS = 75_000;
+
+/** Of those departures that no downtime explains. */
+export function silentFaults(
+  departures: readonly Departure[],
+  timeline: Timeline,
+): readonly Fault[] {
+  const nodes = departures
+    .filter(({ downtime }) => downtime === undefined)
+    .map((departure): SilentNode => {
+      const wereLinksDown = departure.drops.some(
+        ({ links }) => links.kind === "down",
+      );
+      return {
+        ...departureExtent(departure, wereLinksDown, timeline),
+        ownJournal: ownJournalOf(departure, timeline),
+        appearance: appearanceOf(departure, timeline),
+        ruledOut: departure.ruledOut,
+      };
+    });
+  const keyOf = ({ ownJournal, appearance }: SilentNode) =>
+    `${ownJournal} ${appearance}`;
+  return groupSimultaneous(nodes, keyOf, beganTogether).map((group) =>
+    faultOfGroup(group, timeline),
+  );
+}
+
+function faultOfGroup(group: Group<SilentNode>, timeline: Timeline): Fault {
+  const extent = joinExtents(group);
+  const evidence: SilentEvidence = {
+    ownJournal: group[0].ownJournal,
+    appearance: group[0].appearance,
+    areAllOthers:
+      group.length > 1 && group.length === timeline.nodeIds.length - 1,
+    haveVotesFallen: haveVotesFallen(extent, timeline),
+    ruledOut: group.flatMap(({ ruledOut }) => ruledOut),
+  };
+  return decide(
+    silentRules,
+    evidence,
+    isAlone(evidence) ? ofReporter(extent) : extent,
+  );
+}
+
+/** The same time from the side of the node that was left. It is alone until the first of the others is back. */
+function ofReporter(extent: Extent): Extent {
+  const { nodes, separations } = extent;
+  return {
+    ...extent,
+    nodes: nodesOf(separations).filter((node) => !nodes.includes(node)),
+    endMs: minOf(separations, ({ endMs }) => endMs),
+  };
+}
+
+function ownJournalOf(
+  { node, droppedMs, timers, isInUndatedPause }: Departure,
+  timeline: Timeline,
+): OwnJournal {
+  if (isInUndatedPause) return "undated-pause";
+  // Unknown timeouts may be longer than assumed, and the failure that much earlier.
+  const fromMs = timers.areKnown
+    ? earliestFailure(droppedMs, timers)
+    : droppedMs - LONGEST_USUAL_DETECTION_MS;
+  const wasWell =
+    wasWatching(timeline, node, fromMs, droppedMs + OWN_RECORD_LAG_MS) &&
+    timeline.stalls.of(node, droppedMs, droppedMs).length === 0;
+  return wasWell ? "claims-all-was-well" : "says-nothing";
+}
+
+function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
+  const states = departure.drops.map(({ links }) => links.kind);
+  // A corosync that fails to receive messages also leaves without a loss of the token, but its links stay up.
+  if (departure.token === "kept" && !states.includes("up")) return "clean-stop";
+  // Without a record of the token, a clean stop shows in that the node was dropped before its links went down.
+  if (
+    departure.token === "unknown" &&
+    states.every((state) => state === "down-later")
+  )
+    return "clean-stop";
+  const stayedUp =
+    states.every((state) => state === "up") &&
+    !hasLinkFailedInStall(departure, timeline);
+  return stayedUp ? "links-up" : "unreachable";
+}
+
+/** In a long stall, a link can fail and be up again well before its node is dropped. */
+function hasLinkFailedInStall(
+  { node, drops, droppedMs }: Departure,
+  timeline: Timeline,
+): boolean {
+  const fromMs = lastTokenBefore(drops, timeline);
+  return (
+    fromMs !== undefined &&
+    timeline.linkFailures
+      .of(node, fromMs, droppedMs)
+      .some(({ startMs }) => startMs > fromMs)
+  );
+}

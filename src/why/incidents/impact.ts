@@ -1,0 +1,164 @@
+// The worst that an incident did to the cluster, and whether some node had quorum throughout.
+import type { Group } from "../../groups.ts";
+import type { Fault } from "../causes/fault.ts";
+import {
+  firstStart,
+  lastEnd,
+  lengthOf,
+  maxOf,
+  nodesOf,
+  type Period,
+} from "../periods.ts";
+import type { NodeId } from "../records.ts";
+import { hadQuorum } from "../timeline/lookups.ts";
+import { isReportedBy } from "../timeline/losses.ts";
+import { isBoot, type Timeline } from "../timeline/timeline.ts";
+import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import type { Effects } from "./effects.ts";
+
+export type Impact =
+  | {
+      readonly kind: "split-brain";
+      readonly nodes: readonly NodeId[];
+      readonly lengthMs: number;
+      /** The nodes whose reset ended it. */
+      readonly reset: readonly NodeId[];
+    }
+  | { readonly kind: "all-down"; readonly isOngoing: boolean }
+  | {
+      readonly kind: "quorum-moved";
+      readonly from: readonly NodeId[];
+      readonly to: readonly NodeId[];
+    }
+  | {
+      readonly kind: "quorum-lost";
+      readonly isEverywhere: boolean;
+      /** Whether each of the other nodes is known to have been down or without quorum too. */
+      readonly wasNoneLeft: boolean;
+      /** False if quorum may have come back while the exporter was not running. */
+      readonly isEndObserved: boolean;
+    }
+  | { readonly kind: "quorum-kept" }
+  /** No node is known to have lost or kept quorum. `down` lists the nodes that answer, if all of them were down. */
+  | { readonly kind: "unknown"; readonly down: readonly NodeId[] };
+
+/** The nodes that one failure costs quorum record that within this time, each by its own timeouts and clock. */
+const SAME_LOSS_MS = 18_000;
+/** A host can take this long from the start of the exporter until corosync has joined. */
+const JOIN_AFTER_BOOT_MS = 60_000;
+
+export function worstImpact(
+  effects: Effects,
+  isKept: boolean,
+  timeline: Timeline,
+): Impact {
+  const { nodeIds, answering, gaps } = timeline;
+  const { splitBrains, blackouts, moves, quorumLosses } = effects;
+  const areAll = (nodes: readonly NodeId[]) =>
+    nodeIds.every((node) => nodes.includes(node));
+  const isAllDown = blackouts.length > 0 && areAll(answering);
+  // Two nodes that fence each other had a split brain first, but that both were down matters more.
+  if (splitBrains.some(({ reset }) => !isAllDown || reset.length === 0)) {
+    return {
+      kind: "split-brain",
+      nodes: nodesOf(splitBrains),
+      lengthMs: maxOf(splitBrains, lengthOf),
+      reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
+    };
+  }
+  if (isAllDown)
+    return { kind: "all-down", isOngoing: lastEnd(blackouts) === Infinity };
+  if (moves[0]) {
+    const { from } = moves[0];
+    return {
+      kind: "quorum-moved",
+      from,
+      to: nodesOf(moves).filter((node) => !from.includes(node)),
+    };
+  }
+  const endsAfterGap = ({ nodes, endMs }: Period) =>
+    nodes.some(
+      (node) => gaps.of(node, endMs - RECORDING_LAG_MS, endMs).length > 0,
+    );
+  if (quorumLosses.length > 0)
+    return {
+      kind: "quorum-lost",
+      isEverywhere: areAll(nodesOf(quorumLosses)),
+      wasNoneLeft: hadNobodyQuorum(
+        maxOf(quorumLosses, ({ startMs }) => startMs),
+        timeline,
+      ),
+      isEndObserved: !quorumLosses.some(endsAfterGap),
+    };
+  if (isKept) return { kind: "quorum-kept" };
+  return { kind: "unknown", down: blackouts.length > 0 ? answering : [] };
+}
+
+/** Whether the journals show a node with quorum at every moment. In a rolling restart, it is another one each time. */
+export function wasQuorumKept(
+  faults: Group<Fault>,
+  { quorumLosses, blackouts }: Effects,
+  timeline: Timeline,
+): boolean {
+  if (blackouts.length > 0) return false;
+  if (quorumLosses.length === 0) {
+    return faults
+      .flatMap(({ noticedMs, lastNoticedMs }) => [noticedMs, lastNoticedMs])
+      .every((atMs) => hadAnyQuorum(atMs, atMs + QUORUM_LAG_MS, timeline));
+  }
+  const keptItThrough = ({ startMs }: Period) =>
+    timeline.answering.some((node) =>
+      keptQuorum(node, startMs, startMs + SAME_LOSS_MS, timeline),
+    );
+  // While these losses last, the other nodes can go down or lose quorum too, in an incident of their own.
+  const fromMs = firstStart(quorumLosses);
+  const laterFailures = [timeline.downtimes, timeline.quorumLosses]
+    .flatMap<Period>((index) => index.during(fromMs, lastEnd(quorumLosses)))
+    .filter(({ startMs }) => startMs > fromMs);
+  return (
+    quorumLosses.every(keptItThrough) &&
+    laterFailures.every(({ startMs }) =>
+      hadAnyQuorum(startMs, startMs, timeline),
+    )
+  );
+}
+
+function hadAnyQuorum(
+  fromMs: number,
+  untilMs: number,
+  timeline: Timeline,
+): boolean {
+  return timeline.answering.some((node) =>
+    hadQuorum(timeline, node, fromMs, untilMs),
+  );
+}
+
+/** Stricter than `hadQuorum()`: it rules out the two kinds of nodes that lack quorum without having recorded a loss. */
+function keptQuorum(
+  node: NodeId,
+  fromMs: number,
+  untilMs: number,
+  timeline: Timeline,
+): boolean {
+  if (!hadQuorum(timeline, node, fromMs, untilMs)) return false;
+  const mayNotHaveJoined = timeline.downtimes
+    .of(node, fromMs - JOIN_AFTER_BOOT_MS, fromMs)
+    .some(isBoot);
+  const unnoticed = timeline.separations
+    .of(node, fromMs, untilMs)
+    .filter((each) => !isReportedBy(each, node));
+  const isDroppedByAll = nodesOf(unnoticed).length >= timeline.nodeIds.length;
+  return !mayNotHaveJoined && !isDroppedByAll;
+}
+
+/** Whether the journal of each node shows that it was down or without quorum. */
+function hadNobodyQuorum(
+  atMs: number,
+  { nodeIds, downtimes, quorumLosses }: Timeline,
+): boolean {
+  const without = nodesOf([
+    ...quorumLosses.during(atMs, atMs),
+    ...downtimes.during(atMs, atMs),
+  ]);
+  return nodeIds.every((node) => without.includes(node));
+}

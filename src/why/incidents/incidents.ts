@@ -1,0 +1,112 @@
+// Incidents: faults at about the same time, and what they did to the cluster.
+import type { Group } from "../../groups.ts";
+import type { Fault } from "../causes/fault.ts";
+import { findFaults } from "../causes/faults.ts";
+import {
+  firstStart,
+  groupByTime,
+  indexPeriods,
+  lastEnd,
+  lengthOf,
+  maxOf,
+  nodesOf,
+  type Period,
+} from "../periods.ts";
+import type { ClusterRecords, NodeId } from "../records.ts";
+import { buildTimeline } from "../timeline/build.ts";
+import { undatedPausesIn } from "../timeline/lookups.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import { SKEW_MS } from "../tolerances.ts";
+import { type Effects, indexEffects } from "./effects.ts";
+import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
+
+export interface Incident {
+  /** When quorum was lost, or else when the first fault began. */
+  readonly startMs: number;
+  /** Infinity while it is ongoing. */
+  readonly endMs: number;
+  readonly faults: Group<Fault>;
+  readonly impact: Impact;
+  readonly quorumLost: readonly NodeId[];
+  /** The longest loss of quorum. Infinity if no end is recorded. */
+  readonly lostMs: number;
+  /** More than that if a pause of unknown time may have come during a loss. */
+  readonly maxLostMs: number;
+  /** Whether some node is known to have kept quorum. */
+  readonly isKept: boolean;
+  /** The longest known time without a token. Infinity if it is still lost. */
+  readonly blockedMs: number;
+}
+
+/** Faults that begin less than this apart are one incident. */
+const INCIDENT_GAP_MS = 60_000;
+
+/** Runs all stages from the journals on. Oldest first. */
+export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
+  const timeline = buildTimeline(cluster);
+  const faults = indexPeriods(findFaults(timeline));
+  const effectsOf = indexEffects({ faults, timeline });
+  // With long timeouts, corosync notices faults together that are further apart.
+  const gapAt = (atMs: number) =>
+    Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + SKEW_MS);
+  return groupByTime(faults.all, gapAt).map((group) =>
+    createIncident(group, effectsOf(group), timeline),
+  );
+}
+
+function createIncident(
+  faults: Group<Fault>,
+  effects: Effects,
+  timeline: Timeline,
+): Incident {
+  const { quorumLosses, stalls } = effects;
+  const isKept = wasQuorumKept(faults, effects, timeline);
+  const lengths = quorumLosses.map((loss) => possibleLength(loss, timeline));
+  return {
+    startMs: firstStart(quorumLosses.length > 0 ? quorumLosses : faults),
+    endMs: Math.max(
+      lastEnd(quorumLosses),
+      maxOf(faults, (fault) => endOf(fault, timeline)),
+    ),
+    faults,
+    impact: worstImpact(effects, isKept, timeline),
+    quorumLost: nodesOf(quorumLosses),
+    lostMs: Math.max(
+      0,
+      maxOf(lengths, ({ leastMs }) => leastMs),
+    ),
+    maxLostMs: Math.max(
+      0,
+      maxOf(lengths, ({ mostMs }) => mostMs),
+    ),
+    isKept,
+    blockedMs: Math.max(
+      maxOf(stalls, lengthOf),
+      maxOf(faults, ({ blockedMs }) => blockedMs),
+    ),
+  };
+}
+
+/** Without and with the pauses of unknown time that can lie in it. */
+function possibleLength(
+  loss: Period,
+  timeline: Timeline,
+): { readonly leastMs: number; readonly mostMs: number } {
+  const { startMs, endMs } = loss;
+  let leastMs = lengthOf(loss);
+  let mostMs = leastMs;
+  for (const { assumedAtMs, lostMs } of undatedPausesIn(timeline, loss)) {
+    if (assumedAtMs >= startMs && assumedAtMs < endMs) leastMs -= lostMs;
+    else mostMs += lostMs;
+  }
+  return { leastMs, mostMs };
+}
+
+/** Nodes and links that are no longer configured will never come back. */
+function endOf(fault: Fault, { nodeIds, timersAt }: Timeline): number {
+  if (fault.endMs < Infinity) return fault.endMs;
+  const isConfigured =
+    fault.nodes.some((node) => nodeIds.includes(node)) &&
+    fault.links.every((link) => timersAt(Infinity).links.includes(link));
+  return isConfigured ? Infinity : fault.lastNoticedMs;
+}

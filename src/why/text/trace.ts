@@ -1,0 +1,18 @@
+// For `why --debug`: which rule decided a fault, and on what evidence. The name of a rule is unique in src/why/causes/.
+import { listText } from "../../text.ts";
+import type { Fault } from "../causes/fault.ts";
+import type { NameOf } from "../records.ts";
+
+/** One line for each distinct decision. A fault that flaps has the same one many times. */
+export function traceLines(
+  { cause, decisions }: Fault,
+  nameOf: NameOf,
+): readonly string[] {
+  const lines = decisions.map(({ rule, nodes, evidence }) => {
+    const facts = Object.entries(evidence)
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => ` ${name}=${JSON.stringify(value)}`);
+    return `${listText(nodes.map(nameOf))}: ${cause} by rule ${rule}${facts.join("")}`;
+  });
+  return [...new Set(lines)];
+}

@@ -1,0 +1,81 @@
+// Joins the losses of a link that flaps into one failure.
+import type { Group } from "../../groups.ts";
+import { lastEnd } from "../periods.ts";
+import { FLAP_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import { contactLossesOf } from "./lookups.ts";
+import {
+  isReported,
+  isReportedBy,
+  type Loss,
+  type LossHistory,
+} from "./losses.ts";
+import type { LinkFailure, Timeline } from "./timeline.ts";
+
+type Contacts = Pick<Timeline, "contactLosses" | "timersAt">;
+
+/** @param histories by link number */
+export function findLinkFailures(
+  histories: ReadonlyMap<number, readonly LossHistory[]>,
+  contacts: Contacts,
+): readonly LinkFailure[] {
+  return [...histories].flatMap(([link, ofLink]) =>
+    ofLink
+      .flatMap(({ losses }) => groupFlaps(losses, contacts))
+      .map((episodes) => ({
+        nodes: episodes[0].nodes,
+        startMs: episodes[0].startMs,
+        endMs: lastEnd(episodes),
+        reports:
+          episodes.length === 1
+            ? episodes[0].reports
+            : episodes.flatMap(({ reports }) => reports),
+        link,
+        episodes,
+      })),
+  );
+}
+
+/**
+ * A link that goes down with its node, and one that fails by itself, do not repeat each other.
+ * @param losses of one pair of nodes, oldest first
+ */
+function groupFlaps(
+  losses: readonly Loss[],
+  contacts: Contacts,
+): readonly Group<Loss>[] {
+  const groups: [Loss, ...Loss[]][] = [];
+  for (const loss of losses.filter(isReported)) {
+    const group = groups.at(-1);
+    const isRepeat =
+      group !== undefined &&
+      followsSoon(group, loss) &&
+      isOfMissingNode(loss, contacts) === isOfMissingNode(group[0], contacts);
+    if (isRepeat) group.push(loss);
+    else groups.push([loss]);
+  }
+  return groups;
+}
+
+/** If the other end reports the next loss, as in a rolling restart, it is the same one only if that end just noticed late. */
+function followsSoon(episodes: Group<Loss>, next: Loss): boolean {
+  const [report] = next.reports;
+  const isFromSameEnd =
+    report && episodes.some((each) => isReportedBy(each, report.by));
+  const { endMs } = episodes.at(-1) ?? episodes[0];
+  return next.startMs < endMs + (isFromSameEnd ? FLAP_MS : RECORDING_LAG_MS);
+}
+
+/** A node that stops cleanly is dropped at once. So a link that failed before such a drop has failed by itself. */
+function isOfMissingNode(
+  { nodes, startMs, endMs }: Loss,
+  contacts: Contacts,
+): boolean {
+  const untilMs = Math.min(
+    endMs,
+    startMs + contacts.timersAt(startMs).detectionMs,
+  );
+  return contactLossesOf(contacts, nodes, startMs, untilMs).some(
+    (drop) =>
+      drop.startMs < startMs + RECORDING_LAG_MS || drop.token !== "kept",
+  );
+}

@@ -1,0 +1,138 @@
+// The questions that rules ask about a node or a pair. Each is about a moment, or about a time from `fromMs` to `untilMs`.
+import type { Standstill } from "../clocks/standstills.ts";
+import { concernsAll, lastEnd, type Period } from "../periods.ts";
+import type { NodeId } from "../records.ts";
+import { QUORUM_LAG_MS } from "../tolerances.ts";
+import type { Loss } from "./losses.ts";
+import type { Downtime, Timeline } from "./timeline.ts";
+
+export type RunState =
+  /** Its journal covers all of the time, and has no downtime in it. */
+  | "ran"
+  /** Its journal has a downtime in some of the time. */
+  | "down"
+  | "unknown";
+
+/** systemd stops the exporter within this time after corosync, unless another unit holds the shutdown up. */
+const SHUTDOWN_MS = 8_000;
+
+/** Whether corosync ran on a node, by that node's own journal. */
+export function runStateOf(
+  { answering, downtimes, gaps, undatedPauses }: Timeline,
+  node: NodeId,
+  fromMs: number,
+  untilMs = fromMs,
+): RunState {
+  if (downtimes.of(node, fromMs, untilMs).length > 0) return "down";
+  const isCovered =
+    answering.includes(node) &&
+    gaps.of(node, fromMs, untilMs).length === 0 &&
+    undatedPauses.of(node, fromMs, untilMs).length === 0;
+  return isCovered ? "ran" : "unknown";
+}
+
+/** Whether a node ran, and its exporter is one that would have recorded a boot or a pause. */
+export function wasWatching(
+  timeline: Timeline,
+  node: NodeId,
+  fromMs: number,
+  untilMs: number,
+): boolean {
+  return (
+    timeline.recordingDowntimes.has(node) &&
+    runStateOf(timeline, node, fromMs, untilMs) === "ran"
+  );
+}
+
+/** The times in which corosync did not run on a node, or its journal does not show whether it did. */
+export function downtimesAndGaps(
+  { downtimes, gaps }: Timeline,
+  node: NodeId,
+  fromMs: number,
+  untilMs = fromMs,
+): readonly Period[] {
+  return [
+    ...downtimes.of(node, fromMs, untilMs),
+    ...gaps.of(node, fromMs, untilMs),
+  ];
+}
+
+/** The shutdown of the host that began with this exit of corosync, if any. */
+export function shutdownAfter(
+  { downtimes }: Timeline,
+  { node, startMs, endMs }: Downtime,
+): Downtime | undefined {
+  return downtimes
+    .of(node, startMs, Math.min(endMs, startMs + SHUTDOWN_MS))
+    .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
+}
+
+/** The pauses of unknown time that can lie in a period of its nodes. */
+export function undatedPausesIn(
+  { undatedPauses }: Timeline,
+  { nodes, startMs, endMs }: Period,
+): readonly Standstill[] {
+  return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
+}
+
+/** If so, it is not known whether it began before or after the pause. */
+export function beginsInUndatedPause(
+  { undatedPauses }: Pick<Timeline, "undatedPauses">,
+  { nodes, startMs }: Pick<Period, "nodes" | "startMs">,
+): boolean {
+  return nodes.some(
+    (node) => undatedPauses.of(node, startMs, startMs).length > 0,
+  );
+}
+
+export function contactLossesOf(
+  { contactLosses }: Pick<Timeline, "contactLosses">,
+  pair: readonly NodeId[],
+  fromMs: number,
+  untilMs = fromMs,
+): readonly Loss[] {
+  return contactLosses
+    .of(pair[0] ?? 0, fromMs, untilMs)
+    .filter(concernsAll(pair));
+}
+
+/** Whether a journal shows that two nodes were in different partitions for some of the time. */
+export function wereApart(
+  timeline: Timeline,
+  pair: readonly NodeId[],
+  fromMs: number,
+  untilMs = fromMs,
+): boolean {
+  return contactLossesOf(timeline, pair, fromMs, untilMs).length > 0;
+}
+
+/** Whether a node's journal shows that it ran with quorum all the time. */
+export function hadQuorum(
+  timeline: Timeline,
+  node: NodeId,
+  fromMs: number,
+  untilMs = fromMs,
+): boolean {
+  return (
+    runStateOf(timeline, node, fromMs, untilMs) === "ran" &&
+    timeline.quorumLosses.of(node, fromMs, untilMs).length === 0
+  );
+}
+
+/** The first time from `fromMs` on at which a node's journal shows that it ran with quorum. Infinity if there is none. */
+export function quorateFrom(
+  timeline: Timeline,
+  node: NodeId,
+  fromMs: number,
+): number {
+  if (!timeline.answering.includes(node)) return Infinity;
+  let atMs = fromMs;
+  for (;;) {
+    const untilMs = lastEnd([
+      ...downtimesAndGaps(timeline, node, atMs),
+      ...timeline.quorumLosses.of(node, atMs, atMs + QUORUM_LAG_MS),
+    ]);
+    if (untilMs <= atMs) return atMs;
+    atMs = untilMs;
+  }
+}
