@@ -11,6 +11,7 @@ import {
   type IncidentQuery,
 } from "../why/incidents/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text/text.ts";
+import { traceLines } from "../why/text/trace.ts";
 import type { ClusterManager } from "../why/text/wording.ts";
 import type { LogFacts } from "./why-log.ts";
 
@@ -40,6 +41,21 @@ export function reportLines(report: WhyReport): readonly string[] {
     ]),
     ...otherIncidents(report),
   ];
+}
+
+/** For `--debug`. */
+export function debugLines({
+  incidents,
+  nameOf,
+}: WhyReport): readonly string[] {
+  const lines = incidents
+    .flatMap(({ faults }) => faults)
+    .flatMap((fault) =>
+      traceLines(fault, nameOf).flatMap((line) =>
+        paragraph(`  ${dateText(fault.startMs)}  `, line),
+      ),
+    );
+  return lines.length === 0 ? [] : ["", "Rules", ...lines];
 }
 
 function nothingRecorded({

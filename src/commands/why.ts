@@ -19,7 +19,7 @@ import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
 import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
-import { reportLines } from "./why-report.ts";
+import { debugLines, reportLines } from "./why-report.ts";
 
 export const command: Command<"why"> = {
   flags: flagTable.why,
@@ -73,7 +73,7 @@ export const command: Command<"why"> = {
     const manager = exporter.isLocal
       ? await installedClusterManager()
       : "unknown";
-    reportLines({
+    const report = {
       question,
       incidents,
       main,
@@ -81,7 +81,9 @@ export const command: Command<"why"> = {
       log,
       manager,
       nameOf,
-    }).forEach(print);
+    };
+    reportLines(report).forEach(print);
+    if (line.flags.debug) debugLines(report).forEach(print);
     return 0;
   },
 };

@@ -272,3 +272,17 @@ test("Proxmox VE is recognized even if Pacemaker's tools are installed too", asy
   await mkdir(`${root}/etc/pve`, { recursive: true });
   assert.equal(await installedClusterManager(root), "proxmox");
 });
+
+test("--debug adds the rule and the evidence of each fault to the same answer", async () => {
+  const nodes = [
+    current(left),
+    current(left),
+    current([[93, "corosync-lost", ended]]),
+  ];
+  const { text, prose } = await why(nodes, { args: ["--debug"] });
+  assert.equal(text.split("\n\nRules\n")[0], (await why(nodes)).text);
+  assert.match(
+    prose,
+    / n3: crashed by rule crash record="ended" .*announcement="missing"/,
+  );
+});

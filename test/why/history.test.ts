@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { mainIncident } from "../../src/why/incidents/selection.ts";
+import { headline } from "../../src/why/text/headline.ts";
 import {
   absence,
   before,
@@ -14,6 +15,7 @@ import {
   type Lines,
   merged,
   type Nodes,
+  shortName,
   stall,
   START_MS,
   totemOf,
@@ -657,4 +659,96 @@ test("the network is blamed for a slow join only from when the link is down agai
       ["reset at 100", `apart at ${downAt - 5 - 7.5}`],
     );
   }
+});
+
+test("nodes that are cut off in turn have not all been without quorum", () => {
+  const names = ["n1", "n2", "n3"];
+  const inTurn = (own: string) =>
+    merged(
+      ...names.map((victim, index) => {
+        const seconds = 100 + 25 * index;
+        const lines =
+          victim === own
+            ? cutOff(seconds, ...names.filter((name) => name !== own))
+            : absence(seconds, victim);
+        return lines.map(([at, ...rest]): Lines[number] => [
+          Math.min(at, seconds + 5),
+          ...rest,
+        ]);
+      }),
+    );
+  const [incident = assert.fail()] = incidentsOf({
+    n1: inTurn("n1"),
+    n2: inTurn("n2"),
+    n3: inTurn("n3"),
+  });
+  assert.equal(incident.isKept, true);
+  assert.match(
+    headline(incident, shortName),
+    /^n1, n2 and n3 lost quorum in turn for up to 5 s; other nodes kept it/,
+  );
+});
+
+test("a node that boots and reaches nobody does not blame the others", () => {
+  const n3 = merged(
+    watching,
+    [[100, "corosync-lost", ended]],
+    boot(101, 150, true),
+    [[151, "corosync-back"]],
+    startsAlone(151),
+  );
+  assert.deepEqual(faultLines(incidentsOf({ n1: null, n2: null, n3 })), [
+    "shut-down: n3",
+    "alone: n3",
+  ]);
+  const withPeer = merged(n3, [[155, "node-joined", { nodeName: "n2" }]]);
+  assert.deepEqual(
+    faultLines(incidentsOf({ n1: null, n2: null, n3: withPeer })),
+    ["shut-down: n3", "vanished: n1"],
+  );
+});
+
+const DAY_SECONDS = 86_400;
+const spareStopped = before(150, absence(100, "n4", "up"));
+
+test("a spare that has been off for days does not hide a later reboot", () => {
+  const later = 3 * DAY_SECONDS;
+  const seen = merged(spareStopped, absence(later, "n3", "up"));
+  const n3 = merged(
+    spareStopped,
+    [[later, "corosync-lost", ended]],
+    boot(later + 1, later + 55, true),
+    [[later + 56, "corosync-back"]],
+  );
+  const incidents = findIncidents({
+    ...clusterOf({ n1: seen, n2: seen, n3, n4: null }, totemOf(3)),
+    nowMs: START_MS + (later + 600) * 1000,
+  });
+  const main = mainIncident(incidents, {
+    sinceMs: START_MS + 2 * DAY_SECONDS * 1000,
+    nodes: [],
+  });
+  assert.deepEqual(faultLines(main ? [main] : []), ["shut-down: n3"]);
+});
+
+test("a spare that is first missed after a reboot does not keep that reboot open", () => {
+  const n3 = merged(boot(101, 130), [
+    [131, "observation-started", { quorate: true, members: [1, 2, 3] }],
+  ]);
+  const incidents = incidentsOf({ n1: null, n2: null, n3, n4: null });
+  assert.deepEqual(
+    incidents.map((each) => [...faultLines([each]), each.endMs === Infinity]),
+    [
+      ["reset: n3", false],
+      ["vanished: n4", true],
+    ],
+  );
+});
+
+test("a node that loses all others is alone, also if a spare was off before", () => {
+  const n3 = merged(spareStopped, before(950, cutOff(900, "n1", "n2")));
+  assert.deepEqual(
+    faultLines(incidentsOf({ n1: null, n2: null, n3, n4: null })),
+    ["seems-stopped: n4", "alone: n3"],
+  );
 });

@@ -4,16 +4,21 @@ import { test } from "node:test";
 import fc from "fast-check";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
-import { changeKinds } from "../../src/state/quorum/change.ts";
+import {
+  changeKinds,
+  type RecordedChange,
+} from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { indexPeriods } from "../../src/why/periods.ts";
+import type { ClusterRecords } from "../../src/why/records.ts";
 import {
   clusterOf,
   ended,
   hung,
   type Lines,
   shortName,
+  timeOf,
   totemOf,
 } from "./journals.ts";
 
@@ -34,34 +39,89 @@ const line = fc
     amount: fc.nat(60),
     flag: fc.boolean(),
     totem,
+    uptime: seconds,
+    isTokenLost: fc.option(fc.boolean(), { nil: undefined }),
   })
-  .map(({ at, kind, since, nodeName, amount, flag, totem }): Lines[number] => [
+  .map(
+    ({
+      at,
+      kind,
+      since,
+      nodeName,
+      amount,
+      flag,
+      totem,
+      uptime,
+      isTokenLost,
+    }): Lines[number] => [
+      at,
+      kind,
+      {
+        ...since,
+        ...totem,
+        ...(flag ? ended : hung),
+        ...(kind === "ring-degraded" && {
+          links: [],
+          signs: ["loss", "retransmits"],
+        }),
+        ...(isTokenLost !== undefined && { isTokenLost }),
+        // Few IDs, so that nodes share rings.
+        ringId: `1.${amount % 8}`,
+        sinceMonotonicSeconds: uptime,
+        nodeName,
+        link: 0,
+        from: 30,
+        to: amount,
+        seconds: amount,
+        gapSeconds: amount,
+        retransmits: amount,
+        count: 1,
+        wasStopped: flag,
+        hasCrashed: flag,
+        quorate: flag,
+        members: [1, 2],
+      },
+    ],
+  );
+const lines = fc.array(line, { maxLength: 25, size: "max" });
+
+/** As older versions wrote it: without a monotonic clock, and without rings to compare clocks by. */
+const oldJournal = lines.map((all) =>
+  all.map(([at, kind, { ringId, ...fields } = {}]): Lines[number] => [
     at,
     kind,
-    {
-      ...since,
-      ...totem,
-      ...(flag ? ended : hung),
-      ...(kind === "ring-degraded" && {
-        links: [],
-        signs: ["loss", "retransmits"],
-      }),
-      ...(kind === "ring-renewed" && { ringId: `1.${amount}` }),
-      nodeName,
-      link: 0,
-      from: 30,
-      to: amount,
-      seconds: amount,
-      gapSeconds: amount,
-      retransmits: amount,
-      count: 1,
-      wasStopped: flag,
-      hasCrashed: flag,
-      quorate: flag,
-      members: [1, 2],
-    },
-  ]);
-const journal = fc.array(line, { maxLength: 25, size: "max" });
+    kind === "ring-renewed" ? { ringId, ...fields } : fields,
+  ]),
+);
+
+/** Mostly in order and with a steady clock, which now and then steps or stands still. */
+const currentJournal = fc
+  .tuple(
+    lines,
+    fc.array(
+      fc.oneof(
+        { arbitrary: fc.constant(0), weight: 5 },
+        { arbitrary: seconds, weight: 1 },
+      ),
+      { minLength: 25 },
+    ),
+  )
+  .map(([all, steps]) =>
+    all
+      .toSorted(([a], [b]) => a - b)
+      .map(([at, kind, fields], index): Lines[number] => [
+        at,
+        kind,
+        { ...fields, monotonicSeconds: at + (steps[index] ?? 0) },
+      ]),
+  );
+
+/** The last is that of an exporter that was upgraded. */
+const journal = fc.oneof(
+  oldJournal,
+  currentJournal,
+  fc.tuple(oldJournal, currentJournal).map((parts) => parts.flat()),
+);
 
 test("any events in any order give valid incidents, with every loss of quorum", () => {
   const nodes = fc.record({ n1: journal, n2: journal, n3: fc.option(journal) });
@@ -85,6 +145,30 @@ test("any events in any order give valid incidents, with every loss of quorum", 
       },
     ),
     options,
+  );
+});
+
+test("an event of a kind that `why` does not use changes no answer", () => {
+  const nodes = fc.record({ n1: journal, n2: journal, n3: fc.option(journal) });
+  fc.assert(
+    fc.property(nodes, seconds, (nodes, at) => {
+      const cluster = clusterOf(nodes, totemOf(3));
+      const unused = {
+        id: 99,
+        time: timeOf(at),
+        kind: "node-repainted",
+      } as unknown as RecordedChange;
+      const records = new Map(
+        [...cluster.records].map(([id, record]) => [
+          id,
+          { ...record, journal: [unused, ...record.journal, unused] },
+        ]),
+      );
+      const answer = (cluster: ClusterRecords) =>
+        findIncidents(cluster).map((each) => incidentDocument(each, shortName));
+      assert.deepEqual(answer({ ...cluster, records }), answer(cluster));
+    }),
+    { ...options, numRuns: 50 },
   );
 });
 

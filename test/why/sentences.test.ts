@@ -68,6 +68,7 @@ test("a doubt is said", () => {
     ],
     ["vanished", "stood-still", /stood still for a part of that time/],
     ["vanished", "found-late", /^n3 was found missing/],
+    ["alone", "found-late", /^n3 has not reached any other node\. Either its/],
     [
       "isolated",
       "found-late",

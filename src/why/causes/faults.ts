@@ -6,6 +6,7 @@ import { withCircumstances } from "./circumstances.ts";
 import type { Fault } from "./fault.ts";
 import { withDowntimes } from "./history.ts";
 import { leftoverSearches } from "./leftovers.ts";
+import { missingNow } from "./missing-rules.ts";
 import { networkFaults } from "./network-rules.ts";
 import { joinRepeated, joinSimultaneous } from "./repeats.ts";
 import { untilBack } from "./returns.ts";
@@ -25,7 +26,7 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
     untilBack(fault, timeline),
   );
   let faults = withUndated(joined, timeline);
-  for (const search of [stayedApart, ...leftoverSearches])
+  for (const search of [stayedApart, missingNow, ...leftoverSearches])
     faults = [...faults, ...search({ faults: indexPeriods(faults), timeline })];
   return withCircumstances(faults, timeline);
 }

@@ -1,7 +1,8 @@
 // Why nodes were dropped whose own journals show no reason, or cannot be read. Only the view from outside is left.
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf } from "../periods.ts";
-import { wasWatching } from "../timeline/lookups.ts";
+import type { NodeId } from "../records.ts";
+import { wasWatching, wereApart } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { decide, type RuleTable } from "./decide.ts";
 import { type Departure, departureExtent } from "./departure.ts";
@@ -15,7 +16,7 @@ import { beganTogether, groupSimultaneous } from "./repeats.ts";
 interface SilentEvidence {
   readonly ownJournal: OwnJournal;
   readonly appearance: Appearance;
-  /** Whether they are all nodes but the one that reports them, and more than one. */
+  /** Whether they are several, and the node that reports them has no other left. */
   readonly areAllOthers: boolean;
   readonly haveVotesFallen: boolean;
   /** Only for `--debug`. */
@@ -111,8 +112,7 @@ function faultOfGroup(group: Group<SilentNode>, timeline: Timeline): Fault {
   const evidence: SilentEvidence = {
     ownJournal: group[0].ownJournal,
     appearance: group[0].appearance,
-    areAllOthers:
-      group.length > 1 && group.length === timeline.nodeIds.length - 1,
+    areAllOthers: group.length > 1 && isReporterAlone(extent, timeline),
     haveVotesFallen: haveVotesFallen(extent, timeline),
     ruledOut: group.flatMap(({ ruledOut }) => ruledOut),
   };
@@ -123,14 +123,29 @@ function faultOfGroup(group: Group<SilentNode>, timeline: Timeline): Fault {
   );
 }
 
+/** Some nodes may have been missing before, such as a spare that is switched off. */
+function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
+  const [reporter, another] = reportersOf(extent);
+  if (reporter === undefined || another !== undefined) return false;
+  return timeline.nodeIds.every(
+    (node) =>
+      node === reporter ||
+      extent.nodes.includes(node) ||
+      wereApart(timeline, [reporter, node], extent.noticedMs),
+  );
+}
+
 /** The same time from the side of the node that was left. It is alone until the first of the others is back. */
 function ofReporter(extent: Extent): Extent {
-  const { nodes, separations } = extent;
   return {
     ...extent,
-    nodes: nodesOf(separations).filter((node) => !nodes.includes(node)),
-    endMs: minOf(separations, ({ endMs }) => endMs),
+    nodes: reportersOf(extent),
+    endMs: minOf(extent.separations, ({ endMs }) => endMs),
   };
+}
+
+function reportersOf({ nodes, separations }: Extent): readonly NodeId[] {
+  return nodesOf(separations).filter((node) => !nodes.includes(node));
 }
 
 function ownJournalOf(

@@ -16,7 +16,6 @@ import type { NodeId } from "../records.ts";
 import { dateLinkFailure } from "../timeline/links.ts";
 import {
   downtimesAndGaps,
-  runStateOf,
   undatedPausesIn,
   wereApart,
 } from "../timeline/lookups.ts";
@@ -24,7 +23,7 @@ import { isReportedBy, type Loss } from "../timeline/losses.ts";
 import { isBoot, type Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import type { Known } from "./consequences.ts";
-import { conclude, decide } from "./decide.ts";
+import { decide } from "./decide.ts";
 import { extentOf } from "./extent.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
 import { sideRules } from "./network-rules.ts";
@@ -32,12 +31,6 @@ import { untilBack } from "./returns.ts";
 import { sidesByMembers, suspectsAmong } from "./sides.ts";
 
 export function stayedApart(known: Known): readonly Fault[] {
-  return [...runningButApart(known), ...missingNow(known)].map((fault) =>
-    untilBack({ ...fault, doubt: "found-late" }, known.timeline),
-  );
-}
-
-function runningButApart(known: Known): readonly Fault[] {
   const { faults, timeline } = known;
   // A failure of the network, or a removal, explains its separations however long they last.
   const explained = new Set(
@@ -213,29 +206,4 @@ function alsoApart(
         loss.nodes.every((node) => nodes.includes(node)) &&
         linksOf(loss.nodes).at(untilMs).kind !== "up",
     );
-}
-
-/** Nodes without a journal that nobody saw leave, and that all running nodes miss now. */
-function missingNow({ faults, timeline }: Known): readonly Fault[] {
-  const { nodeIds, answering, contactLosses, nowMs } = timeline;
-  const faultsNow = (node: NodeId) => faults.of(node, nowMs, nowMs);
-  const isAlone = (node: NodeId) =>
-    faultsNow(node).some(({ cause }) => cause === "alone");
-  return nodeIds
-    .filter((node) => !answering.includes(node) && faultsNow(node).length === 0)
-    .flatMap((node) => {
-      const losses = contactLosses.of(node, Infinity, Infinity);
-      const missedBy = nodesOf(losses);
-      const isSeen = answering.some(
-        (other) =>
-          !missedBy.includes(other) &&
-          runStateOf(timeline, other, nowMs) === "ran",
-      );
-      const last = losses.at(-1);
-      if (last === undefined || isSeen || missedBy.some(isAlone)) return [];
-      return conclude(
-        { name: "found-missing", cause: "vanished" },
-        { ...extentOf([last]), nodes: [node] },
-      );
-    });
 }

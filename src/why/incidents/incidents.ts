@@ -49,9 +49,21 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   // With long timeouts, corosync notices faults together that are further apart.
   const gapAt = (atMs: number) =>
     Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + SKEW_MS);
-  return groupByTime(faults.all, gapAt).map((group) =>
-    createIncident(group, effectsOf(group), timeline),
-  );
+  const groups = [
+    ...groupByTime(
+      faults.all.filter((fault) => !isFoundMissing(fault)),
+      gapAt,
+    ),
+    ...groupByTime(faults.all.filter(isFoundMissing), gapAt),
+  ];
+  return groups
+    .sort((a, b) => a[0].startMs - b[0].startMs)
+    .map((group) => createIncident(group, effectsOf(group), timeline));
+}
+
+/** Such a node may have been off for days. Its time is only that of some start, and relates it to no other fault. */
+function isFoundMissing({ cause, doubt }: Fault): boolean {
+  return cause === "vanished" && doubt === "found-late";
 }
 
 function createIncident(

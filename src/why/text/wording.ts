@@ -226,19 +226,29 @@ export const doubtWordings: Readonly<
       detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong`,
     };
   },
-  "found-late": (subject, cause) =>
-    cause === "vanished"
-      ? {
-          ...wordings.vanished(subject),
-          summary: `${subject.nodes} ${subject.was} found missing`,
-        }
-      : {
-          summary: `corosync ran on ${subject.nodes}, but ${cause === "apart" ? "they did not reach each other" : "did not reach the other nodes"}`,
-          detail:
-            ": the ring network had failed by then, or corosync.conf or the authkey differ",
-          nextSteps: [
-            ...wordings[cause](subject).nextSteps,
-            `"votequorum-exporter doctor" on ${subject.nodes}`,
-          ],
-        },
+  "found-late": foundLate,
 };
+
+function foundLate(subject: FaultSubject, cause: Cause): CauseWording {
+  const { nodes, was } = subject;
+  const doctor = `"votequorum-exporter doctor" on ${nodes}`;
+  if (cause === "vanished")
+    return {
+      ...wordings.vanished(subject),
+      summary: `${nodes} ${was} found missing`,
+    };
+  if (cause === "alone") {
+    return {
+      summary: `${nodes} has not reached any other node`,
+      detail:
+        ". Either its ring network is down, corosync.conf or the authkey differ, or corosync runs nowhere else",
+      nextSteps: [`the ring interface, cable and firewall of ${nodes}`, doctor],
+    };
+  }
+  return {
+    summary: `corosync ran on ${nodes}, but ${cause === "apart" ? "they did not reach each other" : "did not reach the other nodes"}`,
+    detail:
+      ": the ring network had failed by then, or corosync.conf or the authkey differ",
+    nextSteps: [...wordings[cause](subject).nextSteps, doctor],
+  };
+}

@@ -1,0 +1,82 @@
+// Nodes that are missing now, although nobody saw them leave and their own journals cannot be read.
+import { nodesOf } from "../periods.ts";
+import type { NodeId } from "../records.ts";
+import { runStateOf } from "../timeline/lookups.ts";
+import type { Loss } from "../timeline/losses.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import type { Known } from "./consequences.ts";
+import { conclude } from "./decide.ts";
+import { extentOf } from "./extent.ts";
+import type { Fault } from "./fault.ts";
+
+interface MissingNode {
+  readonly node: NodeId;
+  /** The latest in which another node found it missing. */
+  readonly loss: Loss;
+}
+
+export function missingNow(known: Known): readonly Fault[] {
+  const { timeline } = known;
+  const missing = timeline.nodeIds.flatMap(
+    (node) => asMissing(node, known) ?? [],
+  );
+  const losses = missing.map(({ loss }) => loss);
+  // If the only node that can report has met no other since, it may itself be the one that failed.
+  const [reporter, another] = timeline.answering;
+  if (
+    reporter !== undefined &&
+    another === undefined &&
+    hasStayedAlone(reporter, losses, timeline)
+  ) {
+    return [
+      conclude(
+        { name: "reached-nobody", cause: "alone", doubt: "found-late" },
+        { ...extentOf(losses), nodes: [reporter] },
+      ),
+    ];
+  }
+  return missing.map(({ node, loss }) =>
+    conclude(
+      { name: "found-missing", cause: "vanished", doubt: "found-late" },
+      { ...extentOf([loss]), nodes: [node] },
+    ),
+  );
+}
+
+/** Undefined if a running node has it as a member, or a known fault explains its absence. */
+function asMissing(
+  node: NodeId,
+  { faults, timeline }: Known,
+): MissingNode | undefined {
+  const { answering, contactLosses, nowMs } = timeline;
+  if (answering.includes(node) || faults.of(node, nowMs, nowMs).length > 0)
+    return undefined;
+  const losses = contactLosses.of(node, Infinity, Infinity);
+  const missedBy = nodesOf(losses);
+  const isSeen = answering.some(
+    (other) =>
+      !missedBy.includes(other) && runStateOf(timeline, other, nowMs) === "ran",
+  );
+  const isAlone = (other: NodeId) =>
+    faults.of(other, nowMs, nowMs).some(({ cause }) => cause === "alone");
+  const loss = losses.at(-1);
+  return loss === undefined || isSeen || missedBy.some(isAlone)
+    ? undefined
+    : { node, loss };
+}
+
+/** Whether the node has been apart from all others since the latest of these losses began. */
+function hasStayedAlone(
+  node: NodeId,
+  losses: readonly Loss[],
+  { nodeIds, contactLosses }: Timeline,
+): boolean {
+  if (losses.length === 0) return false;
+  const { lastNoticedMs } = extentOf(losses);
+  const unreached = nodesOf(
+    contactLosses
+      .of(node, lastNoticedMs, lastNoticedMs)
+      .filter(({ endMs }) => endMs === Infinity),
+  );
+  return nodeIds.every((other) => unreached.includes(other));
+}
