@@ -8,6 +8,7 @@ import type { Fault } from "./causes/fault.ts";
 import { findFaults } from "./causes/faults.ts";
 import { findIncidents } from "./incidents/incidents.ts";
 import { isUsed } from "./events.ts";
+import { nodeNames } from "./names.ts";
 import { sortByStart } from "./periods.ts";
 import {
   type ClusterRecords,
@@ -16,7 +17,6 @@ import {
   type NodeJournal,
   type NameOf,
   type NodeId,
-  nodeNames,
   syncTimeoutMs,
 } from "./records.ts";
 import {
@@ -130,7 +130,7 @@ function ownRecords(
   limit: number,
 ): OwnRecords {
   const { config, infos } = state;
-  const nodes = config?.nodes ?? [];
+  const nodes = config?.discoveredNodes ?? config?.nodes ?? [];
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId ?? 0;
   const { countedUntil, connectedAt } = state;
   const now =

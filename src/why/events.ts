@@ -9,6 +9,7 @@ const usedKinds = [
   "total-votes-changed",
   "node-joined",
   "node-left",
+  "node-added",
   "ring-renewed",
   "qdevice-vote-gained",
   "qdevice-vote-lost",

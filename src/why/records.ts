@@ -4,8 +4,6 @@ import type {
   TotemSettings,
 } from "../state/cmap/cluster-config.ts";
 import type { RecordedChange } from "../state/quorum/change.ts";
-import { displayName } from "../state/quorum/names.ts";
-import { isUsed } from "./events.ts";
 
 export type NodeId = number;
 
@@ -53,39 +51,6 @@ interface CurrentLink {
 }
 
 export type NameOf = (nodeId: NodeId) => string;
-
-interface NodeWithName {
-  readonly nodeId: NodeId;
-  readonly name: string;
-}
-
-/** As in metrics and alerts. A node that is no longer configured keeps the label that it has in the journals. */
-export function nodeLabels(
-  configured: readonly NodeWithName[],
-  { records }: ClusterRecords,
-): NameOf {
-  const labels = new Map<NodeId, string>();
-  for (const { journal } of records.values()) {
-    for (const change of journal) {
-      if ("nodeName" in change && isUsed(change))
-        labels.set(change.nodeId, change.nodeName);
-    }
-  }
-  for (const { nodeId, name } of configured) labels.set(nodeId, name);
-  return (nodeId) => labels.get(nodeId) ?? displayName(undefined, nodeId);
-}
-
-/** For people. The label of a node without a name is its bare ID, which would read like a count. */
-export function nodeNames(
-  configured: readonly NodeWithName[],
-  cluster: ClusterRecords,
-): NameOf {
-  const labelOf = nodeLabels(configured, cluster);
-  return (nodeId) => {
-    const label = labelOf(nodeId);
-    return label === String(nodeId) ? displayName(undefined, nodeId) : label;
-  };
-}
 
 /** @param quorum votequorum's keys in cmap. corosync ignores the option with a third node or a quorum device. */
 export function isTwoNode(quorum: CmapValues): boolean {

@@ -286,3 +286,28 @@ test("--debug adds the rule and the evidence of each fault to the same answer", 
     / n3: crashed by rule crash record="ended" .*announcement="missing"/,
   );
 });
+
+test("a node that gets the ID of a removed one does not inherit its past, also beside an older exporter", async () => {
+  const seen = merged(before(150, absence(100, "old3", "up")), [
+    [900, "node-joined", { nodeName: "3" }],
+  ]);
+  const added = merged(seen, [
+    [903, "node-added", { nodeName: "new3", isMember: true }],
+  ]);
+  const nodes = [current(added), old(seen), current()];
+  const { text } = await why(nodes, {
+    names: ["n1", "n2", "new3"],
+    args: ["--json"],
+  });
+  assert.deepEqual(
+    parse(text).flatMap(({ faults, isOngoing }) =>
+      faults.map(({ nodes, nodeIds, endMs }) => ({
+        nodes,
+        nodeIds,
+        endMs,
+        isOngoing,
+      })),
+    ),
+    [{ nodes: ["old3"], nodeIds: [3], endMs: null, isOngoing: false }],
+  );
+});

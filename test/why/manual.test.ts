@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { causes } from "../../src/api/incidents.ts";
+import { readRecording } from "../chains/recording.ts";
+import { replay } from "../chains/replay.ts";
 import { assertExample } from "../docs/example.ts";
 import { why } from "./exporters.ts";
 import { absence, cutOff, merged, recorded, totemOf } from "./journals.ts";
@@ -29,4 +31,11 @@ test("the example is what the command prints", async () => {
     { names: ["node1", "node2", "node3"] },
   );
   assertExample("why-isolated", text);
+});
+
+test("the incident in the page for contributors is what the command prints", async () => {
+  const recording = readRecording(
+    new URL("recorded/chains/power-with-clock-ahead.jsonl", import.meta.url),
+  );
+  assertExample("why-debug", await replay(recording, ["--debug"]));
 });

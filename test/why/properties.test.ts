@@ -76,6 +76,7 @@ const line = fc
         gapSeconds: amount,
         retransmits: amount,
         count: 1,
+        isMember: flag,
         wasStopped: flag,
         hasCrashed: flag,
         quorate: flag,

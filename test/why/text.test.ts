@@ -254,6 +254,11 @@ test("lowering expected votes is named if it restored quorum, also long after th
     /^Contact with n2 .* Quorum was restored on n1 by lowering expected votes from 2 to 1\.$/,
   );
   assert.doesNotMatch(messages(lowered).join(), /restored/);
+  const joined = [899.9, "node-joined", { nodeName: "n2" }] as const;
+  assert.doesNotMatch(
+    messages(joined, lowered, [900, "quorum-gained"]).join(),
+    /restored/,
+  );
   assert.doesNotMatch(
     messages(lowered, [2000, "quorum-gained"]).join(),
     /restored/,

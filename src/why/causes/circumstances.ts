@@ -1,6 +1,7 @@
 // What else is worth saying about a fault: how the network was before it, and how quorum came back.
 import { groupBy } from "../../groups.ts";
 import { indexPeriods } from "../periods.ts";
+import type { NodeId } from "../records.ts";
 import type {
   Degradation,
   Timeline,
@@ -46,16 +47,25 @@ function degradationsBefore(
     }));
 }
 
-/** An administrator can end a loss of quorum by lowering expected votes. The missing nodes are then still missing. */
+/**
+ * An administrator can end a loss of quorum by lowering expected votes. They also fall on a node that joins such a
+ * partition, but that node has got its quorum by joining.
+ */
 function hasRestoredQuorum(
   { nodes, startMs, isDecrease }: VotesChange,
-  { quorumLosses }: Timeline,
+  { quorumLosses, contactLosses }: Timeline,
 ): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];
+  const hasRegainedQuorum = (node: NodeId) =>
+    quorumLosses
+      .of(node, fromMs, startMs)
+      .some((loss) => loss.startMs < fromMs && loss.endMs < untilMs);
+  const hasJustJoined = (node: NodeId) =>
+    contactLosses
+      .of(node, fromMs, startMs)
+      .some(({ endMs }) => endMs <= startMs);
   return (
     isDecrease &&
-    nodes
-      .flatMap((node) => quorumLosses.of(node, fromMs, startMs))
-      .some((loss) => loss.startMs < fromMs && loss.endMs < untilMs)
+    nodes.some((node) => hasRegainedQuorum(node) && !hasJustJoined(node))
   );
 }

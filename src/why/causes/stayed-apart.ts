@@ -48,13 +48,14 @@ export function stayedApart(known: Known): readonly Fault[] {
   return groupByTime(unexplained, () => SKEW_MS).flatMap((pairs) =>
     suspectsAmong(
       sidesByMembers([...pairs, ...alsoApart(pairs, timeline)]),
-    ).map(({ kind, nodes }) =>
-      decide(
+    ).map(({ kind, nodes }) => {
+      const fault = decide(
         sideRules,
         { suspect: kind, isFoundLate: true },
         { ...extentOf(pairs), nodes },
-      ),
-    ),
+      );
+      return untilBack({ ...fault, doubt: "found-late" }, timeline);
+    }),
   );
 }
 

@@ -81,18 +81,11 @@ export function isJoinOf({ change }: WithChange, node: NodeId): boolean {
   return change.kind === "node-joined" && change.nodeId === node;
 }
 
-export function isCorosyncLost({ change }: WithChange): boolean {
-  return change.kind === "corosync-lost";
-}
-
-export function isCorosyncBack({ change }: WithChange): boolean {
-  return change.kind === "corosync-back";
-}
-
 /** As opposed to a corosync that runs or hangs. */
 export function endsWithExit(entries: readonly WithChange[]): boolean {
   const last = entries.findLast(
-    (each) => isCorosyncLost(each) || isCorosyncBack(each),
+    ({ change }) =>
+      change.kind === "corosync-lost" || change.kind === "corosync-back",
   )?.change;
   return last?.kind === "corosync-lost" && last.code !== "TIMEOUT";
 }

@@ -82,6 +82,8 @@ function glimpse(
       return change.isTokenLost === false
         ? ranAfter(sinceMs + EXIT_SEEN_MS)
         : undefined;
+    case "node-added":
+      return undefined;
   }
 }
 

@@ -12,13 +12,7 @@ import {
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
-import {
-  isBootEntry,
-  isCorosyncBack,
-  isCorosyncLost,
-  isSignOfLife,
-  isWithOthers,
-} from "./clues.ts";
+import { isBootEntry, isSignOfLife, isWithOthers } from "./clues.ts";
 import type { Slip } from "./rings.ts";
 import { timesUnseen } from "./sightings.ts";
 import { type Draft, moveEntry, type Stretch } from "./stretches.ts";
@@ -120,10 +114,7 @@ function findStandstill(
     .filter((time) => lengthOf(time) > shortestMs);
   const fitting = longEnough.filter((time) => isFilledBy(slip, time, timers));
   const ofNode = { node: stretch.by, nodes: [stretch.by], isProven };
-  const [only, another] =
-    fitting.length > 1
-      ? fitting.filter((time) => hidesOwnDowntimes(time, slip, unseen))
-      : fitting;
+  const [only, another] = fitting;
   if (only && !another) {
     const latestMs = Math.max(fromMs + 1, untilMs - lostMs - RESUME_MS);
     const startMs = Math.min(only.startMs, latestMs);
@@ -212,28 +203,6 @@ function isFilledBy(slip: Slip, time: Period, timers: TotemTimers): boolean {
     ? rejoinMs(timers)
     : pingTimeoutMs(timers) + SKEW_MS;
   return restMs < limitMs;
-}
-
-/** Whether the pause can lie in that time without the node having been seen while its corosync was down. */
-function hidesOwnDowntimes(
-  time: Period,
-  { entries, lostMs, untilMs }: Slip,
-  unseen: PeriodIndex<Period>,
-): boolean {
-  const dated = (atMs: number, pausedMs: number) =>
-    atMs - lostMs < pausedMs ? atMs - lostMs : atMs;
-  return entries.every((entry, index) => {
-    if (!isCorosyncLost(entry)) return true;
-    const back = entries.slice(index).find(isCorosyncBack);
-    // The shortest that the downtime can have been.
-    const downMs = dated(entry.atMs, time.startMs) + RECORDING_LAG_MS;
-    const backMs =
-      dated(back?.atMs ?? untilMs, time.endMs - lostMs) - RECORDING_LAG_MS;
-    return (
-      backMs <= downMs ||
-      unseen.during(downMs, downMs).some(({ endMs }) => endMs >= backMs)
-    );
-  });
 }
 
 function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {

@@ -3,6 +3,7 @@ import type { FaultDocument, IncidentDocument } from "../../api/incidents.ts";
 import { bootedAfter, type Fault } from "../causes/fault.ts";
 import { headline } from "./headline.ts";
 import type { Incident } from "../incidents/incidents.ts";
+import { corosyncId } from "../former-nodes.ts";
 import type { NameOf, NodeId } from "../records.ts";
 import { explainFault, linkName } from "./text.ts";
 import { undatedParts } from "../causes/undated.ts";
@@ -51,7 +52,7 @@ function faultDocument(
     reset: labels(bootedAfter(fault, "reset"), labelOf),
     shutDown: labels(bootedAfter(fault, "shut-down"), labelOf),
     times: fault.times,
-    nodeIds: fault.nodes,
+    nodeIds: fault.nodes.map(corosyncId),
     message: explainFault(fault, nameOf).message,
     ...(undated.length > 0 && { undated }),
   };

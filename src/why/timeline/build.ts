@@ -3,6 +3,7 @@ import { mergeJournals } from "../clocks/merge.ts";
 import type { JournalEntry } from "../clocks/stretches.ts";
 import { qdeviceWaitMs } from "../clocks/timers.ts";
 import type { UsedKind } from "../events.ts";
+import { separateFormerNodes } from "../former-nodes.ts";
 import {
   countStarted,
   getOrAdd,
@@ -31,7 +32,7 @@ import {
 } from "./timeline.ts";
 
 export function buildTimeline(cluster: ClusterRecords): Timeline {
-  const merged = mergeJournals(cluster);
+  const merged = mergeJournals(separateFormerNodes(cluster));
   const { entries, standstills, timersAt } = merged;
   const observed = observe(merged, cluster);
   const contactLosses = indexPeriods(allLosses(observed.contactLosses));

@@ -58,7 +58,8 @@ interface Reading {
   readonly qdevice: LossTracker;
   readonly link: (link: number) => LossTracker;
   readonly node: (node: NodeId) => NodeReading;
-  readonly nodeIds: readonly NodeId[];
+  /** The other nodes that a node had in its list at the time of an entry. */
+  readonly peersAt: (entry: JournalEntry) => readonly NodeId[];
   readonly timersAt: TimersAt;
 }
 
@@ -94,7 +95,7 @@ export function observe(
     qdevice: track(),
     link: (link) => getOrAdd(links, link, track),
     node,
-    nodeIds,
+    peersAt: indexPeers(entries, nodeIds),
     timersAt,
   };
   // A pause is read just before its end, so that it is known for whatever the node records when it runs again.
@@ -141,6 +142,22 @@ export function observe(
   };
 }
 
+/** A node is not missing before it was added. */
+function indexPeers(
+  entries: readonly JournalEntry[],
+  nodeIds: readonly NodeId[],
+): Reading["peersAt"] {
+  const additions = entries.filter(
+    ({ change }) => change.kind === "node-added",
+  );
+  return ({ by, atMs }) => {
+    const addedLater = additions
+      .filter((each) => each.by === by && each.atMs > atMs)
+      .flatMap(({ change }) => ("nodeId" in change ? change.nodeId : []));
+    return nodeIds.filter((id) => id !== by && !addedLater.includes(id));
+  };
+}
+
 function readEntry(reading: Reading, entry: JournalEntry): void {
   const { change, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
@@ -158,6 +175,10 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
     case "node-joined":
       if (sinceMs === undefined) reading.node(change.nodeId).lastJoin = entry;
       reading.contact.end(entry, change.nodeId);
+      break;
+    case "node-added":
+      if (!change.isMember && change.nodeId !== by)
+        reading.contact.find(entry, change.nodeId);
       break;
     case "link-down":
       reading.link(change.link).begin(entry, change.nodeId);
@@ -276,7 +297,7 @@ function beginObservation(
   reading.quorum.settle(!isQuorate, by);
   reading.gaps.push(endingAt(entry, sinceMs));
   delete node.waitingSinceMs;
-  for (const peer of reading.nodeIds.filter((id) => id !== by)) {
+  for (const peer of reading.peersAt(entry)) {
     if (!members.includes(peer)) reading.contact.find(entry, peer);
     else if (!isStaleMember(reading, by, peer))
       reading.contact.settle(false, by, peer);

@@ -1,0 +1,83 @@
+// A node that is added can get the ID of one that was removed: Proxmox VE takes the lowest free one. The former node gets
+// an ID of its own here, so that all stages treat it like any other node that is no longer configured.
+import type { RecordedChange } from "../state/quorum/change.ts";
+import { isUsed } from "./events.ts";
+import type { ClusterRecords, NodeId, NodeJournal } from "./records.ts";
+
+/** corosync's node IDs have 32 bits, so adding this gives one that no node has. */
+const FORMER = 2 ** 32;
+
+type Addition = Extract<RecordedChange, { kind: "node-added" }>;
+
+export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
+  const additions = [...cluster.records.values()].flatMap(({ journal }) =>
+    journal.filter(isAddition),
+  );
+  if (additions.length === 0) return cluster;
+  const records = [...cluster.records].map(
+    ([by, record]) =>
+      [
+        by,
+        {
+          ...record,
+          journal: renumber(record.journal.filter(isUsed), additions),
+        },
+      ] as const,
+  );
+  return { ...cluster, records: new Map(records) };
+}
+
+/** The ID that corosync used. */
+export function corosyncId(node: NodeId): NodeId {
+  return node % FORMER;
+}
+
+function isAddition(change: RecordedChange): change is Addition {
+  return change.kind === "node-added";
+}
+
+/**
+ * The new node can join before the exporter reads the node list again. So the events of the former one end not at the
+ * addition, but with the last loss of that ID before it.
+ * @param additions from all journals
+ */
+function renumber(
+  journal: NodeJournal,
+  additions: readonly Addition[],
+): NodeJournal {
+  let result = journal;
+  for (const nodeId of new Set(additions.map((each) => each.nodeId))) {
+    for (const position of positionsOf(nodeId, journal, additions)) {
+      const lastLoss = journal
+        .slice(0, position)
+        .findLastIndex(
+          (change) =>
+            (change.kind === "node-left" || change.kind === "link-down") &&
+            change.nodeId === nodeId,
+        );
+      result = result.map((change, index) =>
+        index <= lastLoss &&
+        "nodeId" in change &&
+        corosyncId(change.nodeId) === nodeId
+          ? { ...change, nodeId: change.nodeId + FORMER }
+          : change,
+      );
+    }
+  }
+  return result;
+}
+
+/** Where in a journal an ID was added. Older versions do not record that, so another node's time is used for them. */
+function positionsOf(
+  nodeId: NodeId,
+  journal: NodeJournal,
+  additions: readonly Addition[],
+): readonly number[] {
+  const own = journal.flatMap((change, index) =>
+    isAddition(change) && change.nodeId === nodeId ? index : [],
+  );
+  if (own.length > 0) return own;
+  const addedAt = additions.find((each) => each.nodeId === nodeId)?.time ?? "";
+  const position = journal.findIndex(({ time }) => time >= addedAt);
+  return [position < 0 ? journal.length : position];
+}
