@@ -49,6 +49,8 @@ export async function replay(
   );
   const folder = await mkdtemp(`${tmpdir()}/replay-`);
   const clock = mock.method(Date, "now", () => nowMs);
+  // Half the time of an answer counts as an offset of the clocks, so that time has to stand still too.
+  const stopwatch = mock.method(performance, "now", () => 0);
   try {
     await writeFile(`${folder}/client.yml`, `peers:\n${peers.join("")}`);
     const argv = [
@@ -66,6 +68,7 @@ export async function replay(
     return lines.join("\n");
   } finally {
     clock.mock.restore();
+    stopwatch.mock.restore();
     server.close();
     await rm(folder, { recursive: true });
   }

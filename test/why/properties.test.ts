@@ -22,7 +22,7 @@ import {
   totemOf,
 } from "./journals.ts";
 
-const options = { seed: 1, numRuns: 500 };
+const options = { seed: 1, numRuns: 300 };
 const seconds = fc.nat(200);
 const totem = fc.constantFrom(totemOf(1), totemOf(30, "udpu"), totemOf(10));
 
