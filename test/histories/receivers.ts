@@ -1,7 +1,6 @@
 // Simulated receivers, and their outages.
 import type { Notification } from "../../lab/monitoring.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
-import { type Posted, respond } from "../alerting/delivery/simulation.ts";
 import { type Clock, EPOCH_MS } from "./clock.ts";
 import type { Outage } from "./history.ts";
 import { type Told, type Word, wordOf } from "./recording.ts";
@@ -23,6 +22,28 @@ export interface SimulatedReceiver {
 
 const TIMEOUT_MS = 9_000;
 const GROUP_INTERVAL_MS = 5_000;
+
+/** An alert as Alertmanager's API takes it. */
+export interface Posted {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly startsAt: string;
+  readonly endsAt: string;
+  readonly generatorURL: string;
+}
+
+export function respond(
+  fields: Partial<HttpResponse> = {},
+): Promise<HttpResponse> {
+  return Promise.resolve({
+    status: 200,
+    text: "",
+    contentType: "",
+    date: undefined,
+    retryAfterMs: undefined,
+    ...fields,
+  });
+}
 
 export function simulateWebhook({ nowMs }: Clock): SimulatedReceiver {
   const name = "webhook";

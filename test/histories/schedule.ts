@@ -4,7 +4,8 @@ import type { HostCircumstances } from "./host.ts";
 import type { Period } from "./periods.ts";
 import type { Circumstances } from "./ring.ts";
 
-export type Injection = Period & Pick<Fault, "kind" | "targets">;
+export type ActiveFault = Pick<Fault, "kind" | "targets">;
+export type Injection = Period & ActiveFault;
 
 /** As from a hardware clock in local time. */
 const CLOCK_STEP_MS = 2 * 3_600_000;
@@ -24,7 +25,7 @@ export function schedule(faults: readonly Fault[]): readonly Injection[] {
 
 /** The faults of one of `count` nodes or receivers. */
 export function kindsOf(
-  active: readonly Injection[],
+  active: readonly ActiveFault[],
   index: number,
   count: number,
 ): readonly FaultKind[] {

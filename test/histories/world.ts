@@ -9,7 +9,7 @@ import { type Exporter, simulateHost } from "./host.ts";
 import { exchange, type SimulatedReceiver } from "./receivers.ts";
 import type { Moment, NodeFacts, Recording } from "./recording.ts";
 import { conditionOf, type Corosync, isRunning, simulateRing } from "./ring.ts";
-import { type Injection, kindsOf, onCorosync, onHost } from "./schedule.ts";
+import { type ActiveFault, kindsOf, onCorosync, onHost } from "./schedule.ts";
 import type { Layout } from "./votes.ts";
 
 export interface Surroundings {
@@ -29,14 +29,14 @@ export type Setup = (surroundings: Surroundings) => {
 
 export interface World {
   /** From now on exactly these faults hold. */
-  readonly inject: (faults: readonly Injection[]) => void;
+  readonly inject: (faults: readonly ActiveFault[]) => void;
   readonly poll: () => void;
   readonly recording: () => Recording;
 }
 
 export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   const moments: Moment[] = [];
-  let active: readonly Injection[] = [];
+  let active: readonly ActiveFault[] = [];
   const ring = simulateRing(layout, clock, ({ nodeId }, news) => {
     hosts[nodeId - 1]?.tell(news);
     record();

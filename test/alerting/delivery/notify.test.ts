@@ -9,7 +9,7 @@ import { current } from "../../../src/state/quorum/current.ts";
 import { type Clock, startClock } from "../../histories/clock.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
-import { respond } from "./simulation.ts";
+import { respond } from "../../histories/receivers.ts";
 
 const LOST = "shop: node1 has lost quorum";
 const BACK = "shop: node1 is back";

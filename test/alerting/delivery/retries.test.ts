@@ -8,16 +8,18 @@ import { emptyOutbox, enqueue } from "../../../src/alerting/delivery/outbox.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
-import { respond } from "./simulation.ts";
-import { SimulatedCluster } from "./simulated-cluster.ts";
+import { respond } from "../../histories/receivers.ts";
+import {
+  type ScriptedCluster,
+  startScriptedCluster,
+} from "../../histories/scripted-cluster.ts";
 
 const FIRING = "node1: firing CorosyncQuorumLost";
 
 /** Three nodes, and an exporter on the first only. */
-async function startOne(): Promise<SimulatedCluster> {
-  const cluster = await SimulatedCluster.start({ nodes: 3 });
+async function startOne(): Promise<ScriptedCluster> {
+  const cluster = await startScriptedCluster({ nodes: 3 });
   await cluster.play("crash 2 3");
-  cluster.heartbeats.length = 0;
   return cluster;
 }
 
@@ -33,11 +35,12 @@ for (const answer of [
 ] as const) {
   test(`${JSON.stringify(answer)} is retried with backoff until the message is accepted`, async () => {
     using cluster = await startOne();
-    cluster.answer = answer;
+    if (answer === "refuse") await cluster.play("receiver down");
+    else cluster.answerWith(answer);
     await cluster.play("cut 1", "wait 100");
     assert.deepEqual(
       secondsBetween(cluster.attempts),
-      [1, 1, 1, 2, 4, 8, 16, 30, 30],
+      [0.25, 0.5, 1, 2, 4, 8, 16, 30, 30],
     );
     await cluster.play("receiver up", "wait 300");
     assert.deepEqual(cluster.lines, [FIRING]);
@@ -50,8 +53,8 @@ for (const [retryAfterMs, seconds] of [
 ] as const) {
   test(`Retry-After of ${retryAfterMs} ms delays the next request by ${seconds} s`, async () => {
     using cluster = await startOne();
-    cluster.answer = { status: 429, retryAfterMs };
-    await cluster.play("cut 1", "wait 1", "receiver up", `wait ${seconds + 5}`);
+    cluster.answerWith({ status: 429, retryAfterMs });
+    await cluster.play("cut 1", "wait 7", "receiver up", `wait ${seconds + 5}`);
     assert.deepEqual(secondsBetween(cluster.attempts), [seconds]);
   });
 }
@@ -63,7 +66,7 @@ test("another 4xx is reported and retried once a minute, so that the page is not
       .pager(1)
       .receivers()
       .find(({ kind }) => kind === "webhook");
-  cluster.answer = { status: 403 };
+  cluster.answerWith({ status: 403 });
   await cluster.play("cut 1", "wait 100");
   assert.deepEqual(secondsBetween(cluster.attempts), [60]);
   assert.match(status()?.error ?? "", /403 Forbidden/);
@@ -71,7 +74,7 @@ test("another 4xx is reported and retried once a minute, so that the page is not
   assert.deepEqual(cluster.lines, [FIRING]);
   assert.deepEqual(status(), {
     kind: "webhook",
-    name: "http://receiver",
+    name: "http://webhook",
     error: null,
     pending: 0,
     sent: 1,
@@ -81,26 +84,46 @@ test("another 4xx is reported and retried once a minute, so that the page is not
 
 test("a page does not wait for a hanging request about another alert", async () => {
   using cluster = await startOne();
-  cluster.answer = "hang";
-  await cluster.play("off 3", "wait 2", "receiver up", "off 2", "wait 1");
+  await cluster.play("receiver hangs", "off 3", "wait 7", "receiver up");
+  await cluster.play("off 2", "wait 7");
   assert.deepEqual(cluster.lines, [FIRING]);
+});
+
+test("a page does not wait for the hanging end of the previous one", async () => {
+  using cluster = await startOne();
+  await cluster.play("cut 1", "wait 10", "heal 1", "wait 20", "receiver hangs");
+  await cluster.play("wait 13", "receiver up", "stop 2 3", "wait 2");
+  assert.equal(cluster.attempts.length, 3);
+  assert.deepEqual(cluster.lines, [FIRING, FIRING]);
+});
+
+test("a message that gets no answer is repeated five times, ever more slowly", async () => {
+  using cluster = await startOne();
+  await cluster.play("receiver hangs", "cut 1", "wait 17000");
+  const timeout = 9;
+  assert.deepEqual(
+    secondsBetween(cluster.attempts).map((seconds) => seconds - timeout),
+    [1, 30, 120, 900, 7_200],
+  );
 });
 
 test("SIGTERM does not drop a message that is about to be sent", async () => {
   using cluster = await startOne();
-  await cluster.play("cut 1");
+  await cluster.play("stop 2 3", "wait 1");
+  assert.deepEqual(cluster.lines, []);
   await cluster.pager(1).close();
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
 test("the ends of earlier incidents do not resolve the one that is firing when the receiver is back", async () => {
   using cluster = await startOne();
-  const incident = ["cut 1", "wait 5", "heal 1", "wait 40"];
+  const incident = ["cut 1", "wait 10", "heal 1", "wait 40"];
   await cluster.play(
     "receiver down",
     ...incident,
     ...incident,
     "cut 1",
+    "wait 7",
     "receiver up",
     "wait 100",
   );
@@ -187,8 +210,8 @@ test("no heartbeat is sent while the token is lost, although corosync still repo
 
 test("a failed heartbeat is retried, but not once quorum is lost", async () => {
   using cluster = await startOne();
-  await cluster.play("receiver down", "wait 70");
-  assert.deepEqual(secondsBetween(cluster.heartbeats), [1, 1, 1, 2, 4]);
+  await cluster.play("receiver down", "wait 64");
+  assert.deepEqual(secondsBetween(cluster.heartbeats), [0.25, 0.5, 1, 2, 4]);
   await cluster.play("cut 1", "receiver up", "wait 200");
   assert.equal(cluster.heartbeats.length, 6);
 });

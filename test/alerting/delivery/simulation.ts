@@ -21,6 +21,7 @@ import {
 } from "../../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
 import { explainMissing, explainReset } from "../../../src/why/alone.ts";
+import { type Posted, respond } from "../../histories/receivers.ts";
 import {
   at,
   cmap,
@@ -31,27 +32,6 @@ import {
   membership,
   poll,
 } from "../../state/quorum/events.ts";
-
-export interface Posted {
-  readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
-  readonly startsAt: string;
-  readonly endsAt: string;
-  readonly generatorURL: string;
-}
-
-export function respond(
-  fields: Partial<HttpResponse> = {},
-): Promise<HttpResponse> {
-  return Promise.resolve({
-    status: 200,
-    text: "",
-    contentType: "",
-    date: undefined,
-    retryAfterMs: undefined,
-    ...fields,
-  });
-}
 
 /** Knows the alerts of the node, and whom it notified. */
 export class Alertmanager {
