@@ -5,7 +5,7 @@
 //                  └──────────────────────────┘
 import type { Problem } from "../../api/messages.ts";
 import { CALM_MS } from "../rules/flapping.ts";
-import { isWell, type Symptom, type View } from "./view.ts";
+import { isAbsent, isWell, type Symptom, type View } from "./view.ts";
 
 export function followProblems(
   before: readonly Problem[],
@@ -88,9 +88,9 @@ function recover(problem: Problem, view: View, nowMs: number): Problem {
   const mayLast =
     kind === "stuck"
       ? view.quorum.blockedSince !== undefined
-      : !view.quorum.quorate || view.absent.includes(subject);
+      : !view.quorum.quorate || isAbsent(subject, view);
   // The alert about the quorum device waits 10 minutes again, but a relapse belongs to the incident from its start.
-  if (kind === "qdevice" && beganMs === null && view.absent.includes(subject))
+  if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
   if (mayLast) return next;
   return {

@@ -105,7 +105,17 @@ export function viewOf(sources: Sources): View | undefined {
 
 /** Whether this node can see that a subject is in order. A node that was removed from the configuration is. */
 export function isWell(subject: string, view: View): boolean {
-  return view.isWorking && !view.absent.includes(subject);
+  return view.isWorking && !isAbsent(subject, view);
+}
+
+export function isAbsent(subject: string, view: View): boolean {
+  const { absent, nodes, quorum } = view;
+  // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
+  const isForgotten =
+    subject.startsWith("node/") &&
+    (quorum?.unknownVotes ?? 0) > 0 &&
+    !nodes.some((node) => node.subject === subject);
+  return isForgotten || absent.includes(subject);
 }
 
 function stoppedIdsOf(

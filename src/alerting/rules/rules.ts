@@ -212,10 +212,11 @@ function absenceOf(
   quorum: Current | undefined,
 ): Condition {
   if (quorum === undefined) return "unknown";
-  const isAbsent = quorum.nodes.some(
-    (node) =>
-      !isMember(node) && peers.some(({ nodeId }) => nodeId === node.nodeId),
-  );
+  const isAbsent = peers.some(({ nodeId }) => {
+    const node = quorum.nodes.find((each) => each.nodeId === nodeId);
+    // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
+    return node === undefined ? quorum.unknownVotes > 0 : !isMember(node);
+  });
   if (!isAbsent) return "gone";
   return quorum.quorate ? "present" : "unclear";
 }

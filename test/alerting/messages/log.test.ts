@@ -10,7 +10,8 @@ import {
 import { restoreLog, saveLog } from "../../../src/alerting/messages/saved.ts";
 import type { View } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
-import { at } from "../../state/quorum/events.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { at, healthy as healthyState } from "../../state/quorum/events.ts";
 
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
@@ -136,4 +137,29 @@ test("an outage that version 0.3.0 has announced is not announced again", () => 
   };
   const log = restoreLog({ messages: { phone } }, "phone", at(5_000));
   assert.equal(step(log, "outage", crashed, 5_000).text, undefined);
+});
+
+test("without a node list, a node that corosync has forgotten is away for as long as its vote is expected", () => {
+  const quorum = current(healthyState, at(1_000)) ?? assert.fail();
+  const vanished = {
+    subject: "node/3",
+    name: "node3",
+    kind: "vanished",
+    firingSinceMs: 0,
+  } as const;
+  const { log } = step(
+    emptyLog,
+    "fault",
+    { ...healthy, quorum, symptoms: [vanished] },
+    0,
+  );
+  const allClearWith = (unknownVotes: number) => {
+    const view = { ...healthy, quorum: { ...quorum, unknownVotes } };
+    const later = step(log, "all-clear", view, MINUTE).log;
+    return step(later, "all-clear", view, 10 * MINUTE).text?.title;
+  };
+  assert.deepEqual([1, 0].map(allClearWith), [
+    undefined,
+    "shop: node3 was removed",
+  ]);
 });
