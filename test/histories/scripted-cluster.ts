@@ -74,6 +74,8 @@ const modes: Readonly<Record<NonNullable<WebhookIncident["mode"]>, Mode>> = {
 };
 
 const POLL_INTERVAL_MS = 2_000;
+/** For each wait, because polls cost most of the time. */
+const MAX_POLLS = 1_000;
 
 const config = {
   alertmanagers: [alertmanagerFromUrl("http://alertmanager") ?? assert.fail()],
@@ -164,8 +166,12 @@ export async function startScriptedCluster({
 
   async function wait(seconds: number): Promise<void> {
     const untilMs = clock.nowMs() + seconds * 1_000;
+    const intervalMs = Math.max(
+      POLL_INTERVAL_MS,
+      (seconds * 1_000) / MAX_POLLS,
+    );
     while (clock.nowMs() < untilMs) {
-      await clock.runUntil(Math.min(untilMs, clock.nowMs() + POLL_INTERVAL_MS));
+      await clock.runUntil(Math.min(untilMs, clock.nowMs() + intervalMs));
       world.poll();
     }
   }

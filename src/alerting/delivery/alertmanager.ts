@@ -1,6 +1,6 @@
-// Keeps one Alertmanager up to date: the requests for what alertmanager-sync.ts finds due.
+// Keeps one Alertmanager up to date: the requests for what alertmanager-record.ts finds due.
 import type { Alert, Labels, Notification } from "../rules/alert.ts";
-import type { Routes } from "../rules/routes.ts";
+import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
 import type { AlertmanagerConfig } from "../../config/receivers/alertmanager-config.ts";
 import { errorText } from "../../text.ts";
@@ -17,9 +17,9 @@ import {
   isPending,
   needsQuery,
   recordAttempt,
-  type Sync,
+  type AlertmanagerRecord,
   worstError,
-} from "./alertmanager-sync.ts";
+} from "./alertmanager-record.ts";
 import { startDispatcher } from "./dispatcher.ts";
 import { connectEndpoint, type Outcome } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
@@ -39,7 +39,7 @@ export interface Alertmanager
     ConfiguredReceiver<AlertmanagerConfig>,
     Pick<AlertmanagerApi, "saved" | "restore"> {
   /** The requests for alerts that have changed start in this tick. */
-  readonly update: (alerts: readonly Alert[], routes: Routes) => void;
+  readonly update: (alerts: readonly Alert[], routes: AlertRoutes) => void;
   readonly details: () => AlertmanagerStatus;
 }
 
@@ -48,7 +48,7 @@ export interface AlertmanagerDeps extends ReceiverDeps {
   readonly onAccepted: (key: string, labels: Labels) => void;
 }
 
-type Result = Outcome & { readonly accepted?: Accepted };
+type AlertOutcome = Outcome & { readonly accepted?: Accepted };
 
 export function startAlertmanager(
   config: AlertmanagerConfig,
@@ -58,7 +58,7 @@ export function startAlertmanager(
   const endpoint = connectEndpoint("alertmanager", config, deps);
   let { relabelRules = [] } = config;
   const api = connectAlertmanager(endpoint, deps, () => relabelRules);
-  let sync: Sync = new Map();
+  let recorded: AlertmanagerRecord = new Map();
   const dispatcher = startDispatcher(
     {
       due: () => dueAlerts(undropped(), now().realtimeMs),
@@ -70,13 +70,13 @@ export function startAlertmanager(
     () => now().monotonicMs,
   );
 
-  function undropped(): Sync {
+  function undropped(): AlertmanagerRecord {
     return new Map(
-      [...sync].filter(([, { version }]) => !api.drops(version.labels)),
+      [...recorded].filter(([, { version }]) => !api.drops(version.labels)),
     );
   }
 
-  async function send(alert: DueAlert): Promise<Result> {
+  async function send(alert: DueAlert): Promise<AlertOutcome> {
     try {
       if (needsQuery(alert)) {
         const isNeeded = (await isExpected(alert)) && isStillTrue(alert);
@@ -90,7 +90,7 @@ export function startAlertmanager(
   }
 
   function isStillTrue({ key, version }: DueAlert): boolean {
-    const latest = sync.get(key);
+    const latest = recorded.get(key);
     return latest?.version === version && !latest.hasRelapsed;
   }
 
@@ -128,9 +128,13 @@ export function startAlertmanager(
     if (!isKept) throw new Error(DROPPED);
   }
 
-  function record(alert: DueAlert, { accepted, reason }: Result): void {
+  function record(alert: DueAlert, { accepted, reason }: AlertOutcome): void {
     const endedAtMs = now().monotonicMs;
-    sync = recordAttempt(sync, alert, { accepted, error: reason, endedAtMs });
+    recorded = recordAttempt(recorded, alert, {
+      accepted,
+      error: reason,
+      endedAtMs,
+    });
     endpoint.report(worstError(undropped()));
     if (accepted?.kind === "open") onAccepted(alert.key, alert.version.labels);
   }
@@ -146,7 +150,7 @@ export function startAlertmanager(
     saved: api.saved,
     restore: api.restore,
     update(alerts, routes) {
-      sync = followAlerts(sync, alerts, routes);
+      recorded = followAlerts(recorded, alerts, routes);
       dispatcher.wake();
     },
     test(notification) {

@@ -108,7 +108,8 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     const wasWorking = isWorking();
     const request = integration.send(item).then((result) => {
       inFlight.delete(request);
-      hasFailedInOutage = !wasWorking && mayPass(result);
+      if (result.reason !== undefined)
+        hasFailedInOutage = !wasWorking && mayPass(result);
       integration.record(item, result);
       backOff(item, result);
       wake();

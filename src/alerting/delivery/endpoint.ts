@@ -20,7 +20,7 @@ import {
   unanswered,
   Unconfirmed,
 } from "./answer.ts";
-import { createFailureLog } from "./failure-log.ts";
+import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
 /** A proxy that asks for an hour must not hold back a page once the receiver is back. */
@@ -74,7 +74,7 @@ export function connectEndpoint<To extends Target>(
   firstConfig: EndpointConfig<To>,
   { log, now, createClient }: ReceiverDeps,
 ): Endpoint<To> {
-  const failureLog = createFailureLog(log, kind);
+  const receiverLog = createReceiverLog(log, kind);
   let config = firstConfig;
   let target: To = config;
   let send = createClient(target);
@@ -128,8 +128,8 @@ export function connectEndpoint<To extends Target>(
 
   function report(latest: string | null): void {
     error = latest;
-    if (error === null) failureLog.recovered(target.name);
-    else failureLog.failed(target.name, error);
+    if (error === null) receiverLog.recovered(target.name);
+    else receiverLog.failed(target.name, error);
   }
 
   return {

@@ -9,7 +9,7 @@ import {
   keyOf,
   type Notification,
 } from "../rules/alert.ts";
-import { routeOf, type Routes } from "../rules/routes.ts";
+import { routeOf, type AlertRoutes } from "../rules/routes.ts";
 import { labelsSchema, timeSchema } from "../rules/saved.ts";
 import type { Parsed } from "../../api/schema.ts";
 import type { Instant } from "../../instant.ts";
@@ -70,7 +70,7 @@ export const emptyOutbox: Outbox = {
 export function dueMessages(
   outbox: Outbox,
   alerts: readonly Alert[],
-  routes: Routes,
+  routes: AlertRoutes,
   now: Instant,
 ): readonly WebhookMessage[] {
   const firing = alerts.flatMap((alert) => {
@@ -159,7 +159,7 @@ export function markDone(
 export function resolvedMessage(
   outbox: Outbox,
   alert: Alert,
-  routes: Routes,
+  routes: AlertRoutes,
 ): ResolvedMessage | undefined {
   const { text, phase } = alert;
   const { toWebhooks, coveredBy } = routeOf(alert, routes);

@@ -1,7 +1,11 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
 import type { Alert, Notification } from "../rules/alert.ts";
-import { addDoubt, type Doubt, nextRepeatMs } from "../rules/repeats.ts";
-import type { Routes } from "../rules/routes.ts";
+import {
+  addDoubt,
+  type DeliveryDoubt,
+  nextRepeatMs,
+} from "../rules/repeats.ts";
+import type { AlertRoutes } from "../rules/routes.ts";
 import { webhookMisfit } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
@@ -35,7 +39,7 @@ export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (
     alerts: readonly Alert[],
-    routes: Routes,
+    routes: AlertRoutes,
     resolved: readonly Alert[],
   ) => void;
   readonly saved: () => Outbox;
@@ -63,10 +67,13 @@ export function startWebhook(
   const tests = new Map<NodeJS.Timeout, ResolvedMessage>();
   let alerts: readonly Alert[] = [];
   let outbox = emptyOutbox;
-  let routes: Routes = new Map();
+  let routes: AlertRoutes = new Map();
   let { sendResolved } = config;
   /** By key, for the last message that was not confirmed. */
-  const doubts = new Map<string, Doubt & { readonly version: string }>();
+  const doubts = new Map<
+    string,
+    DeliveryDoubt & { readonly version: string }
+  >();
   const dispatcher = startDispatcher(
     {
       due,
@@ -97,7 +104,7 @@ export function startWebhook(
     });
   }
 
-  function doubtOf(key: string, version: string): Doubt | undefined {
+  function doubtOf(key: string, version: string): DeliveryDoubt | undefined {
     const doubt = doubts.get(key);
     return doubt?.version === version ? doubt : undefined;
   }

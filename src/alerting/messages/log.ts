@@ -14,7 +14,7 @@ import type { View } from "./view.ts";
 
 const REPEAT_WARNING_MS = 86_400_000;
 
-type Entry = Pick<Sent, "subject" | "topic" | "atMs">;
+type LogEntry = Pick<Sent, "subject" | "topic" | "atMs">;
 
 export const emptyLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
 
@@ -77,7 +77,7 @@ export function recordUnconfirmed(
   }, log);
 }
 
-export function entryOf<Found extends Entry>(
+export function entryOf<Found extends LogEntry>(
   entries: readonly Found[],
   subject: string,
   topic: Topic,
@@ -122,7 +122,7 @@ export function resumeLog(
   nowMs: number,
 ): MessageLog {
   const log = shiftLog(saved, nowMs - Math.max(0, gapMs));
-  const isKept = ({ topic }: Entry) => {
+  const isKept = ({ topic }: LogEntry) => {
     if (topic === "warning") return true;
     // After the clock was set back, an old entry would pass for a recent one, and suppress messages on all nodes.
     if (gapMs < 0) return false;
@@ -154,7 +154,9 @@ export function shiftLog(log: MessageLog, byMs: number): MessageLog {
 }
 
 /** Oldest first. */
-function latest<Kept extends Entry>(entries: readonly Kept[]): readonly Kept[] {
+function latest<Kept extends LogEntry>(
+  entries: readonly Kept[],
+): readonly Kept[] {
   const newestFirst = [...entries].sort((a, b) => a.atMs - b.atMs).reverse();
   return newestFirst
     .filter((each) => entryOf(newestFirst, each.subject, each.topic) === each)
@@ -189,7 +191,7 @@ function prune(log: MessageLog, nowMs: number): MessageLog {
  * An announcement suppresses the next one, and any node may send the all-clear without this one learning of it. But no
  * all-clear comes sooner than `CALM_MS` after a failure, so for that long an announcement is certain to be open.
  */
-function isInForce(entry: Entry, log: MessageLog, nowMs: number): boolean {
+function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
   // An all-clear is kept for good, for a node that returns with the problem in its journal.
   if (topic === "all-clear") return true;
@@ -205,7 +207,7 @@ function isInForce(entry: Entry, log: MessageLog, nowMs: number): boolean {
 }
 
 function isFollowedByAllClear(
-  { subject, atMs }: Entry,
+  { subject, atMs }: LogEntry,
   { sent }: MessageLog,
 ): boolean {
   return (entryOf(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
@@ -213,7 +215,7 @@ function isFollowedByAllClear(
 
 /** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
 function isStillOwed(
-  { subject, topic, atMs }: Entry,
+  { subject, topic, atMs }: LogEntry,
   log: MessageLog,
 ): boolean {
   if (topic !== "all-clear")

@@ -23,7 +23,7 @@ import {
   unknownAvailability,
 } from "./availability.ts";
 import { lacksQdevice } from "./qdevice.ts";
-import { followRoutes, routeOf, type Routes } from "./routes.ts";
+import { followRoutes, routeOf, type AlertRoutes } from "./routes.ts";
 import { alertOf, type Observation, observe, type RuleInput } from "./rules.ts";
 import { type Facts, textOf } from "./text.ts";
 
@@ -31,7 +31,7 @@ export interface Evaluation {
   /** The most urgent first. The same array as long as nothing in it changes. */
   readonly alerts: readonly Alert[];
   /** The same map as long as nothing in it changes. */
-  readonly routes: Routes;
+  readonly routes: AlertRoutes;
   /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
   readonly missed: number;
   readonly departures: Departures;
@@ -185,7 +185,7 @@ function begin(
 
 function isMissed(
   alert: Alert,
-  routes: Routes,
+  routes: AlertRoutes,
   { hasAlertmanagers }: Update,
 ): boolean {
   const { toAlertmanagers, coveredBy } = routeOf(alert, routes);

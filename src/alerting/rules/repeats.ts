@@ -4,23 +4,23 @@
 /** A connection that broke once costs a second. Then they slow down, and docs/webhooks.md states how. */
 const DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
 
-export interface Doubt {
+export interface DeliveryDoubt {
   /** How many attempts were not confirmed. */
   readonly attempts: number;
   /** When the last of them ended. */
   readonly atMs: number;
 }
 
-export function nextRepeatMs(doubt: Doubt | undefined): number {
+export function nextRepeatMs(doubt: DeliveryDoubt | undefined): number {
   if (doubt === undefined) return -Infinity;
   return doubt.atMs + (DELAYS_MS[doubt.attempts - 1] ?? 0);
 }
 
 /** Adds an unconfirmed attempt. Returns undefined after the last one: then the message counts as delivered. */
 export function addDoubt(
-  doubt: Doubt | undefined,
+  doubt: DeliveryDoubt | undefined,
   nowMs: number,
-): Doubt | undefined {
+): DeliveryDoubt | undefined {
   const attempts = (doubt?.attempts ?? 0) + 1;
   return attempts > DELAYS_MS.length ? undefined : { attempts, atMs: nowMs };
 }

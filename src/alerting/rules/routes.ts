@@ -16,7 +16,7 @@ import { isPage } from "./text.ts";
 /** While corosync exits cleanly, it looks as if it had crashed. */
 const EXIT_MS = 10_000;
 
-export interface Route {
+export interface AlertRoute {
   /** False where Prometheus' rules already report the incident to Alertmanager. */
   readonly toAlertmanagers: boolean;
   /** Whether this node is one of those that report the incident to webhooks. */
@@ -26,20 +26,20 @@ export interface Route {
 }
 
 /** By `keyOf` the alert. */
-export type Routes = ReadonlyMap<string, Route>;
+export type AlertRoutes = ReadonlyMap<string, AlertRoute>;
 
-const nowhere: Route = { toAlertmanagers: false, toWebhooks: false };
+const nowhere: AlertRoute = { toAlertmanagers: false, toWebhooks: false };
 
-export function routeOf(alert: Alert, routes: Routes): Route {
+export function routeOf(alert: Alert, routes: AlertRoutes): AlertRoute {
   return routes.get(keyOf(alert)) ?? nowhere;
 }
 
 /** Returns `before` if nothing changes. @param input what `alerts` were evaluated from */
 export function followRoutes(
-  before: Routes,
+  before: AlertRoutes,
   alerts: readonly Alert[],
   input: RuleInput,
-): Routes {
+): AlertRoutes {
   const routes = alerts.map(
     (alert) =>
       [keyOf(alert), widen(routeOf(alert, before), alert, input)] as const,
@@ -50,7 +50,7 @@ export function followRoutes(
   return isSame ? before : new Map(routes);
 }
 
-function widen(before: Route, alert: Alert, input: RuleInput): Route {
+function widen(before: AlertRoute, alert: Alert, input: RuleInput): AlertRoute {
   const previous = alertOf(alert, input);
   const wasOpen = previous !== undefined && isOpen(previous);
   const hasBegun =
@@ -123,7 +123,7 @@ function isElected(
 function coverOf(
   { name }: Alert,
   { changes, state, quorum, vanished }: RuleInput,
-): Route["coveredBy"] {
+): AlertRoute["coveredBy"] {
   if (name !== "CorosyncQuorumLost") return undefined;
   if (changes.some(isReset)) return "reset";
   // If both nodes that report to webhooks are on the other side of the split, leave this loss to them. Otherwise every

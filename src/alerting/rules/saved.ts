@@ -10,7 +10,7 @@ import {
   type Subject,
 } from "./alert.ts";
 import { noAlerts, type Evaluation } from "./evaluation.ts";
-import { type Route, routeOf } from "./routes.ts";
+import { type AlertRoute, routeOf } from "./routes.ts";
 
 /** For how long after an alert has resolved a restarted Alertmanager may not have reported that. */
 const RECENT_MS = 900_000;
@@ -91,7 +91,7 @@ export function saveEvaluation({
   return { alerts: Object.fromEntries(entries), missed };
 }
 
-function saveAlert(alert: Alert, route: Route): SavedAlert {
+function saveAlert(alert: Alert, route: AlertRoute): SavedAlert {
   const { phase } = alert;
   return {
     startsAtMs: alert.beganAt.realtimeMs,
@@ -179,7 +179,7 @@ function restoreAlert(
   };
 }
 
-function restoreRoute(alert: Alert, saved: SavedAlert): Route {
+function restoreRoute(alert: Alert, saved: SavedAlert): AlertRoute {
   const wasAccepted = alert.acceptedLabels !== undefined;
   if (alert.phase.kind === "idle")
     return { toAlertmanagers: wasAccepted, toWebhooks: false };

@@ -6,7 +6,10 @@ import {
   alertNames,
   idleAlert,
 } from "../../../src/alerting/rules/alert.ts";
-import type { Route, Routes } from "../../../src/alerting/rules/routes.ts";
+import type {
+  AlertRoute,
+  AlertRoutes,
+} from "../../../src/alerting/rules/routes.ts";
 import { now } from "../../../src/runtime/clock.ts";
 import { createClient } from "../../../src/net/client.ts";
 import { knowsNoCause } from "../rules/explainers.ts";
@@ -23,7 +26,7 @@ export const realDeps = {
 };
 
 /** Sends every alert about this node to all receivers. */
-export function toAll(coveredBy?: Route["coveredBy"]): Routes {
+export function toAll(coveredBy?: AlertRoute["coveredBy"]): AlertRoutes {
   const route = { toAlertmanagers: true, toWebhooks: true, coveredBy };
   return new Map(alertNames.map((name) => [name, route]));
 }

@@ -2,7 +2,7 @@
 // its alerts in a restart, so each alert is due again and again.
 import { isDeepStrictEqual } from "node:util";
 import { type Alert, keyOf, type Notification } from "../rules/alert.ts";
-import { routeOf, type Routes } from "../rules/routes.ts";
+import { routeOf, type AlertRoutes } from "../rules/routes.ts";
 import type { Due } from "./dispatcher.ts";
 
 const RESEND_MS = 60_000;
@@ -20,7 +20,7 @@ export type Accepted =
   | { readonly kind: "nothing" | "open" }
   | { readonly kind: "resolved"; readonly processName: string | undefined };
 
-export interface SyncedAlert {
+export interface RecordedAlert {
   readonly key: string;
   readonly version: AlertVersion;
   /** Whether the cause is back, so that its end would be a false all-clear. */
@@ -28,22 +28,22 @@ export interface SyncedAlert {
   /** What Alertmanager accepted last. */
   readonly accepted: Accepted;
   /** When Alertmanager was last found up to date with `version`, on the monotonic clock. */
-  readonly syncedAtMs: number | undefined;
+  readonly upToDateAtMs: number | undefined;
   /** Of the last attempt. */
   readonly error: string | undefined;
 }
 
 /** By `keyOf` the alert. An entry outlives its alert, because an end may still be owed when the next incident begins. */
-export type Sync = ReadonlyMap<string, SyncedAlert>;
+export type AlertmanagerRecord = ReadonlyMap<string, RecordedAlert>;
 
-export type DueAlert = Due & SyncedAlert;
+export type DueAlert = Due & RecordedAlert;
 
 export function followAlerts(
-  before: Sync,
+  before: AlertmanagerRecord,
   alerts: readonly Alert[],
-  routes: Routes,
-): Sync {
-  const sync = new Map(before);
+  routes: AlertRoutes,
+): AlertmanagerRecord {
+  const recorded = new Map(before);
   for (const alert of alerts) {
     const key = keyOf(alert);
     const known = before.get(key);
@@ -54,22 +54,25 @@ export function followAlerts(
       latest !== undefined && !isDeepStrictEqual(latest, known?.version);
     const version = isNew ? latest : known?.version;
     if (version === undefined) continue;
-    sync.set(key, {
+    recorded.set(key, {
       key,
       version,
       hasRelapsed:
         version.endsAtMs !== undefined &&
         (alert.condition ?? "gone") !== "gone",
       accepted: known?.accepted ?? { kind: "nothing" },
-      syncedAtMs: isNew ? undefined : known?.syncedAtMs,
+      upToDateAtMs: isNew ? undefined : known?.upToDateAtMs,
       error: known?.error,
     });
   }
-  return sync;
+  return recorded;
 }
 
-export function dueAlerts(sync: Sync, realtimeMs: number): readonly DueAlert[] {
-  const alerts = sendable(sync);
+export function dueAlerts(
+  recorded: AlertmanagerRecord,
+  realtimeMs: number,
+): readonly DueAlert[] {
+  const alerts = sendable(recorded);
   // Name lookups share a few threads, so a query could delay the next attempt of a page.
   const hasPage = alerts.some(isUndeliveredPage);
   return alerts
@@ -77,7 +80,8 @@ export function dueAlerts(sync: Sync, realtimeMs: number): readonly DueAlert[] {
     .map((alert) => ({
       ...alert,
       isFiring: alert.version.isFiring,
-      notBeforeMs: (alert.syncedAtMs ?? -Infinity) + pauseMs(alert, realtimeMs),
+      notBeforeMs:
+        (alert.upToDateAtMs ?? -Infinity) + pauseMs(alert, realtimeMs),
     }));
 }
 
@@ -89,45 +93,47 @@ export interface Attempt {
 }
 
 export function recordAttempt(
-  sync: Sync,
+  recorded: AlertmanagerRecord,
   { key, version }: DueAlert,
   { accepted, error, endedAtMs }: Attempt,
-): Sync {
-  const known = sync.get(key);
-  if (known === undefined) return sync;
+): AlertmanagerRecord {
+  const known = recorded.get(key);
+  if (known === undefined) return recorded;
   // A request that was overtaken may have arrived last, so the newer version is sent again.
-  const recorded =
+  const outcome =
     known.version === version
       ? {
           accepted: accepted ?? known.accepted,
-          syncedAtMs: error === undefined ? endedAtMs : undefined,
+          upToDateAtMs: error === undefined ? endedAtMs : undefined,
           error,
         }
       : {
           accepted: accepted?.kind === "open" ? accepted : known.accepted,
-          syncedAtMs: undefined,
+          upToDateAtMs: undefined,
         };
-  return new Map(sync).set(key, { ...known, ...recorded });
+  return new Map(recorded).set(key, { ...known, ...outcome });
 }
 
 /** Whether it may be sent only after asking if Alertmanager has it. */
-export function needsQuery({ version, accepted }: SyncedAlert): boolean {
+export function needsQuery({ version, accepted }: RecordedAlert): boolean {
   return !version.isFiring && accepted.kind !== "open";
 }
 
-export function isPending(sync: Sync): boolean {
-  return sendable(sync).some(({ syncedAtMs }) => syncedAtMs === undefined);
+export function isPending(recorded: AlertmanagerRecord): boolean {
+  return sendable(recorded).some(
+    ({ upToDateAtMs }) => upToDateAtMs === undefined,
+  );
 }
 
 /** A query that succeeds must not hide that a page is refused. */
-export function worstError(sync: Sync): string | null {
-  const failing = sendable(sync).filter(({ error }) => error !== undefined);
+export function worstError(recorded: AlertmanagerRecord): string | null {
+  const failing = sendable(recorded).filter(({ error }) => error !== undefined);
   const worst = failing.find(({ version }) => version.isFiring) ?? failing[0];
   return worst?.error ?? null;
 }
 
-function sendable(sync: Sync): readonly SyncedAlert[] {
-  return [...sync.values()].filter(({ hasRelapsed }) => !hasRelapsed);
+function sendable(recorded: AlertmanagerRecord): readonly RecordedAlert[] {
+  return [...recorded.values()].filter(({ hasRelapsed }) => !hasRelapsed);
 }
 
 function versionOf({
@@ -149,7 +155,7 @@ function versionOf({
   };
 }
 
-function isUndeliveredPage({ version, accepted }: SyncedAlert): boolean {
+function isUndeliveredPage({ version, accepted }: RecordedAlert): boolean {
   return (
     version.isFiring &&
     version.labels["severity"] === "critical" &&
@@ -158,7 +164,7 @@ function isUndeliveredPage({ version, accepted }: SyncedAlert): boolean {
 }
 
 function pauseMs(
-  { version, accepted }: SyncedAlert,
+  { version, accepted }: RecordedAlert,
   realtimeMs: number,
 ): number {
   // Alertmanager can be restarted before it has reported that an alert is resolved.

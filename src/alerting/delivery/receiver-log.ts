@@ -23,12 +23,12 @@ const messages = {
   },
 } as const;
 
-export interface FailureLog {
+export interface ReceiverLog {
   readonly failed: (name: string, reason: string) => void;
   readonly recovered: (name: string) => void;
 }
 
-export function createFailureLog(log: Log, kind: ReceiverKind): FailureLog {
+export function createReceiverLog(log: Log, kind: ReceiverKind): ReceiverLog {
   const reasons = new Set<string>();
   return {
     failed(name, reason) {
