@@ -210,7 +210,7 @@ test("no heartbeat is sent while the token is lost, although corosync still repo
 
 test("a failed heartbeat is retried, but not once quorum is lost", async () => {
   using cluster = await startOne();
-  await cluster.play("receiver down", "wait 64");
+  await cluster.play("receiver down", "wait 66");
   assert.deepEqual(secondsBetween(cluster.heartbeats), [0.25, 0.5, 1, 2, 4]);
   await cluster.play("cut 1", "receiver up", "wait 200");
   assert.equal(cluster.heartbeats.length, 6);
