@@ -1,1 +1,0 @@
-export type { AskPeer } from "./turns.ts";
