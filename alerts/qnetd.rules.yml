@@ -23,6 +23,7 @@ groups:
           unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
 
       # One alert for all clusters of a host. It replaces their CorosyncQdeviceNotVoting from votequorum.rules.yml.
+      # The second text has to be true in both cases, because `query` returns nothing in Grafana-managed alerting.
       - alert: CorosyncQnetdDown
         expr: |
           count by (job, instance) (instance:corosync_qnetd_cluster:last == -1)
@@ -35,7 +36,7 @@ groups:
             {{ if query (printf "corosync_qnetd_up{job=%q,instance=%q}" $labels.job $labels.instance) -}}
             corosync-qnetd is not responding to its exporter at {{ $labels.instance }}.
             {{- else -}}
-            Prometheus cannot reach the exporter at {{ $labels.instance }}. Its host, the network or only the exporter is down.
+            The quorum device at {{ $labels.instance }} does not respond. corosync-qnetd, its host, the network or only the exporter is down.
             {{- end }} Clusters that use this quorum device: {{ $value }}.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
 

@@ -1,13 +1,14 @@
 # Alerts for corosync clusters, based on the metrics of votequorum-exporter. They need Prometheus 2.42 or newer and a
-# scrape interval of at most 30 s.
+# scrape interval of at most 30 s. If agents on the nodes push the samples, load push.rules.yml as well.
 #
 # Critical alerts page someone: a node or a cluster has no quorum, or is one failure away from losing it. Warnings are
 # tickets. Most of them wait 10 minutes, so that reboots and restarts do not raise one.
 #
-# cluster_name must be unique within one Prometheus, and the same Prometheus must scrape all nodes of a cluster.
+# One Prometheus must get the samples of all nodes of a cluster. cluster_name should be unique within it.
 # node_name is the affected node, so one silence covers all alerts about a node.
 #
-# Two patterns recur:
+# Three patterns recur:
+# - `unless instance:votequorum_silence:seconds >= 60` leaves out the last samples of a dead node that pushed them.
 # - `unless (OTHER_ALERT unless THIS_ALERT)` keeps an alert from starting while another one covers the same fault. If it
 #   is already firing it continues, because it would otherwise be reported as resolved.
 # - `increase(x) and max_over_time(x) > min_over_time(x)` requires that the counter really changed. VictoriaMetrics takes
@@ -16,43 +17,102 @@ groups:
   - name: corosync
     interval: 15s
     rules:
-      # The cluster of each target. Kept from the last scrape while the target is down, until it is removed from the
-      # configuration. last_over_time covers an outage of Prometheus itself.
+      # A node that pushes gets no stale markers when it dies, so queries return its last samples for 5 more minutes. Their
+      # age does not tell it from a node whose samples arrive late, but whether new ones arrive does. These two series
+      # exist only with push.rules.yml. They are in this group so that they are in step with the `for` of its alerts.
+      - record: instance:votequorum_newest_sample:timestamp_seconds
+        expr: |
+          floor(max by (instance, cluster_name, node_name) (timestamp(votequorum_up)))
+          and on (cluster_name) instance:votequorum_last_seen:timestamp_seconds
+
+      # For how long no sample has arrived, rounded down to 0, 45 or 60. An alert with `for: 1m` thus fires only if a
+      # later sample has confirmed it.
+      - record: instance:votequorum_silence:seconds
+        expr: |
+          45 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 45s)
+          + 15 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 1m)
+
+      # When a target last answered whose `instance` is replaced by metric_relabel_configs. That does not apply to `up`, so
+      # any target of the job that is down may be this one. Kept while there is one, for at most a week.
+      - record: instance:votequorum_relabelled:timestamp_seconds
+        expr: |
+          time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
+          or (
+            instance:votequorum_relabelled:timestamp_seconds
+            or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
+          ) > time() - 7 * 86400
+          and on (job) up == 0
+
+      # The cluster of each target. Kept from the last scrape while the target is down or names no cluster, until it is
+      # removed from the configuration. last_over_time covers an outage of Prometheus itself.
       - record: instance:votequorum_cluster:last
         expr: |
-          (
-            group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""})
-            or on (job, instance) instance:votequorum_cluster:last
-            or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h])
+          group by (job, instance, cluster_name) (
+            votequorum_up{cluster_name!=""}
+            or instance:votequorum_relabelled:timestamp_seconds
+            or instance:votequorum_last_seen:timestamp_seconds > 0
           )
-          and on (job, instance) up
+          or (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
+          and on (job, instance) (up == 0 or up unless on (job, instance) votequorum_up{cluster_name!=""})
 
-      # Pairs of nodes that both have quorum, and list each other as not a member. Clusters with the same name have
-      # different nodes. The other half of the expression is the same with node_name and peer_name swapped.
+      # The nodes that a node with quorum lists as not a member.
+      - record: path:votequorum_excluded:count
+        expr: |
+          count by (cluster_name, node_name, peer_name) (
+            votequorum_node_state{cluster_name!="",state="member"} == 0
+            and on (instance, cluster_name, node_name) votequorum_quorate == 1
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+          )
+
+      # Pairs of nodes that exclude each other. The second half of the expression swaps node_name and peer_name.
       - record: cluster:votequorum_split_brain_pairs:count
         expr: |
           count by (cluster_name) (
-            (votequorum_node_state{cluster_name!="",state="member"} == 0 and on (cluster_name, node_name) votequorum_quorate == 1)
+            path:votequorum_excluded:count
             and on (cluster_name, node_name, peer_name)
             label_replace(label_replace(label_replace(
-              votequorum_node_state{state="member"} == 0 and on (cluster_name, node_name) votequorum_quorate == 1,
+              path:votequorum_excluded:count,
               "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
           )
 
+      # Of clusters that share a name, those in which no node reports quorum. A single node with a configuration of its
+      # own is no cluster: it was off when the others got a new one.
+      - record: cluster:votequorum_namesakes_down:count
+        expr: |
+          count by (cluster_name) (
+            count_values by (cluster_name) ("config", instance:votequorum_namesake_config:last) > 1
+            unless count_values by (cluster_name) ("config",
+              instance:votequorum_namesake_config:last
+              and on (job, instance, cluster_name, node_name) votequorum_quorate == 1
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
+            )
+          )
+
       # No node reports quorum. Resolves as soon as one does, so that nobody is paged when a maintenance silence expires.
+      # 45 s: the page for a cluster that pushed has to arrive within 3 minutes, and `for` outlasts a pause of 2 minutes.
+      # The last text has to be true in every case, because `query` returns nothing in Grafana-managed alerting.
       - alert: CorosyncClusterDown
         expr: |
           group by (cluster_name) (instance:votequorum_cluster:last)
-          unless max by (cluster_name) (votequorum_quorate) == 1
+          unless on (cluster_name) (
+            votequorum_quorate == 1
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
+          )
+          or cluster:votequorum_namesakes_down:count
         for: 90s
         labels: { severity: critical }
         annotations:
           summary: A whole cluster is down, or Prometheus cannot reach it.
           description: |-
-            {{ if query (printf "votequorum_up{cluster_name=%q}" $labels.cluster_name) -}}
+            {{ $cluster := printf "{cluster_name=%q}" $labels.cluster_name -}}
+            {{ $silent := "on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45" -}}
+            {{ if query (printf "cluster:votequorum_namesakes_down:count%s" $cluster) -}}
+            Several clusters are named {{ $labels.cluster_name }}, and in at least one of them no node reports quorum. These nodes do not:
+            {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) (votequorum_quorate%s == 1 unless %s)" $cluster $cluster $silent) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
+            {{- else if query (printf "votequorum_up%s unless %s" $cluster $silent) -}}
             No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
             {{- else -}}
-            Prometheus cannot reach any node of cluster {{ $labels.cluster_name }}. Either the cluster has lost power or its network, or only the connection from Prometheus is down.
+            No node of cluster {{ $labels.cluster_name }} reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down.
             {{- end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
 
@@ -61,7 +121,10 @@ groups:
       # nodes wait longer than that, and their last scrape can still say "no quorum" when CorosyncClusterDown resolves.
       - alert: CorosyncQuorumLost
         expr: |
-          max by (cluster_name, node_name) (votequorum_quorate{cluster_name!=""}) == 0
+          max by (cluster_name, node_name) (
+            votequorum_quorate{cluster_name!=""} == 0
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+          )
           unless on (cluster_name) (
             ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
             unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
@@ -75,7 +138,11 @@ groups:
 
       # Sent by the nodes as well (source="node"), because a cluster manager may reset all of them after a minute.
       - alert: CorosyncMembershipStuck
-        expr: max by (cluster_name, node_name) (votequorum_sync_blocked_seconds{cluster_name!=""}) > 0
+        expr: |
+          max by (cluster_name, node_name) (
+            votequorum_sync_blocked_seconds{cluster_name!=""} > 0
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+          )
         labels: { severity: critical, source: rules }
         annotations:
           summary: Cluster membership is stuck.
@@ -85,11 +152,17 @@ groups:
       # All reachable nodes have quorum, but the next failure stops the cluster. One missing voter is only a ticket. Small
       # clusters that never tolerate a failure are not affected, because no voter is missing. Not while the last nodes boot
       # after the whole cluster was down, and not for the halves of a split brain, which must not be connected.
+      # A node that misses no voter has no say: its sample is from before the failure, or from a cluster of the same name.
       - alert: CorosyncQuorumAtRisk
         expr: |
-          min by (cluster_name) (votequorum_missing_voters{cluster_name!=""}) >= 2
-          and max by (cluster_name) (votequorum_node_failures_tolerated) == 0
-          and min by (cluster_name) (votequorum_quorate) == 1
+          min by (cluster_name) (
+            votequorum_missing_voters{cluster_name!=""} > 0
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+          ) >= 2
+          unless on (cluster_name) (
+            (votequorum_quorate == 0 or votequorum_node_failures_tolerated > 0 and votequorum_missing_voters > 0)
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+          )
           unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown",alertstate="firing"}[5m])
           unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
         for: 90s
@@ -111,7 +184,11 @@ groups:
       # No node sees it as a member. A node that is cut off but still scraped sees itself: that is CorosyncQuorumLost.
       # This ticket is in the fast group so that it resolves before CorosyncPeerVanished, which inhibits it.
       - alert: CorosyncNodeLost
-        expr: max by (cluster_name, peer_name) (votequorum_node_state{state="member"}) == 0
+        expr: |
+          max by (cluster_name, peer_name) (
+            votequorum_node_state{state="member"}
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+          ) == 0
         for: 10m
         labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
         annotations:
@@ -199,13 +276,42 @@ groups:
           description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
 
+      # Clusters share a name if more nodes have quorum than any of them lists, and their configurations differ. That holds
+      # until the targets of all but one are renamed or removed, whether they are up or not.
+      - record: cluster:votequorum_name_shared:group
+        expr: |
+          group by (cluster_name) (
+            count by (cluster_name) (
+              votequorum_quorate{cluster_name!=""} == 1
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            )
+            > max by (cluster_name) (count without (peer_name, peer_id) (votequorum_node_state{state="member"}))
+            and stddev by (cluster_name) (corosync_config_hash) > 0
+            or stddev by (cluster_name) (
+              last_over_time(instance:votequorum_namesake_config:last[6h])
+              and on (job, instance, cluster_name) instance:votequorum_cluster:last
+            ) > 0
+          )
+
+      # The last configuration of each of their nodes, which tells the clusters apart.
+      - record: instance:votequorum_namesake_config:last
+        expr: |
+          (
+            max by (job, instance, cluster_name, node_name) (corosync_config_hash)
+            or last_over_time(instance:votequorum_namesake_config:last[6h])
+          )
+          and on (cluster_name) cluster:votequorum_name_shared:group
+          and on (job, instance, cluster_name) instance:votequorum_cluster:last
+
       - alert: CorosyncConfigMismatch
-        expr: max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+        expr: |
+          max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+          or cluster:votequorum_name_shared:group
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: The nodes of a cluster are running with different configurations.
-          description: "The nodes of cluster {{ $labels.cluster_name }} differ in config_version, node list or expected votes, so they may disagree about quorum. This also fires if two clusters share the name."
+          description: "The nodes of cluster {{ $labels.cluster_name }} differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
       - alert: CorosyncReloadFailed

@@ -26,17 +26,22 @@ export interface RuleTest {
   readonly promql_expr_test: readonly QueryTest[];
 }
 
-const RULE_FILES = ["alerts/votequorum.rules.yml", "alerts/qnetd.rules.yml"];
+export const WITHOUT_PUSH_RULES = [
+  "alerts/votequorum.rules.yml",
+  "alerts/qnetd.rules.yml",
+];
+export const WITH_PUSH_RULES = [...WITHOUT_PUSH_RULES, "alerts/push.rules.yml"];
 
 /** @param evaluationInterval of all groups, because promtool ignores their own */
 export function assertRuleTests(
   tests: readonly RuleTest[],
   evaluationInterval = "1m",
+  ruleFiles: readonly string[] = WITHOUT_PUSH_RULES,
 ): void {
   const directory = mkdtempSync(join(tmpdir(), "rule-tests-"));
   const path = join(directory, "test.yml");
   const content = {
-    rule_files: RULE_FILES.map((file) => resolve(file)),
+    rule_files: ruleFiles.map((file) => resolve(file)),
     evaluation_interval: evaluationInterval,
     tests,
   };

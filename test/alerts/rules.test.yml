@@ -35,7 +35,7 @@ tests:
               cluster_name: "off"
             exp_annotations:
               summary: A whole cluster is down, or Prometheus cannot reach it.
-              description: "Prometheus cannot reach any node of cluster off. Either the cluster has lost power or its network, or only the connection from Prometheus is down."
+              description: "No node of cluster off reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
           - exp_labels:
               severity: critical
@@ -406,7 +406,7 @@ tests:
               cluster_name: c
             exp_annotations:
               summary: The nodes of a cluster are running with different configurations.
-              description: "The nodes of cluster c differ in config_version, node list or expected votes, so they may disagree about quorum. This also fires if two clusters share the name."
+              description: "The nodes of cluster c differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
   - name: a node refuses its new configuration

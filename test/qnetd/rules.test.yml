@@ -57,7 +57,7 @@ tests:
           - exp_labels: { severity: warning, job: q, instance: "off" }
             exp_annotations:
               summary: A quorum device is down or unreachable.
-              description: "Prometheus cannot reach the exporter at off. Its host, the network or only the exporter is down. Clusters that use this quorum device: 1."
+              description: "The quorum device at off does not respond. corosync-qnetd, its host, the network or only the exporter is down. Clusters that use this quorum device: 1."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
       - { <<: *down, eval_time: 8h }
       - eval_time: 15m
