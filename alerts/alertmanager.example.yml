@@ -2,7 +2,7 @@
 # without a load balancer.
 #
 # To merge it into your configuration, copy the first entry of `routes` before your own routes, and the inhibit_rules. Then
-# replace the receivers `pager` and `tickets` with yours.
+# replace the receivers `pager` and `tickets` with yours, and `critical` if you relabel the severities.
 route:
   receiver: tickets
   routes:
@@ -42,6 +42,7 @@ route:
         - matchers: ['alertname="VotequorumWebhookFailing"']
           group_by: [alertname, kind, receiver]
 
+# Each requires an equal severity, so that an alert that goes to the tickets never suppresses one that would page.
 inhibit_rules:
   # The rule is not needed if the node has sent the alert itself.
   - source_matchers:
@@ -54,24 +55,24 @@ inhibit_rules:
         'alertname=~"CorosyncQuorumLost|CorosyncMembershipStuck"',
         'source="rules"',
       ]
-    equal: [alertname, cluster_name, node_name]
+    equal: [alertname, cluster_name, node_name, severity]
   # A node that has paged for its quorum loss does not page again when membership gets stuck, and neither does the rule.
   - source_matchers: ['alertname="CorosyncQuorumLost"', 'source="node"']
     target_matchers: ['alertname="CorosyncMembershipStuck"', 'source="rules"']
-    equal: [cluster_name, node_name]
+    equal: [cluster_name, node_name, severity]
   # No pages for single nodes while the whole cluster is down or booting.
   - source_matchers: ['alertname="CorosyncClusterDown"']
     target_matchers:
       ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
-    equal: [cluster_name]
+    equal: [cluster_name, severity]
   # No second ticket after 10 minutes for a node that its peer reported at once.
   - source_matchers: ['alertname="CorosyncPeerVanished"']
     target_matchers: ['alertname="CorosyncNodeLost"']
-    equal: [cluster_name, peer_name]
+    equal: [cluster_name, peer_name, severity]
   # A link that flaps only every few minutes is reported as degraded first. That ticket stays the only one.
   - source_matchers: ['alertname="CorosyncLinkDegraded"']
     target_matchers: ['alertname="CorosyncLinkFlapping"']
-    equal: [cluster_name, peer_name, link]
+    equal: [cluster_name, peer_name, link, severity]
 
 receivers:
   - name: pager

@@ -7,8 +7,8 @@ import { test } from "node:test";
 import { parse } from "yaml";
 import { sections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
-import { assertRuleTests } from "./promtool.ts";
-import { groups, RULES, rules } from "./shipped.ts";
+import { assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
+import { groups, rules } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
 const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
@@ -16,7 +16,7 @@ const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 const alerts = rules.filter((rule) => rule.alert !== undefined);
 
 test("promtool accepts the rules and their tests", needs("prometheus"), () => {
-  run("promtool", "check", "rules", "--lint-fatal", RULES);
+  run("promtool", "check", "rules", "--lint-fatal", ...WITH_PUSH_RULES);
   run("promtool", "test", "rules", RULE_TESTS);
 });
 
@@ -113,6 +113,15 @@ test(
     rmSync(folder, { recursive: true });
   },
 );
+
+test("an alert inhibits only those of its own severity, so that a ticket never swallows a page", () => {
+  const { inhibit_rules } = readYaml(EXAMPLE) as {
+    inhibit_rules: readonly { equal: readonly string[] }[];
+  };
+  assert.notEqual(inhibit_rules.length, 0);
+  for (const { equal } of inhibit_rules)
+    assert.ok(equal.includes("severity"), equal.join());
+});
 
 test("no group has more rules than Mimir accepts by default", () => {
   for (const group of groups) assert.ok(group.rules.length <= 20);
