@@ -8,6 +8,7 @@ import { referencePage } from "../src/commands/help/markdown.ts";
 import { sections } from "../src/metrics/metrics.ts";
 import type { Metric } from "../src/metrics/section.ts";
 import { openapiDocument } from "./openapi.ts";
+import { prometheusRule } from "./prometheus-rule.ts";
 import { runbookIndex } from "./runbook-index.ts";
 
 const NOTE =
@@ -18,6 +19,10 @@ const pages: Readonly<Record<string, () => string>> = {
   "docs/openapi.yaml": openapiDocument,
   "docs/metrics.md": metricsPage,
   "docs/runbooks/README.md": () => `${NOTE}\n\n${runbookIndex()}`,
+  "alerts/prometheusrule.yml": () =>
+    prometheusRule("votequorum-exporter", ["votequorum", "qnetd"]),
+  "alerts/prometheusrule-push.yml": () =>
+    prometheusRule("votequorum-exporter-push", ["push"]),
   "dashboards/votequorum-cluster.json": () =>
     JSON.stringify(dashboardJson(clusterDashboard())),
   "dashboards/votequorum-fleet.json": () =>

@@ -1,0 +1,485 @@
+# Written by "npm run generate" from votequorum.rules.yml and qnetd.rules.yml; do not edit.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: votequorum-exporter
+  labels:
+    release: kube-prometheus-stack
+spec:
+  groups:
+    - name: corosync
+      interval: 15s
+      rules:
+        - record: instance:votequorum_newest_sample:timestamp_seconds
+          expr: |
+            floor(max by (instance, cluster_name, node_name) (timestamp(votequorum_up)))
+            and on (cluster_name) instance:votequorum_last_seen:timestamp_seconds
+        - record: instance:votequorum_silence:seconds
+          expr: |
+            45 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 45s)
+            + 15 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 1m)
+        - record: instance:votequorum_relabelled:timestamp_seconds
+          expr: |
+            time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
+            or (
+              instance:votequorum_relabelled:timestamp_seconds
+              or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
+            ) > time() - 7 * 86400
+            and on (job) up == 0
+        - record: instance:votequorum_cluster:last
+          expr: |
+            group by (job, instance, cluster_name) (
+              votequorum_up{cluster_name!=""}
+              or instance:votequorum_relabelled:timestamp_seconds
+              or instance:votequorum_last_seen:timestamp_seconds > 0
+            )
+            or (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
+            and on (job, instance) (up == 0 or up unless on (job, instance) votequorum_up{cluster_name!=""})
+        - record: path:votequorum_excluded:count
+          expr: |
+            count by (cluster_name, node_name, peer_name) (
+              votequorum_node_state{cluster_name!="",state="member"} == 0
+              and on (instance, cluster_name, node_name) votequorum_quorate == 1
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            )
+        - record: cluster:votequorum_split_brain_pairs:count
+          expr: |
+            count by (cluster_name) (
+              path:votequorum_excluded:count
+              and on (cluster_name, node_name, peer_name)
+              label_replace(label_replace(label_replace(
+                path:votequorum_excluded:count,
+                "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
+            )
+        - record: cluster:votequorum_namesakes_down:count
+          expr: |
+            count by (cluster_name) (
+              count_values by (cluster_name) ("config", instance:votequorum_namesake_config:last) > 1
+              unless count_values by (cluster_name) ("config",
+                instance:votequorum_namesake_config:last
+                and on (job, instance, cluster_name, node_name) votequorum_quorate == 1
+                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
+              )
+            )
+        - alert: CorosyncClusterDown
+          expr: |
+            group by (cluster_name) (instance:votequorum_cluster:last)
+            unless on (cluster_name) (
+              votequorum_quorate == 1
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
+            )
+            or cluster:votequorum_namesakes_down:count
+          for: 90s
+          labels:
+            severity: critical
+          annotations:
+            summary: A whole cluster is down, or Prometheus cannot reach it.
+            description: |-
+              {{ $cluster := printf "{cluster_name=%q}" $labels.cluster_name -}}
+              {{ $silent := "on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45" -}}
+              {{ if query (printf "cluster:votequorum_namesakes_down:count%s" $cluster) -}}
+              Several clusters are named {{ $labels.cluster_name }}, and in at least one of them no node reports quorum. These nodes do not:
+              {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) (votequorum_quorate%s == 1 unless %s)" $cluster $cluster $silent) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
+              {{- else if query (printf "votequorum_up%s unless %s" $cluster $silent) -}}
+              No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
+              {{- else -}}
+              No node of cluster {{ $labels.cluster_name }} reports quorum. Either the cluster has lost power, its network or its quorum, or only its connection to Prometheus is down.
+              {{- end }}
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
+        - alert: CorosyncQuorumLost
+          expr: |
+            max by (cluster_name, node_name) (
+              votequorum_quorate{cluster_name!=""} == 0
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            )
+            unless on (cluster_name) (
+              ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+              unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
+            )
+          for: 1m
+          labels:
+            severity: critical
+            source: rules
+          annotations:
+            summary: A cluster node has no quorum.
+            description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced."
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
+        - alert: CorosyncMembershipStuck
+          expr: |
+            max by (cluster_name, node_name) (
+              votequorum_sync_blocked_seconds{cluster_name!=""} > 0
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            )
+          labels:
+            severity: critical
+            source: rules
+          annotations:
+            summary: Cluster membership is stuck.
+            description: Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
+        - alert: CorosyncQuorumAtRisk
+          expr: |
+            min by (cluster_name) (
+              votequorum_missing_voters{cluster_name!=""} > 0
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            ) >= 2
+            unless on (cluster_name) (
+              (votequorum_quorate == 0 or votequorum_node_failures_tolerated > 0 and votequorum_missing_voters > 0)
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            )
+            unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown",alertstate="firing"}[5m])
+            unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
+          for: 90s
+          labels:
+            severity: critical
+          annotations:
+            summary: A cluster is one failure away from losing quorum.
+            description: Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
+        - alert: CorosyncSplitBrain
+          expr: cluster:votequorum_split_brain_pairs:count > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: Two partitions of one cluster have quorum.
+            description: Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
+        - alert: CorosyncNodeLost
+          expr: |
+            max by (cluster_name, peer_name) (
+              votequorum_node_state{state="member"}
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            ) == 0
+          for: 10m
+          labels:
+            severity: warning
+            node_name: "{{ $labels.peer_name }}"
+          annotations:
+            summary: A cluster node is down.
+            description: Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
+    - name: corosync-tickets
+      interval: 1m
+      rules:
+        - alert: CorosyncQuorumLostUnnoticed
+          expr: |
+            max by (cluster_name, node_name) (
+              increase(votequorum_alerts_missed_total[1h]) > 0
+              and max_over_time(votequorum_alerts_missed_total[1h]) > min_over_time(votequorum_alerts_missed_total[1h])
+            )
+            unless on (cluster_name, node_name)
+              last_over_time(ALERTS{alertname=~"CorosyncNodeLost|CorosyncQuorumLost", alertstate="firing"}[1h])
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster node lost quorum and could not send an alert in time.
+            description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} lost quorum in the last hour, and regained it before any Alertmanager accepted its alert.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLostUnnoticed.md
+        - alert: CorosyncQdeviceNotVoting
+          expr: |
+            count by (cluster_name) (corosync_qdevice_configured == 1 and votequorum_qdevice_cast_vote == 0)
+            unless on (cluster_name) instance:corosync_qnetd_cluster:last <= 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster's quorum device is not voting.
+            description: The quorum device of cluster {{ $labels.cluster_name }} is not voting for {{ $value }} of its nodes.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
+        - alert: CorosyncLinkDown
+          expr: |
+            min by (cluster_name, peer_name, link) (
+              corosync_knet_link_connected == 0
+              and on (cluster_name, node_name, peer_name) votequorum_node_state{state="member"} == 1
+            )
+            unless on (cluster_name, peer_name, link) corosync_knet_link_connected == 1
+            unless on (cluster_name, peer_name, link) increase(corosync_knet_link_up_total[5m]) > 0
+          for: 10m
+          labels:
+            severity: warning
+            node_name: "{{ $labels.peer_name }}"
+          annotations:
+            summary: A link to a cluster node is down.
+            description: No other node can reach node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} over link {{ $labels.link }}.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
+        - alert: CorosyncRingFaulty
+          expr: max by (cluster_name, ring) (corosync_rrp_ring_faulty) == 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A redundant ring of a cluster is faulty.
+            description: Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster_name }} as faulty. The cluster now depends on its other ring.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
+        - record: link:corosync_knet_flapping_peers:count
+          expr: |
+            count by (cluster_name, peer_name, link) (
+              increase(corosync_knet_link_down_total[15m]) >= 5
+              and max_over_time(corosync_knet_link_down_total[15m]) > min_over_time(corosync_knet_link_down_total[15m])
+            )
+        - alert: CorosyncLinkFlapping
+          expr: |
+            link:corosync_knet_flapping_peers:count
+            == on (cluster_name, link) group_left
+            max by (cluster_name, link) (link:corosync_knet_flapping_peers:count)
+          for: 2m
+          labels:
+            severity: warning
+            node_name: "{{ $labels.peer_name }}"
+          annotations:
+            summary: A link to a cluster node is flapping.
+            description: Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
+        - record: cluster:votequorum_name_shared:group
+          expr: |
+            group by (cluster_name) (
+              count by (cluster_name) (
+                votequorum_quorate{cluster_name!=""} == 1
+                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+              )
+              > max by (cluster_name) (count without (peer_name, peer_id) (votequorum_node_state{state="member"}))
+              and stddev by (cluster_name) (corosync_config_hash) > 0
+              or stddev by (cluster_name) (
+                last_over_time(instance:votequorum_namesake_config:last[6h])
+                and on (job, instance, cluster_name) instance:votequorum_cluster:last
+              ) > 0
+            )
+        - record: instance:votequorum_namesake_config:last
+          expr: |
+            (
+              max by (job, instance, cluster_name, node_name) (corosync_config_hash)
+              or last_over_time(instance:votequorum_namesake_config:last[6h])
+            )
+            and on (cluster_name) cluster:votequorum_name_shared:group
+            and on (job, instance, cluster_name) instance:votequorum_cluster:last
+        - alert: CorosyncConfigMismatch
+          expr: |
+            max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
+            or cluster:votequorum_name_shared:group
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: The nodes of a cluster are running with different configurations.
+            description: The nodes of cluster {{ $labels.cluster_name }} differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
+        - alert: CorosyncReloadFailed
+          expr: max by (cluster_name, node_name) (corosync_reload_failed) == 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster node rejected its new configuration.
+            description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is still running with its old configuration, and corosync may fail to start with the new one.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncReloadFailed.md
+        - alert: CorosyncNotScheduled
+          expr: |
+            max by (cluster_name, node_name) (
+              increase(corosync_scheduling_pauses_total[1h]) >= 3
+              and max_over_time(corosync_scheduling_pauses_total[1h]) > min_over_time(corosync_scheduling_pauses_total[1h])
+            )
+          labels:
+            severity: warning
+          annotations:
+            summary: Corosync is repeatedly starved of CPU time.
+            description: |-
+              Corosync on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} got no CPU time for most of a token timeout, several times in the last hour.
+              {{- with query (printf "round(100 * max_over_time(cluster:corosync_totem_token_gap:max_ratio{cluster_name=%q}[1h])) > 0" $labels.cluster_name) }} The cluster's longest stall took {{ . | first | value }}% of the timeout.{{ end }}
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
+        - record: path:corosync_knet_lossy:ratio
+          expr: |
+            max by (cluster_name, node_name, peer_name, link) (
+              (increase(corosync_knet_link_pings_sent_total[5m]) - increase(corosync_knet_link_pings_answered_total[5m]) >= 3)
+              / increase(corosync_knet_link_pings_sent_total[5m]) >= 0.01
+            )
+        - record: path:corosync_knet_slow:seconds
+          expr: |
+            max by (cluster_name, node_name, peer_name, link) (
+              corosync_knet_link_recent_latency_seconds > 0.005 + 2 * (
+                corosync_knet_link_latency_seconds offset 6h > 0
+                or min_over_time(corosync_knet_link_latency_seconds[30m]) > 0
+              )
+            )
+        - record: path:corosync_knet_degraded:minutes
+          expr: |
+            count_over_time(
+              group by (cluster_name, node_name, peer_name, link) (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)[20m:1m]
+            )
+        - alert: CorosyncLinkDegraded
+          expr: |
+            count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
+            == on (cluster_name, link) group_left
+            max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
+            and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
+            unless on (cluster_name, link) (
+              last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
+              unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
+            )
+          labels:
+            severity: warning
+            node_name: "{{ $labels.peer_name }}"
+          annotations:
+            summary: A link to a cluster node is losing packets or is slow.
+            description: |-
+              {{ $link := printf "{cluster_name=%q,peer_name=%q,link=%q}" $labels.cluster_name $labels.peer_name $labels.link -}}
+              Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} has been degraded for 10 minutes or more.
+              {{- with query (printf "round(100 * max(max_over_time(path:corosync_knet_lossy:ratio%s[20m])))" $link) }} It lost up to {{ . | first | value }}% of its pings.{{ end }}
+              {{- with query (printf "round(1000 * max(max_over_time(path:corosync_knet_slow:seconds%s[20m])))" $link) }} Its round-trip time rose to {{ . | first | value }} ms.{{ end }}
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
+        - record: cluster:corosync_totem_retransmitting:ratio
+          expr: |
+            max by (cluster_name) (
+              (increase(corosync_totem_retransmits_total[2m]) >= 20)
+              / (increase(corosync_totem_messages_received_total[2m]) > 0) >= 0.01
+            )
+            unless on (cluster_name) increase(votequorum_total_votes_changes_total[3m]) > 0
+        - alert: CorosyncRetransmitting
+          expr: |
+            max_over_time(cluster:corosync_totem_retransmitting:ratio[20m])
+            and count_over_time(cluster:corosync_totem_retransmitting:ratio[20m:1m]) > 10
+            unless on (cluster_name) (
+              (
+                path:corosync_knet_degraded:minutes > 5
+                or last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
+              )
+              unless on (cluster_name) ALERTS{alertname="CorosyncRetransmitting", alertstate="firing"}
+            )
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster is constantly retransmitting messages.
+            description: Cluster {{ $labels.cluster_name }} has been retransmitting up to {{ humanizePercentage $value }} of its messages for 10 minutes or more. Packets between its nodes are being lost.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
+        - record: cluster:corosync_totem_token_gap:max_ratio
+          expr: |
+            max by (cluster_name) (
+              corosync_totem_token_longest_gap_seconds / corosync_totem_token_timeout_seconds
+              unless min_over_time(votequorum_quorate[6m]) == 0
+            )
+        - alert: CorosyncTokenLate
+          expr: |
+            round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
+            and on (cluster_name) (
+              increase(corosync_totem_token_gaps_total{over="0.5"}[1h]) >= 3
+              or increase(corosync_totem_token_gaps_total{over="1"}[1h]) > 0
+            )
+            unless on (cluster_name) (
+              (
+                path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)
+                or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
+                or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
+                or min_over_time(votequorum_quorate[5m]) == 0
+              )
+              unless on (cluster_name) ALERTS{alertname="CorosyncTokenLate", alertstate="firing"}
+            )
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster stalled and came close to losing a node.
+            description: |-
+              {{ if ge $value 100.0 -}}
+              Cluster {{ $labels.cluster_name }} lost its token in the last hour, and re-formed with the same members.
+              {{- else -}}
+              The token of cluster {{ $labels.cluster_name }} was late several times in the last hour.
+              {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
+    - name: votequorum-exporter
+      interval: 1m
+      rules:
+        - alert: VotequorumExporterDown
+          expr: |
+            label_replace(
+              max by (cluster_name, peer_name) (votequorum_node_state{state="member"}) == 1,
+              "node_name", "$1", "peer_name", "(.+)"
+            )
+            unless on (cluster_name, node_name) votequorum_up == 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster node is not monitored.
+            description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is running, but there is no data from its exporter. A quorum loss there may go unnoticed.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
+        - alert: VotequorumClusterUnknown
+          expr: max by (instance) (votequorum_up{cluster_name=""}) >= 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: An exporter does not know its cluster's name.
+            description: The exporter at {{ $labels.instance }} has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
+        - alert: VotequorumAlertsNotDelivered
+          expr: max by (cluster_name, node_name, alertmanager) (votequorum_alerts_pending) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster node cannot reach an Alertmanager.
+            description: Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot send alerts to {{ $labels.alertmanager }}. A quorum loss may not page anyone.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
+        - alert: VotequorumWebhookFailing
+          expr: min by (cluster_name, node_name, kind, receiver) (votequorum_receiver_healthy{kind!="alertmanager"}) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster node cannot reach a webhook or heartbeat URL.
+            description: The last request from node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} to the {{ $labels.kind }} URL at {{ $labels.receiver }} failed.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
+        - alert: VotequorumJournalFailing
+          expr: max by (cluster_name, node_name) (increase(votequorum_journal_errors_total[5m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: An exporter cannot write its journal.
+            description: The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot write its journal. Counters and firing alerts would not survive a restart.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md
+    - name: corosync-qnetd
+      interval: 1m
+      rules:
+        - record: instance:corosync_qnetd_cluster:last
+          expr: |
+            max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes) > 0
+            or (
+              max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
+              or
+              -1 * group by (job, instance, cluster_name) (
+                instance:corosync_qnetd_cluster:last
+                or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h])
+              )
+              unless on (job, instance) corosync_qnetd_up == 1
+              and on (job, instance) up
+            )
+            unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
+        - alert: CorosyncQnetdDown
+          expr: |
+            count by (job, instance) (instance:corosync_qnetd_cluster:last == -1)
+            or max by (job, instance) (corosync_qnetd_up) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A quorum device is down or unreachable.
+            description: |-
+              {{ if query (printf "corosync_qnetd_up{job=%q,instance=%q}" $labels.job $labels.instance) -}}
+              corosync-qnetd is not responding to its exporter at {{ $labels.instance }}.
+              {{- else -}}
+              The quorum device at {{ $labels.instance }} does not respond. corosync-qnetd, its host, the network or only the exporter is down.
+              {{- end }} Clusters that use this quorum device: {{ $value }}.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
+        - alert: CorosyncQnetdClusterDisconnected
+          expr: |
+            instance:corosync_qnetd_cluster:last == 0
+            unless on (cluster_name) instance:corosync_qnetd_cluster:last != 0
+            unless on (cluster_name) ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster is no longer connected to its quorum device.
+            description: No node of cluster {{ $labels.cluster_name }} is connected to the quorum device at {{ $labels.instance }}.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdClusterDisconnected.md
