@@ -1,11 +1,11 @@
 // The table of firing alerts on both dashboards.
+import type { Panel } from "@grafana/schema";
 import { clusterColumn, runbookLink } from "./dashboard.ts";
-import type { Json } from "./fields.ts";
-import { THIS_CLUSTER } from "./queries.ts";
+import { current, THIS_CLUSTER } from "./queries.ts";
 import { table } from "./tables.ts";
 
 /** @param clusters a label matcher, such as cluster_name="shop" */
-export function firingAlerts(clusters: string): Json {
+export function firingAlerts(clusters: string): Panel {
   return table({
     title: "Firing alerts",
     description:
@@ -45,7 +45,7 @@ function fromNodes(clusters: string): string {
   return `label_replace(label_replace(
     min by (cluster_name, node_name) (
       votequorum_last_quorum_loss_timestamp_seconds{${clusters}} > votequorum_last_quorum_gain_timestamp_seconds
-      and votequorum_quorate == 0
+      and ${current("votequorum_quorate", clusters)} == 0
       and on (cluster_name, node_name) votequorum_alerts_pending
     ),
     "alertname", "CorosyncQuorumLost", "", ""), "severity", "critical", "", "")`;

@@ -8,6 +8,7 @@ import {
   clusterState,
   clusterStates,
   clusterStatesExplained,
+  current,
   lastLosses,
   lowest,
   ofPeers,
@@ -52,11 +53,14 @@ const quorum = stat({
   noValue: "Unknown",
 });
 
-const MEMBER = `votequorum_node_state{${THIS_CLUSTER}, state="member"}`;
+const MEMBER = current(
+  "votequorum_node_state",
+  `${THIS_CLUSTER}, state="member"`,
+);
 
 /** 1 per node that all nodes with quorum see. If none has quorum, all that respond must see it. */
 const IS_PRESENT = `(
-  min by (peer_name) (${MEMBER} and on (node_name) votequorum_quorate{${THIS_CLUSTER}} == 1)
+  min by (peer_name) (${MEMBER} and on (node_name) ${current("votequorum_quorate", THIS_CLUSTER)} == 1)
   or on () min by (peer_name) (${MEMBER})
 )`;
 
@@ -103,7 +107,7 @@ const lastLoss = stat({
   noValue: "Unknown",
 });
 
-const BLOCKED = `votequorum_sync_blocked_seconds{${THIS_CLUSTER}}`;
+const BLOCKED = "votequorum_sync_blocked_seconds";
 
 // The ranges keep a short outage visible in a view of a week, whose points are minutes apart.
 const nodes = timeline({
@@ -111,10 +115,10 @@ const nodes = timeline({
   description:
     "As reported by each node, or by the others if it is unreachable. Services blocked: cluster membership is stuck. Down: no node sees it as a member. Not monitored: it is a member, but its exporter is not responding. No response: no node reports anything.",
   expr: `
-(max by (node_name) (max_over_time(${BLOCKED}[$__interval]) or ${BLOCKED}) > 0) * 0 + 6
+(max by (node_name) (max_over_time(${BLOCKED}{${THIS_CLUSTER}}[$__interval]) or ${current(BLOCKED, THIS_CLUSTER)}) > 0) * 0 + 6
 or min by (node_name) (min_over_time(votequorum_quorate{${THIS_CLUSTER}}[$__interval])) == 0
-or max by (node_name) (votequorum_quorate{${THIS_CLUSTER}})
-or max by (node_name) (votequorum_up{${THIS_CLUSTER}}) + 2
+or max by (node_name) (${current("votequorum_quorate", THIS_CLUSTER)})
+or max by (node_name) (${current("votequorum_up", THIS_CLUSTER)}) + 2
 or ${ofPeers(MEMBER)} + 3
 or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range])) * 5`,
   legend: "{{node_name}}",
@@ -142,12 +146,12 @@ const votes = chart({
       look: { colour: colours.neutral, style: "filled" },
     },
     {
-      expr: `max(votequorum_quorum_votes{${THIS_CLUSTER}})`,
+      expr: `max(${current("votequorum_quorum_votes", THIS_CLUSTER)})`,
       legend: "Needed",
       look: { colour: colours.bad, style: "dashed" },
     },
     {
-      expr: `max(votequorum_expected_votes{${THIS_CLUSTER}})`,
+      expr: `max(${current("votequorum_expected_votes", THIS_CLUSTER)})`,
       legend: "Expected",
       look: { colour: colours.text, style: "dashed" },
     },

@@ -1,5 +1,17 @@
 // Builds a dashboard from rows of panels, with variables, links and annotations.
-import { colours, type Json } from "./fields.ts";
+import {
+  type AnnotationQuery,
+  type Dashboard as GrafanaDashboard,
+  DashboardCursorSync,
+  type DashboardLink,
+  type GridPos,
+  type Panel,
+  type RowPanel,
+  type VariableModel,
+  VariableRefresh,
+  VariableSort,
+} from "@grafana/schema";
+import { colours } from "./fields.ts";
 import { datasource } from "./panels.ts";
 import { THIS_CLUSTER } from "./queries.ts";
 import type { Column } from "./tables.ts";
@@ -29,7 +41,7 @@ export function row(height: number, ...panels: Row["panels"]): Row {
 
 interface Row {
   readonly height: number;
-  readonly panels: readonly { readonly panel: Json; readonly width: number }[];
+  readonly panels: readonly { readonly panel: Panel; readonly width: number }[];
 }
 
 const TAG = "corosync";
@@ -51,7 +63,7 @@ export const clusterColumn: Column = {
   },
 };
 
-export function dashboardJson(dashboard: Dashboard): Json {
+export function dashboardJson(dashboard: Dashboard): GrafanaDashboard {
   const { uid, title, description, isOfOneCluster } = dashboard;
   return {
     uid,
@@ -61,10 +73,10 @@ export function dashboardJson(dashboard: Dashboard): Json {
     schemaVersion: 38,
     refresh: "30s",
     time: { from: "now-1h", to: "now" },
-    // Shared crosshair.
-    graphTooltip: 1,
+    graphTooltip: DashboardCursorSync.Crosshair,
     links: [
       {
+        ...plainLink,
         type: "dashboards",
         title: "Corosync",
         tags: [TAG],
@@ -72,6 +84,7 @@ export function dashboardJson(dashboard: Dashboard): Json {
         keepTime: true,
       },
       {
+        ...plainLink,
         type: "link",
         title: "Runbooks",
         icon: "doc",
@@ -95,14 +108,24 @@ export function dashboardJson(dashboard: Dashboard): Json {
   };
 }
 
-const datasourceVariable = {
+const plainLink: Omit<DashboardLink, "type" | "title"> = {
+  asDropdown: false,
+  icon: "external link",
+  includeVars: false,
+  keepTime: false,
+  tags: [],
+  targetBlank: false,
+  tooltip: "",
+};
+
+const datasourceVariable: VariableModel = {
   type: "datasource",
   name: "datasource",
   label: "Data source",
   query: "prometheus",
 };
 
-const clusterVariable = {
+const clusterVariable: VariableModel = {
   type: "query",
   name: "cluster_name",
   label: "Cluster",
@@ -111,16 +134,28 @@ const clusterVariable = {
     query: 'label_values(votequorum_up{cluster_name!=""}, cluster_name)',
     refId: "cluster_name",
   },
-  // On time range change, so that removed clusters can be selected as well.
-  refresh: 2,
-  sort: 1,
+  // So that removed clusters can be selected as well.
+  refresh: VariableRefresh.onTimeRangeChanged,
+  sort: VariableSort.alphabeticalAsc,
 };
+
+/** Grafana publishes no type for the annotations of this data source. */
+interface PrometheusAnnotation extends AnnotationQuery {
+  readonly expr: string;
+  readonly useValueForTime: boolean;
+  readonly titleFormat: string;
+  readonly step: string;
+}
 
 /**
  * An annotation at the time of the event, not of the scrape. One series per node, because Grafana needs values that never
  * fall, and the maximum of a cluster falls when a node is fenced.
  */
-function mark(name: string, event: string, iconColor: string): Json {
+function mark(
+  name: string,
+  event: string,
+  iconColor: string,
+): PrometheusAnnotation {
   const metric = `votequorum_last_${event}_timestamp_seconds`;
   return {
     name,
@@ -134,28 +169,30 @@ function mark(name: string, event: string, iconColor: string): Json {
   };
 }
 
-function place({ rows, sections }: Dashboard): readonly Json[] {
+function place({ rows, sections }: Dashboard): (Panel | RowPanel)[] {
   let id = 0;
-  function at(panel: Json, gridPos: Json): Json {
+  function at(gridPos: GridPos): Pick<RowPanel, "id" | "gridPos"> {
     id += 1;
-    return { id, gridPos, ...panel };
+    return { id, gridPos };
   }
-  function placeRows(stacked: readonly Row[], top: number): readonly Json[] {
+  function placeRows(stacked: readonly Row[], top: number): Panel[] {
     return stacked.flatMap(({ height, panels }, index) => {
       const y = top + heightOf(stacked.slice(0, index));
       let x = 0;
       return panels.map(({ panel, width }) => {
-        const placed = at(panel, { x, y, w: width, h: height });
+        const placed = { ...at({ x, y, w: width, h: height }), ...panel };
         x += width;
         return placed;
       });
     });
   }
-  function placeSection(section: Section, index: number): Json {
+  function placeSection(section: Section, index: number): RowPanel {
     const y = heightOf(rows) + index;
-    const heading = { type: "row", title: section.title, collapsed: true };
     return {
-      ...at(heading, { x: 0, y, w: 24, h: 1 }),
+      ...at({ x: 0, y, w: 24, h: 1 }),
+      type: "row",
+      title: section.title,
+      collapsed: true,
       panels: placeRows(section.rows, y + 1),
     };
   }

@@ -2,7 +2,12 @@
 import { clusterColumn } from "./dashboard.ts";
 import { colours } from "./fields.ts";
 import { chart } from "./panels.ts";
-import { ALL_CLUSTERS, THIS_CLUSTER, zeroIfBlocked } from "./queries.ts";
+import {
+  ALL_CLUSTERS,
+  current,
+  THIS_CLUSTER,
+  zeroIfBlocked,
+} from "./queries.ts";
 import { table } from "./tables.ts";
 
 /** The exporter does not measure gaps under a quarter of the timeout, which are normal in an idle ring. */
@@ -58,7 +63,7 @@ export const packetLoss = chart({
   lines: [
     {
       expr: `
-(max by (peer_name, link) (corosync_knet_link_connected{${THIS_CLUSTER}}) == 0) + 1
+(max by (peer_name, link) (${current("corosync_knet_link_connected", THIS_CLUSTER)}) == 0) + 1
 or clamp_min(
   1 - ${pings("corosync_knet_link_pings_answered_total")}
   / (${pings("corosync_knet_link_pings_sent_total")} > 0),
@@ -80,7 +85,7 @@ export const latency = chart({
       expr: `
 avg by (peer_name, link) (
   ${peak("corosync_knet_link_recent_latency_seconds")}
-  or corosync_knet_link_latency_seconds{${THIS_CLUSTER}}
+  or ${current("corosync_knet_link_latency_seconds", THIS_CLUSTER)}
 )`,
       legend: "{{peer_name}} link {{link}}",
     },

@@ -1,6 +1,15 @@
 // How Grafana shows a value: its unit, text and colour.
+import {
+  FieldColorModeId,
+  type FieldConfig,
+  MappingType,
+  type ThresholdsConfig,
+  ThresholdsMode,
+  type ValueMap,
+} from "@grafana/schema";
 
-export type Json = Readonly<Record<string, unknown>>;
+/** The options of a field that all types of panels have. */
+export type StandardOptions = Omit<FieldConfig, "custom">;
 
 /** Distinguishable for colour-blind readers (Okabe and Ito). Each colour comes with a text. */
 export const colours = {
@@ -52,14 +61,18 @@ export const zeroIsBad: Thresholds = {
 };
 
 /** Always sets thresholds, because Grafana's default is green, and red from 80. */
-export function colouredByValue(options: ValueOptions): Json {
+export function colouredByValue(options: ValueOptions): StandardOptions {
   return {
-    color: { mode: "thresholds" },
-    ...fieldOptions({ thresholds: { base: colours.text }, ...options }),
+    color: { mode: FieldColorModeId.Thresholds },
+    ...fieldOptions({
+      unit: "none",
+      thresholds: { base: colours.text },
+      ...options,
+    }),
   };
 }
 
-export function fieldOptions(options: ValueOptions): Json {
+export function fieldOptions(options: ValueOptions): StandardOptions {
   const { states, thresholds, unit, decimals, noValue } = options;
   return {
     ...(unit !== undefined && { unit }),
@@ -70,19 +83,19 @@ export function fieldOptions(options: ValueOptions): Json {
   };
 }
 
-function valueMapping(states: readonly State[]): Json {
+function valueMapping(states: readonly State[]): ValueMap {
   const options = Object.fromEntries(
     states.map(({ value, text, colour }, index) => [
       value,
       { text, color: colour, index },
     ]),
   );
-  return { type: "value", options };
+  return { type: MappingType.ValueToText, options };
 }
 
-function thresholdSteps({ base, steps = [] }: Thresholds): Json {
+function thresholdSteps({ base, steps = [] }: Thresholds): ThresholdsConfig {
   return {
-    mode: "absolute",
+    mode: ThresholdsMode.Absolute,
     steps: [
       { value: null, color: base },
       ...steps.map(({ from, colour }) => ({ value: from, color: colour })),

@@ -9,6 +9,7 @@ import {
   clusterState,
   clusterStates,
   clusterStatesExplained,
+  current,
   knownClusters,
   knownTargets,
   lastLosses,
@@ -50,10 +51,10 @@ export function fleetDashboard(): Dashboard {
 /** Members whose exporter is not responding, and all nodes of a cluster in which none does. */
 const UNMONITORED_NODES = `
 label_replace(
-  max by (cluster_name, peer_name) (votequorum_node_state{${ALL_CLUSTERS}, state="member"}) == 1,
+  max by (cluster_name, peer_name) (${current("votequorum_node_state", `${ALL_CLUSTERS}, state="member"`)}) == 1,
   "node_name", "$1", "peer_name", "(.+)"
-) unless on (cluster_name, node_name) votequorum_up == 1
-or ${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) votequorum_up == 1`;
+) unless on (cluster_name, node_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1
+or ${knownTargets(ALL_CLUSTERS)} unless on (cluster_name) ${current("votequorum_up", ALL_CLUSTERS)} == 1`;
 
 /** Without any cluster, 0 would pass for good news. */
 const ZERO_IF_SCRAPED = `count(${knownClusters(ALL_CLUSTERS)}) * 0`;
@@ -93,7 +94,7 @@ const clusters = table({
     },
     {
       heading: "Missing voters",
-      expr: `min by (cluster_name) (votequorum_missing_voters{${ALL_CLUSTERS}})`,
+      expr: `min by (cluster_name) (${current("votequorum_missing_voters", ALL_CLUSTERS)})`,
       thresholds: zeroIsGood,
     },
     {
@@ -105,7 +106,7 @@ const clusters = table({
       heading: "Nodes not monitored",
       expr: `
 count by (cluster_name) (${UNMONITORED_NODES})
-or max by (cluster_name) (votequorum_up{${ALL_CLUSTERS}}) * 0`,
+or max by (cluster_name) (${current("votequorum_up", ALL_CLUSTERS)}) * 0`,
       thresholds: zeroIsGood,
     },
     {
@@ -119,7 +120,7 @@ or max by (cluster_name) (votequorum_up{${ALL_CLUSTERS}}) * 0`,
   sortBy: "Quorum",
 });
 
-const HAS_DEVICE = `group by (cluster_name) (corosync_qdevice_configured{${ALL_CLUSTERS}} == 1)`;
+const HAS_DEVICE = `group by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1)`;
 
 const quorumDevices = table({
   title: "Quorum devices and their clusters",
@@ -143,7 +144,7 @@ or on (cluster_name) ${HAS_DEVICE} * -2`,
     {
       heading: "Nodes without its vote",
       expr: `
-count by (cluster_name) (corosync_qdevice_configured{${ALL_CLUSTERS}} == 1 and votequorum_qdevice_cast_vote == 0)
+count by (cluster_name) (${current("corosync_qdevice_configured", ALL_CLUSTERS)} == 1 and votequorum_qdevice_cast_vote == 0)
 or ${HAS_DEVICE} * 0`,
       thresholds: zeroIsGood,
     },

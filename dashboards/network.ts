@@ -3,14 +3,21 @@ import { row, type Section } from "./dashboard.ts";
 import { latency, packetLoss, tokenHeadroom } from "./early-signs.ts";
 import { colours } from "./fields.ts";
 import { timeline } from "./panels.ts";
-import { count, counted, lowest, ofPeers, THIS_CLUSTER } from "./queries.ts";
+import {
+  count,
+  counted,
+  current,
+  lowest,
+  ofPeers,
+  THIS_CLUSTER,
+} from "./queries.ts";
 import { matrix, table } from "./tables.ts";
 
 const members = matrix({
   title: "Who sees whom",
   description:
     "The members that each node sees now, which shows partitions. Unreachable nodes have no row.",
-  expr: `max by (node_name, peer_name) (votequorum_node_state{${THIS_CLUSTER}, state="member"})`,
+  expr: `max by (node_name, peer_name) (${current("votequorum_node_state", `${THIS_CLUSTER}, state="member"`)})`,
   rowLabel: "node_name",
   columnLabel: "peer_name",
   heading: "Seen by",
@@ -42,9 +49,9 @@ const quorumDevice = timeline({
     "Whether each node has the quorum device's vote. No vote: the device votes for another partition, or cannot reach its server.",
   expr: `
 max by (node_name) (
-  votequorum_qdevice_registered{${THIS_CLUSTER}} + votequorum_qdevice_alive{${THIS_CLUSTER}} + votequorum_qdevice_cast_vote{${THIS_CLUSTER}}
-) and on (node_name) corosync_qdevice_configured{${THIS_CLUSTER}} == 1
-or label_replace(max(corosync_qdevice_configured{${THIS_CLUSTER}}) == 0, "node_name", "All nodes", "", "") + 4`,
+  ${current("votequorum_qdevice_registered", THIS_CLUSTER)} + ${current("votequorum_qdevice_alive", THIS_CLUSTER)} + ${current("votequorum_qdevice_cast_vote", THIS_CLUSTER)}
+) and on (node_name) ${current("corosync_qdevice_configured", THIS_CLUSTER)} == 1
+or label_replace(max(${current("corosync_qdevice_configured", THIS_CLUSTER)}) == 0, "node_name", "All nodes", "", "") + 4`,
   legend: "{{node_name}}",
   states: [
     { value: 3, text: "voting", colour: colours.good },

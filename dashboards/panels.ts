@@ -1,9 +1,29 @@
 // Panels for Grafana 10 to 13, without plugins. test/dashboards/grafana.test.ts lists what Grafana requires of them.
 import {
+  BigValueColorMode,
+  BigValueGraphMode,
+  BigValueJustifyMode,
+  BigValueTextMode,
+  type DataQuery,
+  FieldColorModeId,
+  type FieldConfigSource,
+  LegendDisplayMode,
+  LineInterpolation,
+  type MatcherConfig,
+  type Panel,
+  SortOrder,
+  TooltipDisplayMode,
+  VisibilityMode,
+  type VizLegendOptions,
+} from "@grafana/schema";
+import type * as Stat from "@grafana/schema/dist/esm/raw/composable/stat/panelcfg/x/StatPanelCfg_types.gen";
+import type * as StateTimeline from "@grafana/schema/dist/esm/raw/composable/statetimeline/panelcfg/x/StateTimelinePanelCfg_types.gen";
+import type * as TimeSeries from "@grafana/schema/dist/esm/raw/composable/timeseries/panelcfg/x/TimeSeriesPanelCfg_types.gen";
+import {
   colouredByValue,
   colours,
   fieldOptions,
-  type Json,
+  type StandardOptions,
   type State,
   type ValueOptions,
 } from "./fields.ts";
@@ -48,36 +68,50 @@ interface ChartOptions extends Heading {
   readonly softMax: number;
 }
 
-const lineStyles = {
-  filled: { "custom.fillOpacity": 20 },
-  dashed: { "custom.lineStyle": { fill: "dash", dash: [10, 10] } },
-};
+/** Grafana publishes no type for the queries of this data source. */
+interface PrometheusQuery extends DataQuery {
+  readonly expr: string;
+  readonly instant?: true;
+  readonly range?: true;
+  readonly format?: "table";
+  readonly legendFormat?: string;
+}
 
-const legendBelow = {
+export type Override = FieldConfigSource["overrides"][number];
+
+const lineStyles = {
+  filled: { fillOpacity: 20 },
+  dashed: { lineStyle: { fill: "dash", dash: [10, 10] } },
+} satisfies Record<string, TimeSeries.FieldConfig>;
+
+const legendBelow: VizLegendOptions = {
   showLegend: true,
-  displayMode: "list",
+  displayMode: LegendDisplayMode.List,
   placement: "bottom",
+  calcs: [],
 };
 
 /** One large text or number. */
-export function stat(options: StatOptions): Json {
+export function stat(options: StatOptions): Panel {
   const { expr, isFilled = false } = options;
   return {
     ...panel("stat", options),
     targets: [target(expr, { instant: true })],
     fieldConfig: { defaults: colouredByValue(options), overrides: [] },
     options: {
-      colorMode: isFilled ? "background_solid" : "value",
-      graphMode: "none",
-      justifyMode: "center",
-      textMode: "value",
+      colorMode: isFilled
+        ? BigValueColorMode.BackgroundSolid
+        : BigValueColorMode.Value,
+      graphMode: BigValueGraphMode.None,
+      justifyMode: BigValueJustifyMode.Center,
+      textMode: BigValueTextMode.Value,
       reduceOptions: { calcs: ["lastNotNull"], fields: "", values: false },
-    },
+    } satisfies Partial<Stat.Options>,
   };
 }
 
 /** States over time, one row per series. */
-export function timeline(options: TimelineOptions): Json {
+export function timeline(options: TimelineOptions): Panel {
   const { expr, legend, states } = options;
   return {
     ...panel("state-timeline", options),
@@ -85,18 +119,22 @@ export function timeline(options: TimelineOptions): Json {
     fieldConfig: {
       defaults: {
         // With colours by thresholds, Grafana would ignore the states.
-        color: { mode: "fixed", fixedColor: colours.unknown },
+        color: { mode: FieldColorModeId.Fixed, fixedColor: colours.unknown },
         ...fieldOptions({ states }),
-        custom: { fillOpacity: 80 },
+        custom: { fillOpacity: 80 } satisfies StateTimeline.FieldConfig,
       },
       overrides: [],
     },
-    options: { mergeValues: true, rowHeight: 0.85, legend: legendBelow },
+    options: {
+      mergeValues: true,
+      rowHeight: 0.85,
+      legend: legendBelow,
+    } satisfies Partial<StateTimeline.Options>,
   };
 }
 
 /** Numbers over time. */
-export function chart(options: ChartOptions): Json {
+export function chart(options: ChartOptions): Panel {
   const { lines, unit, softMax } = options;
   const isCount = unit === "count";
   return {
@@ -106,51 +144,63 @@ export function chart(options: ChartOptions): Json {
     ),
     fieldConfig: {
       defaults: {
-        ...(isCount ? { decimals: 0 } : { unit }),
-        color: { mode: "palette-classic" },
+        ...(isCount ? { unit: "none", decimals: 0 } : { unit }),
+        color: { mode: FieldColorModeId.PaletteClassic },
         custom: {
           lineWidth: 2,
-          lineInterpolation: isCount ? "stepAfter" : "linear",
-          showPoints: "never",
+          lineInterpolation: isCount
+            ? LineInterpolation.StepAfter
+            : LineInterpolation.Linear,
+          showPoints: VisibilityMode.Never,
           axisSoftMin: 0,
           axisSoftMax: softMax,
-        },
+        } satisfies TimeSeries.FieldConfig,
       },
       overrides: lines.flatMap(lineOverrides),
     },
     options: {
       legend: legendBelow,
-      tooltip: { mode: "multi", sort: "desc" },
-    },
+      tooltip: { mode: TooltipDisplayMode.Multi, sort: SortOrder.Descending },
+    } satisfies TimeSeries.Options,
   };
 }
 
-function lineOverrides({ legend, look }: Line): readonly Json[] {
+function lineOverrides({ legend, look }: Line): readonly Override[] {
   if (look === undefined) return [];
-  const color = { mode: "fixed", fixedColor: look.colour };
+  const color = { mode: FieldColorModeId.Fixed, fixedColor: look.colour };
   return [
     override(
       { id: "byName", options: legend },
-      { color, ...lineStyles[look.style] },
+      { color, custom: lineStyles[look.style] },
     ),
   ];
 }
 
-export function panel(type: string, { title, description }: Heading): Json {
+export function panel(type: string, { title, description }: Heading): Panel {
   return { type, title, description, datasource };
 }
 
-export function target(expr: string, settings: Json): Json {
+export function target(
+  expr: string,
+  settings: Partial<PrometheusQuery>,
+): NonNullable<Panel["targets"]>[number] {
   return { refId: "A", datasource, expr: expr.trim(), ...settings };
 }
 
-export function override(matcher: Json, properties: Json): Json {
+/** @param options `custom` has those of the type of panel */
+export function override(
+  matcher: MatcherConfig,
+  options: StandardOptions & { readonly custom?: object },
+): Override {
+  const { custom = {}, ...standard } = options;
+  const propertiesOf = (values: object, prefix = "") =>
+    Object.entries(values).map(([key, value]: [string, unknown]) => ({
+      id: `${prefix}${key}`,
+      value,
+    }));
   return {
     matcher,
-    properties: Object.entries(properties).map(([id, value]) => ({
-      id,
-      value,
-    })),
+    properties: [...propertiesOf(standard), ...propertiesOf(custom, "custom.")],
   };
 }
 

@@ -5,6 +5,15 @@ import type { Column } from "./tables.ts";
 export const THIS_CLUSTER = 'cluster_name="$cluster_name"';
 export const ALL_CLUSTERS = 'cluster_name!=""';
 
+/**
+ * The series that have a recent sample. A node that pushes gets no stale markers when it dies, so its last samples would
+ * pass for its state for 5 minutes. 2 minutes leave room for samples that arrive a minute late.
+ */
+export function current(metric: string, matchers: string): string {
+  const series = `${metric}{${matchers}}`;
+  return `(${series} and present_over_time(${series}[2m]))`;
+}
+
 /** States of a cluster, worst first. All except the last two page someone. */
 export const clusterStates: readonly State[] = [
   { value: 0, text: "Split brain", colour: colours.bad },
@@ -19,21 +28,23 @@ export const clusterStates: readonly State[] = [
 
 /** For panel descriptions. */
 export const clusterStatesExplained =
-  "No response: no node reports its state. Services blocked: cluster membership is stuck, even if corosync reports quorum. Some nodes lack quorum: their services are stopped, while other nodes have quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster.";
+  "No response: no node reports its state, or one of several clusters with this name is down. Services blocked: cluster membership is stuck, even if corosync reports quorum. Some nodes lack quorum: their services are stopped, while other nodes have quorum. At risk: two or more voters (nodes or the quorum device) are missing, and one more failure stops the cluster.";
 
-/** One of `clusterStates` per cluster. */
+/** One of `clusterStates` per cluster. A split brain has to last a minute, as for its alert. */
 export function clusterState(clusters: string): string {
+  const splitBrain = `cluster:votequorum_split_brain_pairs:count{${clusters}}`;
   return `
-max by (cluster_name) (ALERTS{alertname="CorosyncSplitBrain", alertstate="firing", ${clusters}}) * 0
-or (max by (cluster_name) (votequorum_quorate{${clusters}}) == 0) + 2
+max by (cluster_name) (${splitBrain} and ${splitBrain} offset 1m) * 0
+or group by (cluster_name) (cluster:votequorum_namesakes_down:count{${clusters}})
+or (max by (cluster_name) (${current("votequorum_quorate", clusters)}) == 0) + 2
 or ${zeroIfBlocked(clusters)} + 3
-or (min by (cluster_name) (votequorum_quorate{${clusters}}) == 0) + 4
+or (min by (cluster_name) (${current("votequorum_quorate", clusters)}) == 0) + 4
 or (
-  min by (cluster_name) (votequorum_missing_voters{${clusters}}) >= 2
-  and max by (cluster_name) (votequorum_node_failures_tolerated{${clusters}}) == 0
+  min by (cluster_name) (${current("votequorum_missing_voters", clusters)}) >= 2
+  and max by (cluster_name) (${current("votequorum_node_failures_tolerated", clusters)}) == 0
 ) * 0 + 5
-or (min by (cluster_name) (votequorum_missing_voters{${clusters}}) > 0) * 0 + 6
-or max by (cluster_name) (votequorum_quorate{${clusters}}) * 0 + 7
+or (min by (cluster_name) (${current("votequorum_missing_voters", clusters)}) > 0) * 0 + 6
+or max by (cluster_name) (${current("votequorum_quorate", clusters)}) * 0 + 7
 or ${knownClusters(clusters)}`;
 }
 
@@ -51,19 +62,18 @@ export function knownClusters(clusters: string): string {
 
 /** 0 per cluster whose membership is stuck. */
 export function zeroIfBlocked(clusters: string): string {
-  return `(max by (cluster_name) (votequorum_sync_blocked_seconds{${clusters}}) > 0) * 0`;
+  return `(max by (cluster_name) (${current("votequorum_sync_blocked_seconds", clusters)}) > 0) * 0`;
 }
 
 /** A blocked cluster has stopped already, whatever its votes say. */
 export function toleratedFailures(clusters: string): string {
   return `${zeroIfBlocked(clusters)}
-or max by (cluster_name) (votequorum_node_failures_tolerated{${clusters}})`;
+or max by (cluster_name) (${current("votequorum_node_failures_tolerated", clusters)})`;
 }
 
 /** The lowest value of a gauge since the previous point, so that a view of a week shows a short dip. */
 export function lowest(metric: string): string {
-  const series = `${metric}{${THIS_CLUSTER}}`;
-  return `min_over_time(${series}[$__interval]) or ${series}`;
+  return `min_over_time(${metric}{${THIS_CLUSTER}}[$__interval]) or ${current(metric, THIS_CLUSTER)}`;
 }
 
 /** Per cluster, in milliseconds; 0 if none. Includes the last value of unreachable nodes. */
@@ -72,7 +82,10 @@ export function lastLosses(clusters: string): string {
 }
 
 export function ofEachNode(heading: string, metric: string): Column {
-  return { heading, expr: `max by (node_name) (${metric}{${THIS_CLUSTER}})` };
+  return {
+    heading,
+    expr: `max by (node_name) (${current(metric, THIS_CLUSTER)})`,
+  };
 }
 
 /** What other nodes report about each node. */

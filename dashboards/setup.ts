@@ -1,7 +1,13 @@
 // The collapsed rows on configuration, exporters and receivers, in the dashboard of one cluster.
 import { row, type Section } from "./dashboard.ts";
 import { colours, zeroIsGood } from "./fields.ts";
-import { counted, THIS_CLUSTER, ofEachNode, ofPeers } from "./queries.ts";
+import {
+  counted,
+  current,
+  THIS_CLUSTER,
+  ofEachNode,
+  ofPeers,
+} from "./queries.ts";
 import { table } from "./tables.ts";
 
 const configuration = table({
@@ -13,7 +19,7 @@ const configuration = table({
     { heading: "Node", label: "node_name" },
     {
       heading: "Own votes",
-      expr: ofPeers(`votequorum_node_votes{${THIS_CLUSTER}}`),
+      expr: ofPeers(current("votequorum_node_votes", THIS_CLUSTER)),
     },
     ofEachNode("Present", "votequorum_total_votes"),
     ofEachNode("Needed", "votequorum_quorum_votes"),
@@ -24,7 +30,7 @@ const configuration = table({
     },
     {
       heading: "MTU",
-      expr: `min by (node_name) (corosync_knet_link_mtu_bytes{${THIS_CLUSTER}})`,
+      expr: `min by (node_name) (${current("corosync_knet_link_mtu_bytes", THIS_CLUSTER)})`,
     },
     ofEachNode("Config version", "corosync_config_version"),
     { ...ofEachNode("Fingerprint", "corosync_config_hash"), width: 160 },
@@ -56,7 +62,7 @@ const exporters = table({
     {
       heading: "Corosync",
       expr: `
-max by (node_name) (votequorum_up{${THIS_CLUSTER}})
+max by (node_name) (${current("votequorum_up", THIS_CLUSTER)})
 or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range])) * 2`,
       states: [
         { value: 2, text: "exporter unreachable", colour: colours.unknown },
@@ -91,7 +97,7 @@ const alertmanagers = table({
     },
     {
       heading: "Nodes that cannot reach it",
-      expr: `sum by (alertmanager) (votequorum_alerts_pending{${THIS_CLUSTER}})`,
+      expr: `sum by (alertmanager) (${current("votequorum_alerts_pending", THIS_CLUSTER)})`,
       thresholds: zeroIsGood,
     },
   ],
@@ -107,7 +113,7 @@ const otherReceivers = table({
     { heading: "Kind", label: "kind" },
     {
       heading: "Nodes that cannot reach it",
-      expr: `sum by (kind, receiver) (1 - votequorum_receiver_healthy{${THIS_CLUSTER}, kind!="alertmanager"})`,
+      expr: `sum by (kind, receiver) (1 - ${current("votequorum_receiver_healthy", `${THIS_CLUSTER}, kind!="alertmanager"`)})`,
       thresholds: zeroIsGood,
     },
   ],

@@ -1,13 +1,28 @@
 // Table panels, and the transformations that build them from instant queries.
 import {
+  type DataTransformerConfig,
+  type FieldConfig,
+  type Panel,
+  TableCellBackgroundDisplayMode,
+  TableCellDisplayMode,
+  TableCellHeight,
+} from "@grafana/schema";
+import type * as Table from "@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen";
+import {
   colouredByValue,
   colours,
   fieldOptions,
-  type Json,
   type State,
   type ValueOptions,
 } from "./fields.ts";
-import { type Heading, override, panel, refId, target } from "./panels.ts";
+import {
+  type Heading,
+  type Override,
+  override,
+  panel,
+  refId,
+  target,
+} from "./panels.ts";
 
 export interface Column extends ValueOptions {
   readonly heading: string;
@@ -45,17 +60,31 @@ interface MatrixOptions extends Heading {
 /** Grafana's default of 150 pixels would push the last columns out of the panel. */
 const MIN_COLUMN_WIDTH = 75;
 
-const tableOptions = { showHeader: true, cellHeight: "sm" };
+const tableOptions = {
+  showHeader: true,
+  cellHeight: TableCellHeight.Sm,
+} satisfies Partial<Table.Options>;
 
 /** Without this, Grafana repeats the text for an empty table in each empty cell. */
 const blankIfEmpty = { noValue: "" };
 
-const filledCells = {
-  "custom.cellOptions": { type: "color-background", mode: "basic" },
-  ...fieldOptions({ thresholds: { base: colours.transparent } }),
+type CellOptions = Partial<Table.FieldConfig>;
+
+const filledCells: CellOptions = {
+  cellOptions: {
+    type: TableCellDisplayMode.ColorBackground,
+    mode: TableCellBackgroundDisplayMode.Basic,
+  },
 };
 
-export function table(options: TableOptions): Json {
+const colouredText: CellOptions = {
+  cellOptions: { type: TableCellDisplayMode.ColorText },
+};
+
+/** For filled cells whose value is none of the states. */
+const noFill = fieldOptions({ thresholds: { base: colours.transparent } });
+
+export function table(options: TableOptions): Panel {
   const { by, columns, sortBy, isDescending = false } = options;
   const queries = columns.flatMap(({ expr }) => expr ?? []);
   const join = { id: "joinByField", options: { byField: by, mode: "outer" } };
@@ -78,7 +107,7 @@ export function table(options: TableOptions): Json {
 }
 
 /** One cell for each combination of two labels. */
-export function matrix(options: MatrixOptions): Json {
+export function matrix(options: MatrixOptions): Panel {
   const { expr, rowLabel, columnLabel, heading, states, noValue } = options;
   const firstColumn = `${rowLabel}\\${columnLabel}`;
   return {
@@ -106,7 +135,12 @@ export function matrix(options: MatrixOptions): Json {
         // Only for the cells: a node without a name is labelled "1", which is also a state.
         override(
           { id: "byType", options: "number" },
-          { ...blankIfEmpty, ...filledCells, ...fieldOptions({ states }) },
+          {
+            ...blankIfEmpty,
+            ...noFill,
+            ...fieldOptions({ states }),
+            custom: filledCells,
+          },
         ),
       ],
     },
@@ -117,7 +151,7 @@ export function matrix(options: MatrixOptions): Json {
 function selectColumns(
   columns: readonly Column[],
   queries: readonly string[],
-): readonly Json[] {
+): readonly DataTransformerConfig[] {
   const fieldOf = ({ label, expr = "" }: Column): string => {
     if (label !== undefined) return label;
     if (queries.length === 1) return "Value";
@@ -140,28 +174,31 @@ function selectColumns(
   ];
 }
 
-function sort(field: string, isDescending = false): Json {
+function sort(field: string, isDescending = false): DataTransformerConfig {
   return { id: "sortBy", options: { sort: [{ field, desc: isDescending }] } };
 }
 
-function tableDefaults(options: ValueOptions): Json {
+function tableDefaults(options: ValueOptions): FieldConfig {
   return {
     ...colouredByValue(options),
-    custom: { align: "left", minWidth: MIN_COLUMN_WIDTH },
+    custom: { align: "left", minWidth: MIN_COLUMN_WIDTH } satisfies CellOptions,
   };
 }
 
-function columnOverride(column: Column): Json {
+function columnOverride(column: Column): Override {
   const { heading, states, thresholds, width, link } = column;
   return override(
     { id: "byName", options: heading },
     {
       ...blankIfEmpty,
-      ...(states && filledCells),
-      ...(thresholds && { "custom.cellOptions": { type: "color-text" } }),
+      ...(states && noFill),
       ...fieldOptions(column),
-      ...(width !== undefined && { "custom.width": width }),
       ...(link && { links: [link] }),
+      custom: {
+        ...(states && filledCells),
+        ...(thresholds && colouredText),
+        ...(width !== undefined && { width }),
+      } satisfies CellOptions,
     },
   );
 }

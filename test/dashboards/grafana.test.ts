@@ -139,6 +139,13 @@ test("annotations have one series per node, so that a fenced node's mark does no
   }
 });
 
+// The rule panel-units of Grafana's dashboard-linter.
+test("every panel with numbers has a unit", () => {
+  for (const { type, title, fieldConfig } of panels) {
+    if (type !== "state-timeline") assert.ok(fieldConfig.defaults.unit, title);
+  }
+});
+
 function panelsOf(type: Panel["type"]): readonly Panel[] {
   const found = panels.filter((panel) => panel.type === type);
   assert.notEqual(found.length, 0);

@@ -1,5 +1,7 @@
 // The queries that depend on rules or on history, in promtool.
+import assert from "node:assert/strict";
 import { test } from "node:test";
+import { clusterStates } from "../../dashboards/queries.ts";
 import { assertRuleTests } from "../alerts/promtool.ts";
 import { cluster, fleet, interpolate, queryOf } from "./shipped.ts";
 
@@ -102,7 +104,7 @@ function of(node: string, metric: string): string {
 }
 
 function sees(node: string, peer: string): string {
-  return `votequorum_node_state{cluster_name="shop",node_name="${node}",peer_name="${peer}",state="member"}`;
+  return `votequorum_node_state{cluster_name="shop",node_name="${node}",instance="${node}",peer_name="${peer}",state="member"}`;
 }
 
 test("a missing node is listed with the last time that the nodes with quorum saw it", () => {
@@ -161,6 +163,49 @@ test("there is no token headroom when the token is lost and a node leaves, or wh
       assertQuery(expr, { ...calm, ...fault }, { '{cluster_name="shop"}': 0 });
   }
 });
+
+test("a cluster that stopped pushing 3 minutes ago is unknown, although its last samples are still returned", () => {
+  const lingering = "1x17";
+  const input = {
+    'up{instance="n1"}': lingering,
+    [of("n1", "votequorum_up")]: lingering,
+    [of("n1", "votequorum_quorate")]: lingering,
+    [of("n1", "votequorum_node_failures_tolerated")]: lingering,
+    [sees("n1", "n1")]: lingering,
+  };
+  const noResponse = { '{cluster_name="shop"}': stateCalled("No response") };
+  assertQuery(queryOf(cluster, "Quorum"), input, noResponse);
+  assertQuery(queryOf(fleet, "Clusters, worst first"), input, noResponse);
+  assertQuery(queryOf(cluster, "Failures tolerated"), input, {});
+  assertQuery(queryOf(cluster, "Missing nodes"), input, {
+    '{peer_name="Unknown"}': -1,
+  });
+  assertQuery(queryOf(cluster, "Quorum on each node"), input, {
+    '{node_name="n1"}': 5,
+  });
+});
+
+// Grafana-managed alerting records series, but has no ALERTS.
+test("a split brain is shown without its alert", () => {
+  const expr = queryOf(cluster, "Quorum");
+  assert.doesNotMatch(expr, /ALERTS/);
+  assertQuery(
+    expr,
+    {
+      [of("n1", "votequorum_quorate")]: "1x20",
+      [of("n2", "votequorum_quorate")]: "1x20",
+      [sees("n1", "n2")]: "1x15 0x4",
+      [sees("n2", "n1")]: "1x15 0x4",
+    },
+    { '{cluster_name="shop"}': stateCalled("Split brain") },
+  );
+});
+
+function stateCalled(name: string): number {
+  return (
+    clusterStates.find(({ text }) => text === name)?.value ?? assert.fail(name)
+  );
+}
 
 test("a blocked cluster tolerates no failure", () => {
   assertQuery(

@@ -62,6 +62,7 @@ const panelSchema = v.object({
   fieldConfig: v.object({
     defaults: v.object({
       color: v.object({ mode: v.string() }),
+      unit: v.optional(v.string()),
       noValue: v.optional(v.string()),
       mappings: v.optional(v.array(v.unknown()), []),
       thresholds: v.optional(
