@@ -291,6 +291,19 @@ export const incidents: readonly Incident[] = [
     tickets: 0,
   },
   {
+    name: "prometheus-restart",
+    what: "Prometheus is restarted, and later down for 6 min, while all is well",
+    cluster: { nodes: 3 },
+    steps: [2, 360].flatMap((seconds) => [
+      "stop prometheus",
+      `wait ${seconds}`,
+      "start prometheus",
+      "wait 210",
+    ]),
+    pages: 0,
+    tickets: 0,
+  },
+  {
     name: "alertmanager-down",
     what: "Alertmanager down for 3 min while a node is isolated and healed",
     steps: [

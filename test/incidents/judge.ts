@@ -1,6 +1,7 @@
 // Compares the notifications of an incident with the expected ones.
 import type { Notification } from "../../lab/monitoring.ts";
 import type { Count, Incident } from "./incidents.ts";
+import type { Setup } from "./setups.ts";
 import type { Times } from "./steps.ts";
 import { lineOf, type WebhookIncident } from "./webhook-incidents.ts";
 
@@ -51,6 +52,26 @@ export function judge(incident: Incident, recording: Recording): Outcome {
   return outcomeOf(checks, recording);
 }
 
+/** Nodes page within a minute in every setup. Longer limits are for the rules. */
+const NODE_PAGE_SECONDS = 60;
+
+/** Allows for what the manual says about the setup. */
+export function judgeInSetup(
+  incident: Incident,
+  { lagSeconds = 0, hasNamesake = false }: Setup,
+  recording: Recording,
+): Outcome {
+  const within = (incident.within ?? []).map((seconds) =>
+    seconds > NODE_PAGE_SECONDS ? seconds + lagSeconds : seconds,
+  );
+  const isAboutName = ({ alerts }: Notification) =>
+    hasNamesake && alerts[0]?.labels["alertname"] === "CorosyncConfigMismatch";
+  const notifications = recording.notifications.filter(
+    (one) => !isAboutName(one),
+  );
+  return judge({ ...incident, within }, { ...recording, notifications });
+}
+
 export function judgeMessages(
   { expected }: WebhookIncident,
   recording: Recording,
@@ -65,6 +86,29 @@ export function judgeMessages(
     .filter(({ isRight }) => !isRight);
   const total = checkCount("messages", received.length, expected.length);
   return outcomeOf([total, ...differences], recording);
+}
+
+/** The outcome of plain scraping, with those of other setups below it. */
+export function combine(
+  plain: Outcome,
+  setups: readonly { readonly name: string; readonly outcome: Outcome }[],
+): Outcome {
+  return {
+    wrong: [
+      ...plain.wrong,
+      ...setups.flatMap(({ name, outcome }) =>
+        outcome.wrong.map((text) => `${name}: ${text}`),
+      ),
+    ],
+    summary: plain.summary,
+    notifications: [
+      ...plain.notifications,
+      ...setups.flatMap(({ name, outcome }) => [
+        `  ${name}: ${outcome.summary}`,
+        ...outcome.notifications,
+      ]),
+    ],
+  };
 }
 
 function outcomeOf(

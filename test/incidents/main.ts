@@ -4,6 +4,7 @@ import { playWithNtfy } from "../alerting/messages/play.ts";
 import { messageIncidents } from "../alerting/messages/rows.ts";
 import { incidents as alertmanagerIncidents } from "./incidents.ts";
 import { play } from "./play.ts";
+import { type ChosenSetup, SETUPS } from "./setups.ts";
 import { webhookIncidents } from "./webhook-incidents.ts";
 
 const incidents = [
@@ -16,8 +17,14 @@ type Incident = (typeof incidents)[number];
 const HELP = `Plays incidents on real corosync clusters, with Prometheus, two Alertmanagers and the shipped rules and routes,
 or with only a webhook or ntfy. Rows named ntfy-* need ntfy on the PATH, or its path in NTFY.
 Prints the notifications next to the expected ones. Playing all of them takes about four hours.
-Usage: npm run incidents -- [--parallel=N] [NAME …]
+Usage: npm run incidents -- [--parallel=N] [--setup=SETUP[@FOLDER] …] [NAME …]
   --parallel=N   how many at once, default 4; each is a cluster of up to 7 nodes
+  --setup=SETUP  also watches the rows with Prometheus in this setup, with the programs in FOLDER or on the PATH
+Setups:
+${Object.entries(SETUPS)
+  .map(([name, { what }]) => `  ${name.padEnd(20)} ${what}`)
+  .join("\n")}
+Rows:
 ${incidents.map(({ name, what }) => `  ${name.padEnd(20)} ${what}`).join("\n")}
 `;
 
@@ -33,12 +40,18 @@ async function main(argv: readonly string[]): Promise<number> {
     allowPositionals: true,
     options: {
       parallel: { type: "string", default: "4" },
+      setup: { type: "string", multiple: true, default: [] },
       help: { type: "boolean", default: false },
     },
   });
   const unknown = names.find((name) => !incidents.some(isCalled(name)));
   const parallel = Number(values.parallel);
-  if (values.help || unknown !== undefined || !(parallel >= 1)) {
+  const setups = values.setup.flatMap(setupCalled);
+  const isValid =
+    unknown === undefined &&
+    parallel >= 1 &&
+    setups.length === values.setup.length;
+  if (values.help || !isValid) {
     process.stdout.write(HELP);
     return values.help ? 0 : 2;
   }
@@ -50,7 +63,7 @@ async function main(argv: readonly string[]): Promise<number> {
   async function playNext(): Promise<void> {
     const incident = waiting.shift();
     if (incident === undefined) return;
-    results.set(incident.name, await playAndPrint(incident));
+    results.set(incident.name, await playAndPrint(incident, setups));
     await playNext();
   }
   await Promise.all(Array.from({ length: parallel }, playNext));
@@ -73,14 +86,24 @@ function isCalled(name: string) {
   return (incident: Incident) => incident.name === name;
 }
 
-async function playAndPrint(incident: Incident): Promise<Result> {
+/** Empty if there is none. */
+function setupCalled(name: string): readonly ChosenSetup[] {
+  const [kind = "", programs = ""] = name.split("@");
+  const setup = SETUPS[kind];
+  return setup === undefined ? [] : [{ ...setup, name, programs }];
+}
+
+async function playAndPrint(
+  incident: Incident,
+  setups: readonly ChosenSetup[],
+): Promise<Result> {
   const { name, what } = incident;
   let result: Result;
   let notifications: readonly string[] = [];
   try {
     const played = await ("story" in incident
       ? playWithNtfy(incident)
-      : play(incident));
+      : play(incident, 1, setups));
     const { wrong, summary } = played;
     const isRight = wrong.length === 0;
     const verdict = isRight ? "ok" : `WRONG: ${wrong.join(", ")}`;

@@ -6,24 +6,39 @@ import {
   startCluster,
 } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
-import { startMonitoring } from "../../lab/monitoring.ts";
+import { startMonitoring, type Webhook } from "../../lab/monitoring.ts";
 import { until } from "../../lab/until.ts";
 import { startRecorder } from "../alerting/delivery/recorder.ts";
 import type { Incident } from "./incidents.ts";
-import { judge, judgeMessages, type Outcome } from "./judge.ts";
+import {
+  combine,
+  judge,
+  judgeInSetup,
+  judgeMessages,
+  type Outcome,
+} from "./judge.ts";
+import { SHARED_NAME } from "./namesake.ts";
+import { type ChosenSetup, type RunningSetup, startSetup } from "./setups.ts";
 import { playSteps } from "./steps.ts";
 import type { WebhookIncident } from "./webhook-incidents.ts";
 
-/** @param speed divides the durations in rules and routes, but not those of the incident */
+/** The rules learn of pushing nodes and of a shared name once a minute, and vmalert reads its own results late. */
+const SETTLE_SETUPS_MS = 120_000;
+
+/**
+ * @param speed divides the durations in rules and routes, but not those of the incident
+ * @param setups watch the cluster beside plain scraping, in real time
+ */
 export async function play(
   incident: Incident | WebhookIncident,
   speed = 1,
+  setups: readonly ChosenSetup[] = [],
 ): Promise<Outcome> {
   const isForWebhook = "expected" in incident;
   await using cluster = await startCluster({
     nodes: 5,
     ...(isForWebhook ? clusterOf(incident) : incident.cluster),
-    clusterName: incident.name,
+    clusterName: setups.length > 0 ? SHARED_NAME : incident.name,
     start: false,
   });
   const setup = isForWebhook ? [] : (incident.setup ?? []);
@@ -33,7 +48,7 @@ export async function play(
   await cluster.untilComplete();
   return await (isForWebhook
     ? withWebhook(incident, cluster)
-    : withPrometheus(incident, cluster, speed));
+    : withPrometheus(incident, cluster, speed, setups));
 }
 
 /** With the shipped rules and routes. */
@@ -41,18 +56,52 @@ async function withPrometheus(
   incident: Incident,
   cluster: Cluster,
   speed: number,
+  chosen: readonly ChosenSetup[],
 ): Promise<Outcome> {
   const { alertmanagers, steps } = incident;
   const monitoring = await startMonitoring(cluster, speed, alertmanagers);
-  const exporters = await startExporters(cluster, monitoring.flags);
+  const setups = await Promise.all(
+    chosen.map((setup, index) => startSetup(cluster, setup, index)),
+  );
+  const exporters = await startExporters(cluster, [
+    ...monitoring.flags,
+    ...(await configureNodes(cluster, setups)),
+  ]);
+  for (const { startAgent } of setups) cluster.nodes.forEach(startAgent);
   await until("Prometheus has scraped all nodes", async () => {
     const up = await monitoring.prometheus.query("votequorum_up == 1");
     return up.length === cluster.nodes.length;
   });
-  await sleep(30_000 / speed);
-  const times = await playSteps({ cluster, exporters, monitoring }, steps);
-  const { notifications } = monitoring.webhook;
-  return judge(incident, { notifications, ...times });
+  for (const { untilAllReport } of setups) await untilAllReport();
+  await sleep(setups.length > 0 ? SETTLE_SETUPS_MS : 30_000 / speed);
+  const times = await playSteps(
+    { cluster, exporters, monitoring, setups },
+    steps,
+  );
+  const recordingOf = ({ notifications }: Webhook) => ({
+    notifications,
+    ...times,
+  });
+  return combine(
+    judge(incident, recordingOf(monitoring.webhook)),
+    setups.map(({ setup, webhook }) => ({
+      name: setup.name,
+      outcome: judgeInSetup(incident, setup, recordingOf(webhook)),
+    })),
+  );
+}
+
+/** Resolves with the flags that make the exporters send their alerts to the setups as well. */
+async function configureNodes(
+  { nodes }: Cluster,
+  setups: readonly RunningSetup[],
+): Promise<readonly string[]> {
+  if (setups.length === 0) return [];
+  const file = "/etc/corosync/alertmanagers.yml";
+  const alertmanagers = setups.map(({ entryForNodes }) => entryForNodes);
+  for (const node of nodes)
+    await node.writeFile(file, JSON.stringify({ alertmanagers }));
+  return [`--alertmanager.config.file=${file}`];
 }
 
 async function withWebhook(

@@ -10,8 +10,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Cluster } from "../../lab/cluster.ts";
 import { type Lab, perform } from "../../lab/commands.ts";
 import { until } from "../../lab/until.ts";
+import type { RunningSetup } from "./setups.ts";
 
 export interface Stage extends Lab {
+  /** They share the fate of `monitoring`. */
+  readonly setups?: readonly RunningSetup[];
   readonly receiver?: Readonly<Record<"start" | "stop", () => unknown>>;
 }
 
@@ -66,7 +69,29 @@ async function playStep(stage: Stage, step: string): Promise<unknown> {
     case "unblock":
       return cluster.node(1).run("nft delete table ip block");
     default:
-      return perform(stage, step);
+      await Promise.all([perform(stage, step), ...playInSetups(stage, step)]);
+      if (command === "boot") startAgents(stage, step);
+      return undefined;
+  }
+}
+
+function playInSetups(
+  { setups = [] }: Stage,
+  step: string,
+): readonly Promise<unknown>[] {
+  const [command, target] = step.split(" ");
+  if (command !== "kill" && command !== "stop" && command !== "start")
+    return [];
+  const services = setups.flatMap(({ servers, alertmanager }) => {
+    if (target === "prometheus") return servers;
+    return target === "alertmanagers" ? [alertmanager] : [];
+  });
+  return services.map((service) => service[command]());
+}
+
+function startAgents({ cluster, setups = [] }: Stage, step: string): void {
+  for (const node of step.split(" ").slice(1).map(cluster.node)) {
+    for (const { startAgent } of setups) startAgent(node);
   }
 }
 
