@@ -34,7 +34,7 @@ done
   echo "$revision" >dist/revision
   rm -r package-lock.json .npmrc node_modules/.package-lock.json node_modules/.bin
   find . \( -name '*.map' -o -name '*.ts' -o -name '*.cts' -o -name '*.mts' \) -delete
-  rm -rf node_modules/*/test node_modules/*/docs node_modules/nodemailer/dist/cjs
+  rm -rf node_modules/*/test node_modules/*/docs node_modules/nodemailer/dist/cjs node_modules/re2js/build/index.cjs node_modules/re2js/build/index.umd.js
   find . -type f -exec chmod 644 {} +
 )
 
