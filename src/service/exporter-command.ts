@@ -11,6 +11,8 @@ import {
   readExporterFlags,
   settingsOf,
 } from "../config/config.ts";
+import { readCommandLine } from "../config/flags/command-line.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { loadAddon } from "../corosync/addon.ts";
 import { checkFlags, checkService } from "./config-check.ts";
@@ -23,35 +25,30 @@ export async function run(
   argv: readonly string[],
   deps: CommandDeps,
 ): Promise<number> {
-  if (argv.length === 1 && argv[0] === "--config.check") {
-    await checkService(deps);
-    return 0;
-  }
-  const ofFlags = await readExporterFlags(argv, deps.env);
-  if (!ofFlags.isCheck) return runExporter(argv, ofFlags, deps);
-  await checkFlags(ofFlags, deps);
+  const { flags } = readCommandLine(argv, flagTable.exporter);
+  if (!flags["config.check"]) return runExporter(argv, deps);
+  if (argv.length === 1) await checkService(deps);
+  else await checkFlags(await readExporterFlags(argv, deps.env), deps);
   return 0;
 }
 
-/**
- * Resolves after SIGTERM or SIGINT.
- * @param ofFlags the configuration without the default file
- */
+/** Resolves after SIGTERM or SIGINT. */
 async function runExporter(
   argv: readonly string[],
-  ofFlags: Config,
   { env, addonDirectory, build }: CommandDeps,
 ): Promise<number> {
   const readConfig = () => readExporterFlags(argv, env, defaultConfigFile(env));
-  // A mistake in the default file can lie there until the next reboot or upgrade, when nobody watches. The node must
-  // not go unmonitored then.
-  const { config, configError } = await readConfig().then(
-    (complete) => ({ config: complete, configError: undefined }),
-    (error: unknown) => {
-      if (!(error instanceof UsageError)) throw error;
-      return { config: ofFlags, configError: error.message };
-    },
-  );
+  let config: Config;
+  let configError: string | undefined;
+  try {
+    config = await readConfig();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    // A mistake in the default file can lie there until the next reboot or upgrade, when nobody watches, and must not
+    // leave the node unmonitored. If the mistake is elsewhere, this rejects as well.
+    config = await readExporterFlags(argv, env);
+    configError = error.message;
+  }
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
