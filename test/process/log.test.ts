@@ -82,7 +82,7 @@ test(
   HANG_GUARD,
   async (context) => {
     const program = `
-      import { createLog } from "./src/log.ts";
+      import { createLog } from "./src/runtime/log.ts";
       const { log, flush } = createLog({ logLevel: "info", logFormat: "logfmt" });
       const line = "x".repeat(1000);
       for (let turn = 0; turn < 100; turn += 1) {
