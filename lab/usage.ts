@@ -13,8 +13,11 @@ export async function requestsPerSecond(
   const before = await requestsByConnection(node, client);
   await sleep(durationMs);
   let requests = 0;
-  for (const [key, count] of await requestsByConnection(node, client))
-    requests += count - (before.get(key) ?? 0);
+  for (const [key, count] of await requestsByConnection(node, client)) {
+    const earlier = before.get(key) ?? 0;
+    // The key is an address in corosync's memory, which a new connection can reuse.
+    requests += count >= earlier ? count - earlier : count;
+  }
   return (1000 * requests) / (performance.now() - startMs);
 }
 

@@ -1,27 +1,32 @@
-// `npm run bench`: writes docs/performance.md. With names of parts, only their sections.
+// `npm run bench`: writes docs/performance.md. With names of parts, only their sections. With
+// --compare=LAUNCHER, the part `minute` also measures that version, and the page is left as it is.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
+import { parseArgs } from "node:util";
 import { format } from "prettier";
 import { startCluster } from "../../lab/cluster.ts";
 import { measureDelays } from "./delays.ts";
 import { measureFleet } from "./fleet.ts";
-import { measureIdle } from "./idle.ts";
 import type { Section } from "./measure.ts";
+import { measureMinute } from "./minute.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
 import { measureWhy } from "./why.ts";
 
 const PAGE = "docs/performance.md";
-/** The one section that no part measures. */
-const WRITTEN_SECTION = "What the exporter asks of corosync";
+
+const { values: flags, positionals: names } = parseArgs({
+  options: { compare: { type: "string" } },
+  allowPositionals: true,
+});
 
 const parts: Readonly<Record<string, () => Promise<Section>>> = {
+  minute: () => measureMinute(flags.compare),
   async scrapes() {
     await using cluster = await startCluster({ nodes: 3, timers: "default" });
     return await measureScrapes(cluster);
   },
-  idle: measureIdle,
   async delays() {
     await using cluster = await startCluster({ nodes: 3 });
     return await measureDelays(cluster);
@@ -47,11 +52,6 @@ const sections = new Map(
     .slice(1)
     .map((text) => [text.slice(0, text.indexOf("\n")), `\n## ${text}`]),
 );
-const names = process.argv.slice(2);
-if (names.length === 0) {
-  for (const title of sections.keys())
-    if (title !== WRITTEN_SECTION) sections.delete(title);
-}
 for (const name of names.length > 0 ? names : Object.keys(parts)) {
   const part = parts[name];
   if (part === undefined) {
@@ -62,7 +62,8 @@ for (const name of names.length > 0 ? names : Object.keys(parts)) {
   sections.set(section.title, show(section));
 }
 const page = [head, ...sections.values()].join("");
-writeFileSync(PAGE, await format(page, { parser: "markdown" }));
+if (flags.compare === undefined)
+  writeFileSync(PAGE, await format(page, { parser: "markdown" }));
 process.exit();
 
 function version(debianPackage: string): string {

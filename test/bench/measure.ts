@@ -1,5 +1,5 @@
 // Shared by the parts of the benchmark.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { run } from "../../lab/process.ts";
 import type { Service } from "../../lab/service.ts";
 
@@ -36,6 +36,39 @@ export async function scrapeTimes(
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.ceil(share * sorted.length) - 1] ?? NaN;
+}
+
+export interface ThreadUsage {
+  /** CPU time. */
+  readonly ms: number;
+  readonly wakeUps: number;
+}
+
+/** Of all threads that it has now. */
+export function threadUsage({ pid }: Service): ThreadUsage {
+  return readdirSync(`/proc/${pid}/task`)
+    .map((thread) => usageOf(`/proc/${pid}/task/${thread}`))
+    .reduce((a, b) => ({ ms: a.ms + b.ms, wakeUps: a.wakeUps + b.wakeUps }));
+}
+
+export function mainThreadMs({ pid }: Service): number {
+  return usageOf(`/proc/${pid}/task/${pid}`).ms;
+}
+
+/** From the scheduler, because the clock ticks in `stat` are too coarse. */
+function usageOf(thread: string): ThreadUsage {
+  const [ns, , timeSlices] = readFileSync(`${thread}/schedstat`, "utf8").split(
+    " ",
+  );
+  return { ms: Number(ns) / 1e6, wakeUps: Number(timeSlices) };
+}
+
+/** CPU time of the child processes that have ended. */
+export function childrenMs({ pid }: Service): number {
+  const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
+  // After the name, which can contain spaces: cutime and cstime in 1/100 s.
+  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  return 10 * (Number(fields[13]) + Number(fields[14]));
 }
 
 /** Anonymous resident memory. */

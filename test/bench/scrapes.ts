@@ -1,9 +1,9 @@
 // The cost of a scrape, between its floor and Debian's ha_cluster_exporter on the same node.
-import { readFileSync } from "node:fs";
 import type { Cluster, ClusterNode } from "../../lab/cluster.ts";
 import { startExporter } from "../../lab/exporter.ts";
-import { createService, type Service } from "../../lab/service.ts";
+import type { Service } from "../../lab/service.ts";
 import {
+  childrenMs,
   privateMiB,
   quantile,
   residentMiB,
@@ -11,12 +11,9 @@ import {
   scrapeTimes,
   type Section,
   serviceFlags,
+  threadUsage,
 } from "./measure.ts";
-
-interface Target {
-  readonly service: Service;
-  readonly url: string;
-}
+import { startHaClusterExporter, startTarget, type Target } from "./targets.ts";
 
 export async function measureScrapes(cluster: Cluster): Promise<Section> {
   const node = cluster.node(1);
@@ -32,12 +29,7 @@ export async function measureScrapes(cluster: Cluster): Promise<Section> {
     `${exporter.url}/metrics`,
     "9665",
   ]);
-  const peer = await startTarget(node, 9664, [
-    "ha_cluster_exporter",
-    "--web.listen-address=:9664",
-    // Only its corosync collector, also where Pacemaker is installed.
-    "--crm-mon-path=/nonexistent",
-  ]);
+  const peer = await startHaClusterExporter(node);
   return {
     title: "A scrape",
     text: "On one node of a cluster with three nodes. The duration is the median of scrapes with pauses between them. ha_cluster_exporter starts programs for each scrape, which are included. Resident memory includes the code of Node.js, which processes share.",
@@ -55,20 +47,6 @@ export async function measureScrapes(cluster: Cluster): Promise<Section> {
       ["ha_cluster_exporter", ...(await costs(node, peer, 200))],
     ],
   };
-}
-
-async function startTarget(
-  node: ClusterNode,
-  port: number,
-  command: readonly string[],
-): Promise<Target> {
-  const url = `http://${node.address}:${port}`;
-  const service = createService(node, command, async () => {
-    const text = await (await fetch(`${url}/metrics`)).text();
-    return /^\w+_quorate\S* 1$/m.test(text);
-  });
-  await service.start();
-  return { service, url };
 }
 
 /** Ends the target. */
@@ -92,10 +70,6 @@ async function costs(
 }
 
 /** CPU time, including child processes. */
-function processorMs({ pid }: Service): number {
-  const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-  // After the name, which can contain spaces: utime, stime, cutime and cstime in 1/100 s.
-  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  const ticks = fields.slice(11, 15).map(Number);
-  return 10 * ticks.reduce((sum, each) => sum + each, 0);
+function processorMs(service: Service): number {
+  return threadUsage(service).ms + childrenMs(service);
 }

@@ -43,6 +43,7 @@ async function measureSize(nodes: number): Promise<Row> {
   standin.start([
     ...serviceFlags,
     "dist/main.js",
+    "--config.file=/dev/null",
     `--web.listen-address=${ADDRESS}`,
     `--journal.path=${JOURNAL}`,
   ]);

@@ -1,0 +1,181 @@
+// What monitoring a node costs in a minute, in the exporter and in corosync, beside Debian's ha_cluster_exporter.
+import { once } from "node:events";
+import { Agent, get, type IncomingMessage } from "node:http";
+import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
+import { startExporter } from "../../lab/exporter.ts";
+import type { LaunchOptions } from "../../lab/launcher.ts";
+import { requestsPerSecond } from "../../lab/usage.ts";
+import {
+  childrenMs,
+  mainThreadMs,
+  privateMiB,
+  quantile,
+  type Row,
+  scrapeTimes,
+  type Section,
+  threadUsage,
+} from "./measure.ts";
+import { startHaClusterExporter, type Target } from "./targets.ts";
+
+interface Contender {
+  readonly name: string;
+  readonly start: (node: ClusterNode) => Promise<Target>;
+}
+
+/** Times are in milliseconds a minute. */
+interface Costs {
+  readonly ownMs: number;
+  readonly childrenMs: number;
+  readonly corosyncMs: number;
+  readonly wakeUps: number;
+  readonly requestsPerSecond: number;
+  readonly scrapeMs: number;
+  readonly privateMiB: number;
+}
+
+const SCRAPE_INTERVAL_MS = 15_000;
+const SCRAPES = 6;
+const WARM_UP_SCRAPES = 30;
+/** Four complete reads of the links of a large cluster. */
+const WARM_UP_MS = 80_000;
+const UNWATCHED_MS = 30_000;
+const MINUTE_MS = 60_000;
+
+/** @param otherLauncher the start.sh of another version, to be measured as well */
+export async function measureMinute(otherLauncher?: string): Promise<Section> {
+  const contenders: Contender[] = [
+    { name: "ha_cluster_exporter", start: startHaClusterExporter },
+    exporter("this exporter", {}),
+  ];
+  if (otherLauncher !== undefined)
+    contenders.push(exporter("other version", { launcher: otherLauncher }));
+  return {
+    title: "A minute",
+    text: "CPU time in a minute in which nothing changes, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. The cluster of 3 nodes has one link, that of 32 has two. The exporters run at the same time, each on a node of its own, and are measured for 90 s after as long a warm-up. corosync's share is what its main thread, which answers clients, uses more than without them. Requests are those on lasting connections.",
+    table: [
+      [
+        "nodes",
+        "",
+        "total, ms",
+        "relative",
+        "exporter, ms",
+        "its children, ms",
+        "corosync's share, ms",
+        "wake-ups of the exporter",
+        "requests per second",
+        "scrape, median ms",
+        "private memory, MiB",
+      ],
+      ...(await measureCluster(3, contenders)),
+      ...(await measureCluster(32, contenders)),
+    ],
+  };
+}
+
+function exporter(name: string, options: LaunchOptions): Contender {
+  // Under systemd it also reports that it is alive. Nothing has to listen for that work to be done.
+  const env = { NOTIFY_SOCKET: "/run/notify" };
+  return {
+    name,
+    start: (node) => startExporter(node, [], { ...options, env }),
+  };
+}
+
+/** Totals are relative to the first contender. */
+async function measureCluster(
+  nodes: number,
+  contenders: readonly Contender[],
+): Promise<readonly Row[]> {
+  await using cluster = await startCluster({
+    nodes,
+    twoRings: nodes > 3,
+    timers: "default",
+  });
+  const measured = await Promise.all(
+    contenders.map(async ({ name, start }, index) => {
+      // Node 1 last, because it is the one that holds the token of an idle ring.
+      const node = cluster.node(nodes - index);
+      const offsetMs = (index * SCRAPE_INTERVAL_MS) / contenders.length;
+      const costs = await measureNode(node, await start(node), offsetMs);
+      const totalMs = costs.ownMs + costs.childrenMs + costs.corosyncMs;
+      return { name, totalMs, ...costs };
+    }),
+  );
+  return measured.map((each) => [
+    nodes,
+    each.name,
+    each.totalMs,
+    each.totalMs / (measured[0]?.totalMs ?? NaN),
+    each.ownMs,
+    each.childrenMs,
+    each.corosyncMs,
+    Math.round(each.wakeUps),
+    each.requestsPerSecond,
+    each.scrapeMs,
+    each.privateMiB,
+  ]);
+}
+
+/**
+ * Ends the target.
+ * @param offsetMs keeps its scrapes apart from those of the others
+ */
+async function measureNode(
+  node: ClusterNode,
+  { service, url }: Target,
+  offsetMs: number,
+): Promise<Costs> {
+  // Meanwhile V8 compiles the code, and the alerts come to rest. Counting requests costs corosync CPU time too.
+  await scrapeTimes(`${url}/metrics`, WARM_UP_SCRAPES, "--rate 2/s");
+  const requests = await requestsPerSecond(node, service, WARM_UP_MS);
+  await sleep(offsetMs);
+
+  const own = perMinute(() => threadUsage(service).ms);
+  const wakeUps = perMinute(() => threadUsage(service).wakeUps);
+  const children = perMinute(() => childrenMs(service));
+  const watched = perMinute(() => mainThreadMs(node.corosync));
+  const times = await scrapeLikePrometheus(`${url}/metrics`);
+  const watchedMs = watched();
+  const costs = {
+    ownMs: own(),
+    wakeUps: wakeUps(),
+    childrenMs: children(),
+    requestsPerSecond: requests,
+    scrapeMs: quantile(times, 0.5),
+    privateMiB: privateMiB(service),
+  };
+  await service.stop();
+
+  const unwatched = perMinute(() => mainThreadMs(node.corosync));
+  await sleep(UNWATCHED_MS);
+  return { ...costs, corosyncMs: watchedMs - unwatched() };
+}
+
+/** Returns a function that tells how much `counter` has risen per minute since now. */
+function perMinute(counter: () => number): () => number {
+  const startMs = performance.now();
+  const start = counter();
+  return () =>
+    ((counter() - start) * MINUTE_MS) / (performance.now() - startMs);
+}
+
+/** On one connection. Returns the duration of each scrape in milliseconds. */
+async function scrapeLikePrometheus(url: string): Promise<readonly number[]> {
+  const agent = new Agent({ keepAlive: true });
+  const times: number[] = [];
+  while (times.length < SCRAPES) {
+    const interval = sleep(SCRAPE_INTERVAL_MS);
+    const startMs = performance.now();
+    const request = get(url, { agent, headers: { "Accept-Encoding": "gzip" } });
+    const [response] = (await once(request, "response")) as [IncomingMessage];
+    if (response.statusCode !== 200)
+      throw new Error(`${url} answered ${String(response.statusCode)}`);
+    await buffer(response);
+    times.push(performance.now() - startMs);
+    await interval;
+  }
+  agent.destroy();
+  return times;
+}
