@@ -50,7 +50,6 @@ const config = {
 export async function playMessages(
   history: History,
   route: Route,
-  create = createPager,
 ): Promise<Played> {
   const messages: Received[] = [];
   const lost: Received[] = [];
@@ -73,7 +72,7 @@ export async function playMessages(
     return {
       receivers: [phone],
       createPager: (nodeId, deps) =>
-        create(config, {
+        createPager(config, {
           ...deps,
           askPeer: (peerId) => ask(world, route, nodeId, peerId),
         }),
