@@ -17,6 +17,11 @@ const SET_UP = `
   mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/work /etc
   rm -rf /etc/votequorum-exporter /etc/default/votequorum-exporter /etc/sysconfig/votequorum-exporter
   echo '127.0.0.1 localhost' >>/etc/hosts
+  # Debian's package of corosync 3.1.10 does not contain this folder.
+  if [ ! -d /var/lib/corosync ]; then
+    mkdir -p /run/lib/corosync
+    mount -t overlay overlay -o lowerdir=/run/lib:/var/lib /var/lib
+  fi
   for folder in /etc/corosync /var/lib/corosync /var/log /run /dev/shm; do
     mount -t tmpfs tmpfs $folder
   done
