@@ -20,7 +20,10 @@ after(() => cluster.end());
 test("Prometheus scrapes each node, and evaluates the shipped rules without errors", async () => {
   const { prometheus } = monitoring;
   const quorate = await until("3 quorate nodes", async () => {
-    const series = await prometheus.query("votequorum_quorate == 1");
+    // An exporter shows quorum before it has read the names from cmap.
+    const series = await prometheus.query(
+      'votequorum_quorate{cluster_name="paging"} == 1',
+    );
     return series.length === 3 && series;
   });
   assert.deepEqual(quorate.map(({ metric }) => metric["node_name"]).sort(), [
