@@ -1,4 +1,5 @@
 // `--config.check`: reads flags and files as the exporter would, and prints what it found.
+import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import {
   type Config,
@@ -6,6 +7,7 @@ import {
   readExporterFlags,
 } from "../config/config.ts";
 import { readFailure } from "../config/files/read.ts";
+import type { Environment } from "../config/flags/command-line.ts";
 import {
   ENVIRONMENT_FILES,
   parseEnvironmentFile,
@@ -15,26 +17,29 @@ import {
 import { UsageError } from "../config/usage-error.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import type { CommandDeps } from "../runtime/command.ts";
-import { codeOf } from "../text.ts";
 
-/** What the service would load at its next start. Rejects with a `UsageError`. */
-export async function checkService({ env, print }: CommandDeps): Promise<void> {
-  const files = ENVIRONMENT_FILES.filter((path) => existsSync(path));
+/** What the service would load at its next start. Returns the exit code, or rejects with a `UsageError`. */
+export async function checkService({
+  env,
+  print,
+}: CommandDeps): Promise<number> {
+  // The user of the service may be unable to read these files, so it gets their variables from its parent.
+  const hasVariables = env["USER"] === SERVICE && env["ARGS"] !== undefined;
+  const files = hasVariables ? [] : ENVIRONMENT_FILES.filter(existsSync);
   const variables = Object.fromEntries(
     files.flatMap((path) => Object.entries(readEnvironmentFile(path))),
   );
-  const serviceEnv = { ...env, ...variables };
-  if (files.length > 0) {
-    print(`Checking the service, with ARGS of ${files.join(" and ")}`);
-    becomeServiceUser();
-  }
+  const ARGS = (hasVariables ? env : variables)["ARGS"] ?? "";
+  const serviceEnv = { ...env, ...variables, ARGS };
+  if (files.length > 0 && canBecomeService()) return checkAsService(serviceEnv);
   const config = await readExporterFlags(
-    ["--config.check", ...splitWords(variables["ARGS"] ?? "")],
+    ["--config.check", ...splitWords(ARGS)],
     serviceEnv,
     defaultConfigFile(serviceEnv),
   );
   await report(config, print);
   if (pagesNobody(config)) print("Warning: this node will page nobody");
+  return 0;
 }
 
 /** The flags of the command line, and only the files that they name. Rejects with a `UsageError`. */
@@ -58,21 +63,24 @@ function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
   }
 }
 
-/** root can read files that the service cannot. */
-function becomeServiceUser(): void {
-  if (process.geteuid?.() !== 0) return;
-  // @types/node lacks initgroups.
-  const { initgroups } = process as unknown as {
-    readonly initgroups: (user: string, group: string) => void;
-  };
-  try {
-    initgroups(SERVICE, SERVICE);
-    process.setgid?.(SERVICE);
-    process.setuid?.(SERVICE);
-  } catch (error) {
-    // Without the package, the service has a user of another name.
-    if (codeOf(error) !== "ERR_UNKNOWN_CREDENTIAL") throw error;
-  }
+/** Without the package, the service has a user of another name. */
+function canBecomeService(): boolean {
+  return process.geteuid?.() === 0 && spawnSync("id", [SERVICE]).status === 0;
+}
+
+/**
+ * root can read files that the service cannot. The check runs in a new process, because Node.js refuses to change its
+ * user where libuv may use io_uring, as on Debian 13. Returns the exit code.
+ */
+function checkAsService(env: Environment): number {
+  const user = [`--reuid=${SERVICE}`, `--regid=${SERVICE}`, "--init-groups"];
+  const { status, error } = spawnSync("setpriv", [...user, ...process.argv], {
+    env: { ...env, USER: SERVICE },
+    cwd: "/",
+    stdio: "inherit",
+  });
+  if (error !== undefined) throw error;
+  return status ?? 1;
 }
 
 /** The files with the receivers were already read with the flags. */

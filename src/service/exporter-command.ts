@@ -27,8 +27,8 @@ export async function run(
 ): Promise<number> {
   const { flags } = readCommandLine(argv, flagTable.exporter);
   if (!flags["config.check"]) return runExporter(argv, deps);
-  if (argv.length === 1) await checkService(deps);
-  else await checkFlags(await readExporterFlags(argv, deps.env), deps);
+  if (argv.length === 1) return checkService(deps);
+  await checkFlags(await readExporterFlags(argv, deps.env), deps);
   return 0;
 }
 
