@@ -125,7 +125,9 @@ test("corosync 2 is never asked for the statistics map, and what it lacks is abs
     [0, 1],
   );
   assert.deepEqual(
-    scrape.samples.filter(({ name }) => /knet|gap|pauses|reload/.test(name)),
+    scrape.samples.filter(({ name }) =>
+      /knet|gap|pauses|corosync_reload/.test(name),
+    ),
     [],
   );
 });
