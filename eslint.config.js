@@ -32,7 +32,13 @@ const stepsOfRoles = [
     ["alerting/messages/"],
     ["alerting/rules/"],
   ],
-  [["why/text/"], ["why/causes/"], ["why/timeline/"], ["why/clocks/"]],
+  [
+    ["why/text/"],
+    ["why/incidents/"],
+    ["why/causes/"],
+    ["why/timeline/"],
+    ["why/clocks/"],
+  ],
   [["service/http/"], ["service/pages/"]],
   [
     ["commands/doctor/", "commands/help/", "commands/system-log/"],
