@@ -30,7 +30,7 @@ for addon in native/build/Release/*.node; do
 done
 (
   cd "$lib"
-  npm ci --omit=dev --omit=optional --omit=peer --ignore-scripts --silent
+  npm ci --omit=dev --omit=optional --omit=peer --ignore-scripts --no-progress --loglevel=error >&2
   echo "$revision" >dist/revision
   rm -r package-lock.json .npmrc node_modules/.package-lock.json node_modules/.bin
   find . \( -name '*.map' -o -name '*.ts' -o -name '*.cts' -o -name '*.mts' \) -delete
