@@ -25,11 +25,13 @@ import { type Received, startRecorder } from "./recorder.ts";
 
 /** Go leaves out trailing zeros in times. */
 function comparable({ method, headers, body }: Received): unknown {
-  const message: unknown = JSON.parse(body, (key, value: unknown) =>
-    key.endsWith("At")
+  const message: unknown = JSON.parse(body, (key, value: unknown) => {
+    // Alertmanager 0.33 sends it and 0.28 does not, so no receiver can rely on it.
+    if (key === "notification_reason") return undefined;
+    return key.endsWith("At")
       ? String(value).replace(/(\.\d*[1-9])0+Z|\.0+Z/, "$1Z")
-      : value,
-  );
+      : value;
+  });
   return { method, type: headers["content-type"], message };
 }
 
