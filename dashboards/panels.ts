@@ -86,6 +86,7 @@ const lineStyles = {
 
 const legendBelow: VizLegendOptions = {
   showLegend: true,
+  // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- The package declares this enum twice, and exports the other one.
   displayMode: LegendDisplayMode.List,
   placement: "bottom",
   calcs: [],

@@ -6,6 +6,7 @@ import {
   TableCellBackgroundDisplayMode,
   TableCellDisplayMode,
   TableCellHeight,
+  type TableOptions as PanelOptions,
 } from "@grafana/schema";
 import type * as Table from "@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen";
 import {
@@ -63,7 +64,7 @@ const MIN_COLUMN_WIDTH = 75;
 const tableOptions = {
   showHeader: true,
   cellHeight: TableCellHeight.Sm,
-} satisfies Partial<Table.Options>;
+} satisfies Partial<PanelOptions>;
 
 /** Without this, Grafana repeats the text for an empty table in each empty cell. */
 const blankIfEmpty = { noValue: "" };

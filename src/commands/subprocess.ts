@@ -62,6 +62,8 @@ function failureOf({ code }: ExecFileException): ToolFailure {
       return "too-slow";
     case "ERR_CHILD_PROCESS_STDIO_MAXBUFFER":
       return "too-large";
+    case null:
+    case undefined:
     default:
       return "aborted";
   }

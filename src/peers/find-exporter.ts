@@ -58,29 +58,22 @@ export async function findExporter(
 
 /** The usual advice is about `peers`, which does not apply to `--url`, nor help if the local service is down. */
 function withFirstFix(failure: Failure, isLocal: boolean): Failure {
-  switch (failure.code) {
-    case "refused":
-    case "unreachable":
-    case "timeout":
-      return {
-        ...failure,
-        fix: isLocal
-          ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
-          : "Check --url, the firewall, and that the exporter is running.",
-      };
-    case "unknown-host":
-    case "not-http":
-    case "foreign":
-    case "too-large":
-      return { ...failure, fix: "Give the exporter's address with --url." };
-    case "wrong-name":
-      return {
-        ...failure,
-        fix: "Give the name in the certificate with --url.",
-      };
-    default:
-      return failure;
-  }
+  const ifSilent = isLocal
+    ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
+    : "Check --url, the firewall, and that the exporter is running.";
+  const ifNoExporter = "Give the exporter's address with --url.";
+  const fixes: Partial<Record<Failure["code"], string>> = {
+    refused: ifSilent,
+    unreachable: ifSilent,
+    timeout: ifSilent,
+    "unknown-host": ifNoExporter,
+    "not-http": ifNoExporter,
+    foreign: ifNoExporter,
+    "too-large": ifNoExporter,
+    "wrong-name": "Give the name in the certificate with --url.",
+  };
+  const fix = fixes[failure.code];
+  return fix === undefined ? failure : { ...failure, fix };
 }
 
 async function readAccess(

@@ -128,7 +128,8 @@ test("with kills of the exporter at any time, each quorum loss is counted once a
             ms += step.tookMs;
             exporter.apply(callbacks());
             break;
-          default: {
+          case "the exporter is killed":
+          case "the exporter is killed, and reads its journal late": {
             const saved = exporter.saved();
             kills += 1;
             ms += step.tookMs;

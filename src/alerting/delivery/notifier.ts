@@ -8,7 +8,7 @@ import type { WebService } from "../../config/receivers/services.ts";
 import { discord, discordRemedy } from "../formats/discord.ts";
 import { gotify, gotifyRemedy } from "../formats/gotify.ts";
 import { mail } from "../formats/mail.ts";
-import type { Message } from "../formats/message.ts";
+import type { Message } from "../messages/message.ts";
 import { ntfy, ntfyRemedy } from "../formats/ntfy.ts";
 import type { Post, Refusal } from "../formats/post.ts";
 import { slack, slackRemedy } from "../formats/slack.ts";

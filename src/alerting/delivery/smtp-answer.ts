@@ -126,6 +126,7 @@ function replyRemedy(reply: Reply): string {
       return 'check "to" in the URL';
     case "DATA":
       return `${CHECK_SENDER}, and see the log of the server's spam filter`;
+    case undefined:
     default:
       return "the server refuses this node: allow its address there";
   }

@@ -1,5 +1,5 @@
 // https://docs.discord.com/developers/resources/webhook#execute-webhook
-import type { Message } from "./message.ts";
+import type { Message } from "../messages/message.ts";
 import { bodyOf, lines, shorten, titleOf } from "./plain-text.ts";
 import { numberField, type Post, type Refusal } from "./post.ts";
 

@@ -1,5 +1,5 @@
 // https://gotify.net/docs/pushmsg
-import type { Message, Priority } from "./message.ts";
+import type { Message, Priority } from "../messages/message.ts";
 import { bodyOf, titleOf } from "./plain-text.ts";
 import { endingWith, type Post, type Refusal } from "./post.ts";
 

@@ -1,5 +1,5 @@
 // A mail in plain text. nodemailer encodes it.
-import type { Message, Priority } from "./message.ts";
+import type { Message, Priority } from "../messages/message.ts";
 import { bodyOf, lines, titleOf } from "./plain-text.ts";
 
 type MailHeaders = Readonly<Record<string, string>>;

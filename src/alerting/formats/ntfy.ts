@@ -1,5 +1,5 @@
 // https://docs.ntfy.sh/publish/
-import type { Message, Priority } from "./message.ts";
+import type { Message, Priority } from "../messages/message.ts";
 import { bodyOf, shorten, titleOf } from "./plain-text.ts";
 import { numberField, type Post, type Refusal } from "./post.ts";
 

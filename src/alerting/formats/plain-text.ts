@@ -1,6 +1,6 @@
 // Keeps names as text, and messages within the limits of a service.
 import { printable } from "../../text.ts";
-import type { Message } from "./message.ts";
+import type { Message } from "../messages/message.ts";
 
 const MAX_TITLE_BYTES = 250;
 const ELLIPSIS = "…";

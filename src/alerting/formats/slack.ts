@@ -1,7 +1,7 @@
 // https://docs.slack.dev/messaging/formatting-message-text/
 // The message is all in `text`, because the services that imitate Slack's webhooks have no blocks.
 import { discordRemedy, withDiscordVersion } from "./discord.ts";
-import type { Message } from "./message.ts";
+import type { Message } from "../messages/message.ts";
 import {
   bodyOf,
   lines,

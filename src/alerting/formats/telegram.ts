@@ -1,5 +1,5 @@
 // https://core.telegram.org/bots/api#sendmessage
-import type { Message } from "./message.ts";
+import type { Message } from "../messages/message.ts";
 import {
   bodyOf,
   lines,

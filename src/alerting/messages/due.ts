@@ -6,7 +6,7 @@ import type {
   Sent,
   Topic,
 } from "../../api/messages.ts";
-import type { Priority } from "../formats/message.ts";
+import type { Priority } from "./message.ts";
 import { CALM_MS, isFlapping } from "../rules/flapping.ts";
 import { nextRepeatMs } from "../rules/repeats.ts";
 import { entryOf, isAnnouncement, isCleared, isFiring } from "./log.ts";

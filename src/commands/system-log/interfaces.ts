@@ -57,6 +57,7 @@ function directlyBelow(
       return all.filter(({ ifname }) => ifname === upper.link);
     case "bridge":
       return all.filter(({ master }) => master === upper.ifname);
+    case undefined:
     default:
       // Also a bond: it survives the loss of a port, and logs when it has lost the last one.
       return [];

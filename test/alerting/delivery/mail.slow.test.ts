@@ -11,7 +11,7 @@ import {
 } from "../../../lab/smtp.ts";
 import { until } from "../../../lab/until.ts";
 import { readExporterFlags } from "../../../src/config/config.ts";
-import type { Message } from "../../../src/alerting/formats/message.ts";
+import type { Message } from "../../../src/alerting/messages/message.ts";
 import {
   connectNotifier,
   type SendOptions,

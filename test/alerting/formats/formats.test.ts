@@ -5,7 +5,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { discord } from "../../../src/alerting/formats/discord.ts";
 import { gotify } from "../../../src/alerting/formats/gotify.ts";
-import type { Message } from "../../../src/alerting/formats/message.ts";
+import type { Message } from "../../../src/alerting/messages/message.ts";
 import { ntfy } from "../../../src/alerting/formats/ntfy.ts";
 import type { Post } from "../../../src/alerting/formats/post.ts";
 import { slack } from "../../../src/alerting/formats/slack.ts";
