@@ -22,7 +22,7 @@ type Group = keyof typeof groupPatterns;
 export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "lab", files: /^test\/e2e\/(?!loopback|recording)/ },
   { need: "lab", files: /^test\/(lab|packaging)\// },
-  { need: "lab", files: /^test\/(commands|corosync)\/cluster\.test/ },
+  { need: "lab", files: /^test\/(commands|corosync)\/cluster\./ },
   {
     need: "lab",
     files:
@@ -81,7 +81,6 @@ export const suites: Readonly<Record<string, Suite>> = {
   },
   quick: {
     timeoutMs: 5 * MINUTE_MS,
-    hasChecks: true,
     // Those that mostly wait come first, so that the others compute meanwhile.
     stages: [
       { files: filesOf("clusters", "realTime", "unit"), concurrency: 4 },
@@ -89,6 +88,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   },
   long: {
     timeoutMs: 20 * MINUTE_MS,
+    hasChecks: true,
     stages: [
       { files: filesOf("slow"), concurrency: 3 },
       {
