@@ -81,7 +81,9 @@ function seenNodes({ config, quorum }: StatusDocument): StatusConfig["nodes"] {
   const nodes = config === null ? [] : (quorum?.nodes ?? discovered);
   return nodes.map(({ nodeId }) => ({
     nodeId,
-    name: String(nodeId),
+    name:
+      quorum?.nodes.find((node) => node.nodeId === nodeId)?.name ??
+      String(nodeId),
     addresses:
       discovered.find((node) => node.nodeId === nodeId)?.addresses ?? [],
   }));
