@@ -1,7 +1,6 @@
 // main.ts SUITE [FILE...]: runs what this machine can run of a suite in selection.ts, or only these files. It ends with the
 // failures, and a line on what was skipped. With TEST_STRICT=1, a skip is a failure.
 import { execFile, spawnSync } from "node:child_process";
-import { pipeline } from "node:stream/promises";
 import { run } from "node:test";
 import { spec } from "node:test/reporters";
 import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
@@ -106,7 +105,8 @@ async function runStage(
       tally.skipReasons.add(skip === true ? "no reason given" : skip);
     } else if (details.type !== "suite") tally.passed += 1;
   });
-  await pipeline(tests, new spec(), process.stdout, { end: false });
+  for await (const text of tests.compose(new spec()))
+    process.stdout.write(text as Buffer);
   process.env = ownEnvironment;
 }
 
