@@ -9,6 +9,7 @@ import { startAlertmanager } from "../../lab/monitoring.ts";
 import type { Outcome } from "../../lab/process.ts";
 import type { Scrape } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
+import type { StatusDocument } from "../../src/api/status.ts";
 import { buildRelease } from "./release.ts";
 
 const releases = [
@@ -29,10 +30,12 @@ const releases = [
 
 /** They differ between two processes of the same version as well. Pings, for example, count from the start of the exporter. */
 const VOLATILE_METRICS =
-  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_retransmits_|_pings_/;
+  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_pending$|_retransmits_|_pings_/;
 /** Times, measurements and sentences for people, of which only the type has to stay. */
 const VOLATILE_FIELDS =
   /\.(version|time|summary|causes|reason|advice|message|nextSteps|token|sent|pending|\w+Seconds|\w+Ms)$/;
+/** null until the process has seen enough pings, which a new one cannot while the link is down. */
+const MEASURED_FIELDS = /\.(lossRatio|recentLatencySeconds)$/;
 
 for (const { commit, commands } of releases) {
   const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
@@ -76,17 +79,17 @@ for (const { commit, commands } of releases) {
 
       await before.service.stop();
       const after = await startExporter(victim, flags);
+      await after.shows(
+        "that it sent the alert again",
+        (each) => Number(each.value("votequorum_alerts_sent_total")) > 0,
+      );
       // corosync is read in several steps, and each adds its metrics.
       const upgraded = await after.shows("each metric of the release", (each) =>
         scrape.samples.every(({ name }) => each.all(name).length > 0),
       );
       assertKeepsSeries(upgraded, scrape);
-      assertKeepsFields(await json(after, "/api/v1/status"), status);
+      assertKeepsStatus(await json(after, "/api/v1/status"), status);
       assert.deepEqual((await eventsOf(after)).slice(-events.length), events);
-      await after.shows(
-        "that it sent the alert again",
-        (each) => Number(each.value("votequorum_alerts_sent_total")) > 0,
-      );
       assertKeepsFields(await firing(), [
         { labels: alert.labels, startsAt: alert.startsAt },
       ]);
@@ -143,12 +146,33 @@ function assertKeepsSeries(current: Scrape, released: Scrape): void {
   }
 }
 
+/** A newer version may have more findings, but keeps the code and the severity of each earlier one. */
+function assertKeepsStatus(current: unknown, released: unknown): void {
+  const status = current as Pick<StatusDocument, "findings">;
+  const { findings = [] } = released as Partial<StatusDocument>;
+  const kept = findings.map((old) =>
+    status.findings.find(({ code }) => code === old.code),
+  );
+  // 0.3.0 corrected this severity, which was `info` before: see its changelog.
+  const expected = findings.map((old) =>
+    old.code === "node-missing" ? { ...old, severity: "warning" } : old,
+  );
+  assertKeepsFields(
+    { ...status, findings: kept },
+    { ...(released as object), findings: expected },
+  );
+}
+
 /** Objects may have more fields. */
 function assertKeepsFields(
   current: unknown,
   released: unknown,
   path = "",
 ): void {
+  if (MEASURED_FIELDS.test(path)) {
+    assert.ok(current === null || typeof current === "number", path);
+    return;
+  }
   assert.equal(typeof current, typeof released, path);
   if (VOLATILE_FIELDS.test(path)) return;
   if (typeof released !== "object" || released === null) {
