@@ -30,7 +30,7 @@ const releases = [
 
 /** They differ between two processes of the same version as well. Pings, for example, count from the start of the exporter. */
 const VOLATILE_METRICS =
-  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_pending$|_retransmits_|_pings_/;
+  /^(process|nodejs)_|_(seconds|bytes)(_total)?$|_build_info$|_alerts_|_receiver_(pending|sent)|_retransmits_|_pings_/;
 /** Times, measurements and sentences for people, of which only the type has to stay. */
 const VOLATILE_FIELDS =
   /\.(version|time|summary|causes|reason|advice|message|nextSteps|token|sent|pending|\w+Seconds|\w+Ms)$/;
