@@ -20,6 +20,8 @@ struct Options {
 };
 
 constexpr double kTryAgainMs = 50;
+// An answer usually takes 0.1 ms.
+constexpr double kSlowAnswerMs = 500;
 // votequorum_getinfo(3) does not say so, but corosync-qdevice asks for its own node in the same way.
 constexpr std::uint32_t kThisNode = VOTEQUORUM_QDEVICE_NODEID;
 // More than one for each node of the largest cluster.
@@ -194,14 +196,14 @@ class Connection {
   // Votes and the quorum device are only available from getinfo.
   std::optional<Failure> Poll() {
     std::vector<votequorum_info> infos;
-    Instant at{};
+    // Not the time of the answer, which may have waited while this process was stopped.
+    const Instant at = Now();
     for (const std::uint32_t node_id : node_ids_) {
       if (!infos.empty() && node_id == infos[0].node_id) continue;
       const bool is_first = infos.empty();
       const auto failure = polls_.Ask("votequorum_getinfo", std::array{node_id},
                                       infos, votequorum_getinfo);
       const cs_error_t code = failure ? failure->code : CS_OK;
-      if (is_first) at = Now();
       // The node is just joining.
       if (code == CS_ERR_NOT_EXIST && !is_first) continue;
       if (code == CS_ERR_TRY_AGAIN || code == CS_ERR_INTERRUPT) {
@@ -211,6 +213,11 @@ class Connection {
       if (code != CS_OK) return Failure{"votequorum_getinfo", code};
       if (infos.back().node_id == kThisNode) {
         return Failure{"votequorum_getinfo", CS_ERR_NOT_SUPPORTED};
+      }
+      // Ask again, because `at` would date a change too early if it was corosync that was slow.
+      if (is_first && Now().monotonic_ms - at.monotonic_ms > kSlowAnswerMs) {
+        next_poll_ms_ = 0;
+        return std::nullopt;
       }
       // Without a callback and with the same answer for this node, the answers for the others have not changed. Do not
       // query them, because corosync records 1 KiB per query, of 8 MiB for corosync-blackbox.

@@ -74,6 +74,31 @@ test("after a pause of the host, corosync gets the whole timeout before it is sa
   assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
+test("an answer that arrives while the exporter is stopped does not pass for a new one", async () => {
+  await using standin = await startStandin();
+  const { answers } = standin;
+  const child = standin.start(watchArguments);
+  const corosync = watched(child);
+  await corosync.next("poll");
+  const getinfo = answers["votequorum_getinfo"] ?? hangs;
+  let stoppedMs = 0;
+  answers["votequorum_getinfo"] = (nodeId) => {
+    answers["votequorum_getinfo"] = hangs;
+    child.kill("SIGSTOP");
+    stoppedMs = now().monotonicMs;
+    return getinfo(nodeId);
+  };
+  await until("the exporter has asked", () => stoppedMs > 0);
+  // Until the answer is too old to be shown.
+  await sleep(2 * TIMEOUT_MS);
+  child.kill("SIGCONT");
+  await corosync.next("timeout", ({ at }) => at.monotonicMs > stoppedMs);
+  const later = corosync
+    .all()
+    .filter((line) => line.kind === "poll" && line.at.monotonicMs > stoppedMs);
+  assert.deepEqual(later, []);
+});
+
 test("the first quorum callback is provisional if a member has not reported in yet", async () => {
   await using standin = await startStandin();
   standin.answers["votequorum_trackstart"] = () => {
