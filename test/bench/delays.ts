@@ -5,13 +5,55 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import type { Cluster } from "../../lab/cluster.ts";
 import { startExporter } from "../../lab/exporter.ts";
+import type { LaunchOptions } from "../../lab/launcher.ts";
 import { collect } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
 import { quantile, type Row, type Section } from "./measure.ts";
 
-const LOSSES = 20;
+const LOSSES = 40;
 
-export async function measureDelays(cluster: Cluster): Promise<Section> {
+/** In milliseconds since the callback. */
+interface Delays {
+  readonly visible: number;
+  readonly alert: number;
+}
+
+/** @param otherLauncher the start.sh of another version, which takes turns with this one */
+export async function measureDelays(
+  cluster: Cluster,
+  otherLauncher?: string,
+): Promise<Section> {
+  const loseQuorum = await prepareLosses(cluster);
+  const own: Delays[] = [];
+  const other: Delays[] = [];
+  while (own.length < LOSSES) {
+    own.push(await loseQuorum({}));
+    if (otherLauncher !== undefined)
+      other.push(await loseQuorum({ launcher: otherLauncher }));
+  }
+  return {
+    title: "Delay after a quorum loss",
+    text: `Measured from the callback of a minimal C program (\`test/bench/listener.c\`), with ${LOSSES} losses. Visible: a client of the event stream has received it, and scrapes show it. Alert: Alertmanager has received the alert.`,
+    table: [
+      ["ms", "median", "90 %", "longest"],
+      ...rowsOf(own, ""),
+      ...(other.length > 0 ? rowsOf(other, ", other version") : []),
+    ],
+  };
+}
+
+function rowsOf(losses: readonly Delays[], suffix: string): readonly Row[] {
+  return (["visible", "alert"] as const).map((what) => {
+    const times = losses.map((delays) => delays[what]);
+    const quantiles = [0.5, 0.9, 1].map((share) => quantile(times, share));
+    return [what + suffix, ...quantiles];
+  });
+}
+
+/** Resolves with a function that starts an exporter on node1, cuts that node off, and heals it. */
+async function prepareLosses(
+  cluster: Cluster,
+): Promise<(options: LaunchOptions) => Promise<Delays>> {
   const node = cluster.node(1);
   const listener = node.spawn([`${process.cwd()}/build/listener`], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -29,12 +71,10 @@ export async function measureDelays(cluster: Cluster): Promise<Section> {
   const { port } = alertmanager.address() as AddressInfo;
   const flag = `--alertmanager.url=http://${cluster.hostAddress}:${port}`;
 
-  const shown: number[] = [];
-  const alerted: number[] = [];
-  while (shown.length < LOSSES) {
+  return async (options) => {
     // Start without an open alert, which would last a minute.
     await node.run("rm -f /var/lib/corosync/journal.jsonl");
-    const exporter = await startExporter(node, [flag]);
+    const exporter = await startExporter(node, [flag], options);
     await exporter.shows("quorum", (scrape) => {
       return scrape.value("votequorum_quorate") === 1;
     });
@@ -51,24 +91,15 @@ export async function measureDelays(cluster: Cluster): Promise<Section> {
       return callbacks().length > earlier && shownMs && alertMs;
     });
     const calledMs = Number.parseFloat(callbacks().slice(earlier));
-    shown.push(Number(shownMs) - calledMs);
-    alerted.push(Number(alertMs) - calledMs);
+    const delays = {
+      visible: Number(shownMs) - calledMs,
+      alert: Number(alertMs) - calledMs,
+    };
     stream.destroy();
     await exporter.service.kill();
     await node.heal();
     await cluster.untilComplete();
-  }
-  const row = (what: string, times: readonly number[]): Row => {
-    return [what, ...[0.5, 0.9, 1].map((share) => quantile(times, share))];
-  };
-  return {
-    title: "Delay after a quorum loss",
-    text: `Measured from the callback of a minimal C program (\`test/bench/listener.c\`), with ${LOSSES} losses. Visible: a client of the event stream has received it, and scrapes show it. Alert: Alertmanager has received the alert.`,
-    table: [
-      ["ms", "median", "90 %", "longest"],
-      row("visible", shown),
-      row("alert", alerted),
-    ],
+    return delays;
   };
 }
 

@@ -1,5 +1,5 @@
 // `npm run bench`: writes docs/performance.md. With names of parts, only their sections. With
-// --compare=LAUNCHER, the part `minute` also measures that version, and the page is left as it is.
+// --compare=LAUNCHER, the parts `minute` and `delays` also measure that version, and the page is left as it is.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
@@ -29,7 +29,7 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
   },
   async delays() {
     await using cluster = await startCluster({ nodes: 3 });
-    return await measureDelays(cluster);
+    return await measureDelays(cluster, flags.compare);
   },
   sizes: measureSizes,
   why: measureWhy,
