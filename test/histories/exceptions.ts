@@ -1,5 +1,5 @@
 // Where the judge does not apply a rule. Each exception is a limit in docs/alerts.md.
-import { during, factsOf } from "./periods.ts";
+import { canTell, during, factsOf } from "./periods.ts";
 import type { Recording, Told, Word } from "./recording.ts";
 
 /** For a node to notice that it has become one of the two. */
@@ -10,6 +10,23 @@ const PROMPT_ATTEMPTS = 4;
 const LONGEST_RETRY_AFTER_MS = 120_000;
 /** A request to a receiver that has hung ends this much later, and the next one waits for it. */
 const REQUEST_TIMEOUT_MS = 10_000;
+/** A node renews its alerts in Alertmanager this often, each time for four hours. */
+const RENEW_MS = 60_000;
+const UNRENEWED_MS = 4 * 3_600_000 - 2 * RENEW_MS;
+
+/** Alertmanager resolves an alert that its sender has been unable to renew for four hours. */
+export function hasExpired(
+  recording: Recording,
+  receiver: Told,
+  { sender, ms }: Word,
+): boolean {
+  return (
+    receiver.kind === "alertmanager" &&
+    during(recording, ms - UNRENEWED_MS, ms - RENEW_MS).every(
+      (moment) => !canTell(moment, factsOf(moment, sender), receiver),
+    )
+  );
+}
 
 /** What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly, and then no more. */
 export function isRepeatedSlowly(

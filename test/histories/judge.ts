@@ -1,5 +1,6 @@
 // The rules that hold in every history. It imports nothing from src/: its figures are those of the manual.
 import {
+  hasExpired,
   isFiredByClock,
   isForgotten,
   isLeftToLowerIds,
@@ -9,7 +10,13 @@ import {
   isReturnUnseen,
   isWaitingForReceiver,
 } from "./exceptions.ts";
-import { during, factsOf, periods, unchangedSinceMs } from "./periods.ts";
+import {
+  canTell,
+  during,
+  factsOf,
+  periods,
+  unchangedSinceMs,
+} from "./periods.ts";
 import type { Moment, NodeFacts, Recording, Told, Word } from "./recording.ts";
 
 export interface Violation {
@@ -102,8 +109,9 @@ function hasOpenPage(
 
 function falseAllClears(
   recording: Recording,
-  { kind, words }: Told,
+  receiver: Told,
 ): readonly string[] {
+  const { kind, words } = receiver;
   return words
     .filter(({ id, isOpen, ms, sender, peers, text }) => {
       if (isOpen) return false;
@@ -122,6 +130,7 @@ function falseAllClears(
         );
       return !hasWorked || text.includes("services are blocked");
     })
+    .filter((word) => !hasExpired(recording, receiver, word))
     .map(({ id, ms, text }) => `resolved ${id} ${at(ms)}: ${text}`);
 }
 
@@ -353,16 +362,6 @@ function isPage({ isOpen, isCritical }: Word): boolean {
 
 function isBroken({ corosync }: NodeFacts): boolean {
   return corosync !== "works" && corosync !== "stopped";
-}
-
-function canTell(
-  { failing }: Moment,
-  node: NodeFacts,
-  { name }: Told,
-): boolean {
-  return (
-    node.exporter !== undefined && !node.isUnplugged && !failing.includes(name)
-  );
 }
 
 function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {

@@ -1,7 +1,7 @@
 // Questions about the moments of a recording.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import type { Moment, NodeFacts, Recording } from "./recording.ts";
+import type { Moment, NodeFacts, Recording, Told } from "./recording.ts";
 
 export interface Period {
   readonly fromMs: number;
@@ -10,6 +10,16 @@ export interface Period {
 
 export function factsOf({ nodes }: Moment, nodeId: number): NodeFacts {
   return nodes[nodeId - 1] ?? assert.fail(`There is no node ${nodeId}`);
+}
+
+export function canTell(
+  { failing }: Moment,
+  node: NodeFacts,
+  { name }: Told,
+): boolean {
+  return (
+    node.exporter !== undefined && !node.isUnplugged && !failing.includes(name)
+  );
 }
 
 /** The moments that held at any time in between. */
