@@ -21,10 +21,10 @@ import type { View } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type Due, startDispatcher } from "./dispatcher.ts";
 import {
-  connectNotifier,
+  connectTransport,
   type SendOptions,
   type SendOutcome,
-} from "./notifier.ts";
+} from "./notify-transport.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 import { type AskPeer, createTurns, waitInLineMs } from "./turns.ts";
 
@@ -77,8 +77,8 @@ export function startNotifyReceiver(
 ): NotifyReceiver {
   const { now, askPeer, generatorUrl, onChange } = deps;
   const nowMs = () => now().monotonicMs;
-  const notifier = connectNotifier(config, deps);
-  const { endpoint } = notifier;
+  const transport = connectTransport(config, deps);
+  const { endpoint } = transport;
   /** By node ID. */
   const answers = new Map<number, PeerAnswer>();
   const deferrals = new Map<Topic, Deferral>();
@@ -223,7 +223,7 @@ export function startNotifyReceiver(
     options: SendOptions,
   ): Promise<SendOutcome> {
     const link = generatorUrl() || undefined;
-    return notifier.send({ ...text, priority, link }, options);
+    return transport.send({ ...text, priority, link }, options);
   }
 
   return {
@@ -250,7 +250,7 @@ export function startNotifyReceiver(
       log = restoreLog(saved, endpoint.id(), now());
     },
     status: () => ({ ...endpoint.status(), pending: due().length }),
-    test: notifier.test,
+    test: transport.test,
     close() {
       isClosed = true;
       return dispatcher.close();

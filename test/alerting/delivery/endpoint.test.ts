@@ -11,7 +11,7 @@ import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
 import type { HttpResponse } from "../../../src/net/client.ts";
 import { startAlertmanager } from "../../../src/alerting/delivery/alertmanager.ts";
 import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
-import { connectNotifier } from "../../../src/alerting/delivery/notifier.ts";
+import { connectTransport } from "../../../src/alerting/delivery/notify-transport.ts";
 import { startWebhook } from "../../../src/alerting/delivery/webhook.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { folderOf } from "../../service/http/serve.ts";
@@ -44,7 +44,7 @@ test("a changed url_file is used and shown, although the old URL works", async (
     [`--alertmanager.config.file=${folder}/yml`],
     {},
   );
-  const notifier = connectNotifier(notifiers[0] ?? assert.fail(), realDeps);
+  const notifier = connectTransport(notifiers[0] ?? assert.fail(), realDeps);
   await notifier.send(message);
   writeFileSync(`${folder}/url`, `ntfy+${next.url}/b`);
   // A request does not wait for a slow disk.
@@ -63,7 +63,7 @@ test("a stuck disk is read once, and loses no message", async (t) => {
   using receiver = await startRecorder();
   const reload = t.mock.fn(() => new Promise<never>(() => undefined));
   const target = notifyUrl.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();
-  const notifier = connectNotifier({ ...target, reload }, realDeps);
+  const notifier = connectTransport({ ...target, reload }, realDeps);
   await notifier.send(message);
   await notifier.send(message);
   assert.deepEqual([receiver.requests.length, reload.mock.callCount()], [2, 1]);
@@ -73,7 +73,7 @@ test("a login page with status 200 is no delivery, but Slack's ok is", async () 
   const target = notifyUrl.parse("slack+http://chat/a") ?? assert.fail();
   const kindOf = async (text: string) =>
     (
-      await connectNotifier(
+      await connectTransport(
         target,
         answering({ contentType: "text/html", text }),
       ).send(message)

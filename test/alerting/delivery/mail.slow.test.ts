@@ -13,15 +13,18 @@ import { until } from "../../../lab/until.ts";
 import { readExporterFlags } from "../../../src/config/config.ts";
 import type { Message } from "../../../src/alerting/messages/message.ts";
 import {
-  connectNotifier,
+  connectTransport,
   type SendOptions,
   type SendOutcome,
-} from "../../../src/alerting/delivery/notifier.ts";
+} from "../../../src/alerting/delivery/notify-transport.ts";
+import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import { sendMail } from "../../../src/alerting/delivery/smtp.ts";
 import { mail } from "../../../src/alerting/formats/mail.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import { folderOf } from "../../service/http/serve.ts";
+import { at } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
+import { lost } from "./views.ts";
 
 const LOGIN = "ops@example.org:s3cret";
 const LOGIN_IN_URL = "ops%40example.org:s3cret";
@@ -46,7 +49,7 @@ async function send(
     [`--alertmanager.config.file=${folder}/yml`],
     {},
   );
-  return connectNotifier(notifiers[0] ?? assert.fail(), realDeps).send(
+  return connectTransport(notifiers[0] ?? assert.fail(), realDeps).send(
     sent,
     options,
   );
@@ -152,6 +155,39 @@ test("a recipient who is deferred gets the mail later, and alone", async (t) => 
   const received = await firstMail(later);
   assert.deepEqual(received.to, ["busy@localhost"]);
   assert.match(received.headers["to"] ?? "", /root.+busy.+gone/);
+});
+
+test("nobody is left untold by greylisting: the receiver tries a deferred recipient again after a minute", async (t) => {
+  await using busy = await startMailServer({
+    replies: { "busy@localhost": "450 Later" },
+  });
+  await using later = await startMailServer();
+  const targetOf = ({ port }: MailServer) =>
+    notifyUrl.parse(`smtp://localhost:${port}?to=root,busy`) ?? assert.fail();
+  let server = busy;
+  let nowMs = 0;
+  const receiver = startNotifyReceiver(
+    { ...targetOf(busy), reload: () => Promise.resolve(targetOf(server)) },
+    { ...realDeps, now: () => at(nowMs) },
+  );
+  t.after(receiver.close);
+  function pass(ms: number): void {
+    nowMs += ms;
+    receiver.update(lost, []);
+  }
+
+  pass(0);
+  pass(1_000);
+  await until("the mail is accepted", () => receiver.status().sent === 1);
+  server = later;
+  await until("the deferred recipient has a mail", () => {
+    pass(60_000);
+    return later.mails()[0];
+  });
+  await until("nothing is pending", () => receiver.status().pending === 0);
+  const recipientsAt = ({ mails }: MailServer) => mails().map(({ to }) => to);
+  assert.deepEqual(recipientsAt(busy), [["root@localhost"]]);
+  assert.deepEqual(recipientsAt(later), [["busy@localhost"]]);
 });
 
 test("a mail that the server takes without confirming it may have been stored", async (t) => {

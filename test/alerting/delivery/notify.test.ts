@@ -5,34 +5,15 @@ import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import type { View } from "../../../src/alerting/messages/view.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import type { Send } from "../../../src/net/client.ts";
-import { current } from "../../../src/state/quorum/current.ts";
 import { type Clock, startClock } from "../../histories/clock.ts";
-import { at, healthy } from "../../state/quorum/events.ts";
+import { at } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
 import { respond } from "../../histories/receivers.ts";
+import { lost, working } from "./views.ts";
 
 const LOST = "shop: node1 has lost quorum";
 const BACK = "shop: node1 is back";
 
-const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
-const working: View = {
-  clusterName: "shop",
-  self,
-  nodes: [self],
-  quorum: current(healthy, at(1_000)),
-  isWorking: true,
-  isSteady: true,
-  downSinceMs: undefined,
-  absent: [],
-  stopped: [],
-  symptoms: [],
-};
-const lost: View = {
-  ...working,
-  isWorking: false,
-  isSteady: false,
-  symptoms: [{ ...self, kind: "no-quorum", firingSinceMs: 0 }],
-};
 const target = notifyUrl.parse("ntfy+http://phone/old") ?? assert.fail();
 
 function start(clock: Clock, send: Send, config = target) {

@@ -7,7 +7,7 @@ import {
   connectEndpoint,
   type Outcome,
 } from "../../../src/alerting/delivery/endpoint.ts";
-import { connectNotifier } from "../../../src/alerting/delivery/notifier.ts";
+import { connectTransport } from "../../../src/alerting/delivery/notify-transport.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import type { WebService } from "../../../src/config/receivers/services.ts";
@@ -96,7 +96,7 @@ async function send(origin: string): Promise<Outcome> {
   const target =
     notifyUrl.parse(`${origin}/bots3cret?chat_id=1`) ?? assert.fail();
   const message = { title: "shop", body: "text", priority: "urgent" } as const;
-  const outcome = await connectNotifier(target, realDeps).send(message);
+  const outcome = await connectTransport(target, realDeps).send(message);
   assert.doesNotMatch(outcome.reason ?? "", /s3cret/);
   return outcome;
 }

@@ -1,4 +1,4 @@
-// Turns a message into one delivery to a phone, a chat or a mailbox.
+// One attempt to get a message to a `--notify.url`, by HTTP or by mail. notify.ts decides what is sent, and when.
 import type { Notification } from "../rules/alert.ts";
 import type {
   NotifierConfig,
@@ -25,7 +25,7 @@ import {
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import type { MailOptions } from "./smtp.ts";
 
-export interface Notifier extends Pick<Receiver, "test"> {
+export interface NotifyTransport extends Pick<Receiver, "test"> {
   readonly endpoint: Endpoint<NotifyTarget>;
   /** Makes one attempt, and never rejects. For mail, it can take minutes. */
   readonly send: (
@@ -63,10 +63,10 @@ const formats: Readonly<Record<WebService, WebFormat>> = {
 /** A mail may take minutes, but `test-alert` waits only 30 s for the result. */
 const TEST_MAIL_MS = 25_000;
 
-export function connectNotifier(
+export function connectTransport(
   config: NotifierConfig,
   deps: ReceiverDeps,
-): Notifier {
+): NotifyTransport {
   const endpoint = connectEndpoint<NotifyTarget>("notify", config, deps);
   // The disk can be stuck during an incident, so the module is loaded now. A failure shows with the first mail.
   if (config.service === "mail") import("./smtp.ts").catch(() => undefined);

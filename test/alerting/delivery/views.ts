@@ -1,0 +1,24 @@
+// How a cluster of one node looks to a `--notify.url`, with and without quorum.
+import type { View } from "../../../src/alerting/messages/view.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { at, healthy } from "../../state/quorum/events.ts";
+
+const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
+export const working: View = {
+  clusterName: "shop",
+  self,
+  nodes: [self],
+  quorum: current(healthy, at(1_000)),
+  isWorking: true,
+  isSteady: true,
+  downSinceMs: undefined,
+  absent: [],
+  stopped: [],
+  symptoms: [],
+};
+export const lost: View = {
+  ...working,
+  isWorking: false,
+  isSteady: false,
+  symptoms: [{ ...self, kind: "no-quorum", firingSinceMs: 0 }],
+};
