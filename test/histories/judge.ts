@@ -230,7 +230,7 @@ function unpagedLosses(
     });
 }
 
-function noise(recording: Recording, { words }: Told): readonly string[] {
+function noise(recording: Recording, receiver: Told): readonly string[] {
   const { moments } = recording;
   const unplanned = moments.find(
     ({ hasFailure, nodes }, index) =>
@@ -249,10 +249,14 @@ function noise(recording: Recording, { words }: Told): readonly string[] {
     .filter(({ fromMs, untilMs }) => untilMs - fromMs >= PLANNED_ABSENCE_MS)
     .map(({ fromMs }) => fromMs + PLANNED_ABSENCE_MS);
   const plannedUntilMs = Math.min(unplanned?.ms ?? Infinity, ...overdue);
-  return words
+  // Whoever was told that something began has to be told that it ended, so only the beginning can be noise.
+  const isOwedEnd = ({ id, isOpen, ms }: Word) =>
+    !isOpen && openAt(receiver, ms - 1).some((open) => open.id === id);
+  return receiver.words
     .filter(
       (word) =>
         word.ms < plannedUntilMs &&
+        !isOwedEnd(word) &&
         !isMistakenForReset(recording, word) &&
         !isReturnUnseen(recording, word),
     )

@@ -19,6 +19,9 @@ const QDEVICE = "CorosyncQdeviceNotVoting";
 const lossOf = (nodeId: number) => `node${nodeId} CorosyncQuorumLost`;
 const absenceOf = (nodeId: number) => `node${nodeId} CorosyncNodeLost`;
 
+/** The lines of an all-clear that do not tell of a failure that has ended. */
+const NO_HISTORY = /^(Still missing|Not over)|stopped cleanly/;
+
 /** For the sender of a message to ask the other nodes. */
 const TURN_MS = 15_000;
 
@@ -85,9 +88,12 @@ function repeatedNews({
   function saysNothingNew(first: Received, second: Received): boolean {
     const moments = during(recording, first.ms, second.ms);
     if (isAllClear(second)) {
-      return moments.every(
-        ({ nodes, hasFailure }) =>
-          !hasFailure && nodes.every(({ corosync }) => corosync === "works"),
+      return (
+        !isSupplement(recording, first, second) &&
+        moments.every(
+          ({ nodes, hasFailure }) =>
+            !hasFailure && nodes.every(({ corosync }) => corosync === "works"),
+        )
       );
     }
     const named = second.title.match(/(?<=node)\d+/g)?.map(Number) ?? [];
@@ -114,6 +120,25 @@ function repeatedNews({
     .map(({ title, ms }) => `no flood: "${title}" again at ${ms / 1_000} s`);
 }
 
+/** An exporter that was down at the all-clear sends another if it knows of a failure that the first did not mention. */
+function isSupplement(
+  recording: Recording,
+  first: Received,
+  second: Received,
+): boolean {
+  const failedIn = ({ body }: Received): readonly string[] =>
+    body
+      .split("\n")
+      .filter((line) => !NO_HISTORY.test(line))
+      .flatMap((line) => line.match(/node\d+|membership|quorum device/g) ?? []);
+  const wasDown = during(recording, first.ms - TURN_MS, first.ms).some(
+    (moment) => factsOf(moment, second.sender).exporter === undefined,
+  );
+  return (
+    wasDown && failedIn(second).some((name) => !failedIn(first).includes(name))
+  );
+}
+
 function wordsOf(
   message: Received,
   nodeIds: readonly number[],
@@ -127,9 +152,7 @@ function wordsOf(
   const text = [
     title,
     ...lines.filter((line) =>
-      isOpen
-        ? line.startsWith("Affected")
-        : !/^(Still missing|Not over)|stopped cleanly/.test(line),
+      isOpen ? line.startsWith("Affected") : !NO_HISTORY.test(line),
     ),
   ].join("\n");
   const isAllOver = !isOpen && !/^(Still missing|Not over)/m.test(body);
