@@ -1,4 +1,4 @@
-// distributions.ts ADDON...: prints the distributions of docs/install.md that can load these addons.
+// distributions.ts ADDON...: prints the distributions of docs/platforms.md that can load these addons.
 // Fails if they were built on Debian 12 and one cannot, because that build is the one for all of them.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";

@@ -16,7 +16,7 @@ export function explainFailure(
     case "TIMEOUT":
       return "corosync is running but does not answer: it is frozen or gets no CPU time";
     case "CS_ERR_ACCESS":
-      return `corosync refuses user ID ${uid}: run "corosync-cmapctl -s uidgid.uid.${uid} u8 1" as root; the packages do it at each start of corosync, otherwise see docs/install.md`;
+      return `corosync refuses user ID ${uid}: run "corosync-cmapctl -s uidgid.uid.${uid} u8 1" as root; the packages do it at each start of corosync, otherwise see docs/footprint.md`;
     case "CS_ERR_LIBRARY":
       return call === "votequorum_initialize"
         ? "corosync is not reachable: it is not running, runs in another network namespace, or does not use votequorum"

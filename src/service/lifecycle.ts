@@ -56,7 +56,7 @@ async function serve(
   );
   log.info({ ...build, node: process.version }, "Starting votequorum-exporter");
   if (process.geteuid?.() === 0) {
-    log.warn("Running as root, which is not necessary: see docs/install.md");
+    log.warn("Running as root, which is not necessary: see docs/footprint.md");
   }
   const starting = start(log);
   process.on("SIGHUP", () => {

@@ -22,7 +22,7 @@ export interface Setup {
   readonly job?: object;
   /** Another cluster of the same name is scraped in the same job, and stays healthy. */
   readonly hasNamesake?: boolean;
-  /** How much later the pages of the rules may come, by the limits in docs/prometheus.md. */
+  /** How much later the pages of the rules may come, by the limits in docs/prometheus-setups.md. */
   readonly lagSeconds?: number;
   /** As docs/alertmanager.md describes it. */
   readonly hasOwnSeverities?: boolean;

@@ -12,7 +12,7 @@ test("each alert has a runbook, released links still open, and all links from th
     .filter((name) => name.endsWith(".rules.yml"))
     .map((name) => readFileSync(`alerts/${name}`, "utf8"));
   const root = `http://127.0.0.1:${port}`;
-  // As docs/prometheus.md says.
+  // A node serves the paths of the repository, so only the host has to change.
   const urls = rules
     .join("")
     .replaceAll(/https:\S+\/blob\/main/g, root)
