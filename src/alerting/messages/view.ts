@@ -8,6 +8,7 @@ import {
 } from "../rules/alert.ts";
 import type { Availability } from "../rules/availability.ts";
 import type { Departures } from "../rules/departures.ts";
+import { CALM_MS } from "../rules/flapping.ts";
 import { lacksQdevice } from "../rules/qdevice.ts";
 import { isReset } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
@@ -39,7 +40,10 @@ export interface View {
   readonly quorum: Current | undefined;
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
-  /** Whether there is not even a first sign of the next failure. */
+  /**
+   * Whether there is not even a first sign of the next failure, and no node has joined just now. Such a node may be
+   * recovering from an outage of which this one knows nothing.
+   */
   readonly isSteady: boolean;
   /** When the present outage of this node began, on the monotonic clock. */
   readonly downSinceMs: number | undefined;
@@ -70,8 +74,10 @@ const QDEVICE = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
 export function viewOf(sources: Sources): View | undefined {
-  const { alerts, availability, state, quorum, externalLabels } = sources;
-  const clusterName = nodeLabels(state, externalLabels)?.["cluster_name"];
+  const { alerts, availability, departures, state, quorum, now } = sources;
+  const clusterName = nodeLabels(state, sources.externalLabels)?.[
+    "cluster_name"
+  ];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
   const memberIds = memberIdsOf(sources);
@@ -90,7 +96,9 @@ export function viewOf(sources: Sources): View | undefined {
     nodes,
     quorum,
     isWorking: availability.isWorking,
-    isSteady: availability.condition === "gone",
+    isSteady:
+      availability.condition === "gone" &&
+      now.monotonicMs - departures.joinedAtMs >= CALM_MS,
     downSinceMs: availability.downSince?.monotonicMs,
     absent: [...missing, ...(lacksQdevice(state) ? [QDEVICE] : [])].map(
       ({ subject }) => subject,

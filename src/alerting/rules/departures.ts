@@ -1,4 +1,4 @@
-// How nodes have left: a node that fails takes the token with it, and one that is stopped announces that it leaves.
+// How nodes have left, and when one last returned. A node that fails takes the token with it, and one that is stopped announces that it leaves.
 import type { Change } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
 import type { Peer } from "./alert.ts";
@@ -10,6 +10,8 @@ export interface Departures {
   readonly vanished: readonly Peer[];
   /** The nodes that were stopped cleanly, and have not joined since. */
   readonly stoppedIds: readonly number[];
+  /** When a node last joined, on the monotonic clock. */
+  readonly joinedAtMs: number;
 }
 
 export interface FollowedDepartures {
@@ -22,6 +24,7 @@ export const noDepartures: Departures = {
   life: undefined,
   vanished: [],
   stoppedIds: [],
+  joinedAtMs: -Infinity,
 };
 
 export function followDepartures(
@@ -32,13 +35,16 @@ export function followDepartures(
   const earlier = before.life === life ? before : noDepartures;
   const vanished = changes.reduce(addVanished, earlier.vanished);
   const stoppedIds = changes.reduce(followStopped, earlier.stoppedIds);
+  const join = changes.findLast(({ kind }) => kind === "node-joined");
+  const joinedAtMs = join?.at.monotonicMs ?? earlier.joinedAtMs;
+  const departures = { life, vanished, stoppedIds, joinedAtMs };
   // A poll can show who has left while the old quorum still stands. Wait for the new one, or a node that is about to lose
   // quorum would report the others as vanished.
   const isSettled =
     sync === "none" && !isGathering && connection.kind === "answering";
   return isSettled
-    ? { departures: { life, vanished: [], stoppedIds }, vanished }
-    : { departures: { life, vanished, stoppedIds }, vanished: [] };
+    ? { departures: { ...departures, vanished: [] }, vanished }
+    : { departures, vanished: [] };
 }
 
 function addVanished(peers: readonly Peer[], change: Change): readonly Peer[] {

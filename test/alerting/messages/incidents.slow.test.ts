@@ -339,3 +339,14 @@ test("a node that missed the all-clear of the others reports its next outage", a
   const { titles } = await play(3, faults, "nowhere");
   assert.ok(titles.includes("5 prod: node1 has no working corosync"));
 });
+
+test("no false all-clear: a node that regained quorum first waits until the others have been back for 2 minutes", async () => {
+  const faults = [
+    fault("stop qnetd", [1], 22),
+    fault("cut", [1, 2, 3], 88, { afterSeconds: 4 }),
+    fault("cut", [2, 3], 20, { afterSeconds: 188 }),
+  ];
+  const { titles } = await play(3, faults, "nowhere", "qdevice lms");
+  // Each node reports its loss first. None has an all-clear before the second cut is reported.
+  assert.equal(titles[3], "4 prod: node2 and node3 are down or cut off");
+});
