@@ -4,6 +4,8 @@ import type { Recording, Told, Word } from "./recording.ts";
 
 /** For a node to notice that it has become one of the two. */
 const HANDOVER_MS = 15_000;
+/** The same while its corosync does not answer: a minute to confirm its alert, and the time until the next poll. */
+const BLIND_HANDOVER_MS = 60_000 + HANDOVER_MS;
 
 /** The fourth attempt comes after 3 minutes, and the fifth a quarter of an hour later. */
 const PROMPT_ATTEMPTS = 4;
@@ -75,11 +77,31 @@ export function isLeftToLowerIds(
   nodeId: number,
   ms: number,
 ): boolean {
-  return (
-    kind === "webhook" &&
-    during(recording, ms - HANDOVER_MS, ms).some(
-      (moment) => factsOf(moment, nodeId).members.indexOf(nodeId) >= 2,
-    )
+  return kind === "webhook" && hadLowerIds(recording, nodeId, ms, ms);
+}
+
+/** A node that becomes one of those two during an incident takes over a little later. */
+export function isTakingOver(
+  recording: Recording,
+  { kind }: Told,
+  nodeId: number,
+  ms: number,
+): boolean {
+  const isBlind = during(recording, ms, ms).some(
+    (moment) => factsOf(moment, nodeId).corosync === "crashed",
+  );
+  const fromMs = ms - (isBlind ? BLIND_HANDOVER_MS : HANDOVER_MS);
+  return kind === "webhook" && hadLowerIds(recording, nodeId, fromMs, ms);
+}
+
+function hadLowerIds(
+  recording: Recording,
+  nodeId: number,
+  fromMs: number,
+  untilMs: number,
+): boolean {
+  return during(recording, fromMs, untilMs).some(
+    (moment) => factsOf(moment, nodeId).members.indexOf(nodeId) >= 2,
   );
 }
 

@@ -8,6 +8,7 @@ import {
   isMistakenForReset,
   isRepeatedSlowly,
   isReturnUnseen,
+  isTakingOver,
   isWaitingForReceiver,
 } from "./exceptions.ts";
 import {
@@ -84,6 +85,7 @@ function untold(recording: Recording, receiver: Told): readonly string[] {
       (ms) =>
         !hasOpenPage(recording, receiver, nodeId, ms) &&
         !isLeftToLowerIds(recording, receiver, nodeId, ms) &&
+        !isTakingOver(recording, receiver, nodeId, ms) &&
         !isLeftToPrometheus(recording, receiver, nodeId, ms) &&
         !isRepeatedSlowly(receiver, isPage, ms),
     );
