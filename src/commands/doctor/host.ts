@@ -35,6 +35,8 @@ export type ToolResult =
   | { readonly state: "failed" | "not-run"; readonly error: string };
 
 const TIMEOUT_MS = 3_000;
+/** One of the programs is this one, and Node.js takes seconds to start on a busy host. */
+const RUN_TIMEOUT_MS = 10_000;
 
 export function thisHost(env: Environment): Host {
   return {
@@ -62,7 +64,7 @@ async function run(
   args: readonly string[],
   env: Environment,
 ): Promise<ToolResult> {
-  const runTool = toolRunner(env, TIMEOUT_MS);
+  const runTool = toolRunner(env, RUN_TIMEOUT_MS);
   const { stdout, stderr, failure } = await runTool(program, args);
   switch (failure) {
     case undefined:
