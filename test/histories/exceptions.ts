@@ -16,17 +16,22 @@ const REQUEST_TIMEOUT_MS = 10_000;
 const RENEW_MS = 60_000;
 const UNRENEWED_MS = 4 * 3_600_000 - 2 * RENEW_MS;
 
-/** Alertmanager resolves an alert that its sender has been unable to renew for four hours. */
+/** Alertmanager resolves an alert that has not been renewed for four hours, because its sender cannot or has forgotten it. */
 export function hasExpired(
   recording: Recording,
   receiver: Told,
-  { sender, ms }: Word,
+  { id, sender, ms }: Word,
 ): boolean {
+  const firing = receiver.words.findLast(
+    (word) => word.id === id && word.isOpen && word.ms < ms,
+  );
+  if (receiver.kind !== "alertmanager" || firing === undefined) return false;
+  const isCutOff = during(recording, ms - UNRENEWED_MS, ms - RENEW_MS).every(
+    (moment) => !canTell(moment, factsOf(moment, sender), receiver),
+  );
   return (
-    receiver.kind === "alertmanager" &&
-    during(recording, ms - UNRENEWED_MS, ms - RENEW_MS).every(
-      (moment) => !canTell(moment, factsOf(moment, sender), receiver),
-    )
+    ms - firing.ms >= UNRENEWED_MS &&
+    (isCutOff || wasNeverSaved(recording, firing))
   );
 }
 
@@ -130,15 +135,18 @@ export function isLeftToPrometheus(
 export function isForgotten(
   recording: Recording,
   { kind, name }: Told,
-  { sender, ms }: Word,
+  word: Word,
 ): boolean {
   // Alertmanager can be asked, unless it has forgotten too.
   const canBeAsked =
     kind === "alertmanager" &&
-    during(recording, ms, Infinity).every(
+    during(recording, word.ms, Infinity).every(
       ({ failing }) => !failing.includes(name),
     );
-  if (canBeAsked) return false;
+  return !canBeAsked && wasNeverSaved(recording, word);
+}
+
+function wasNeverSaved(recording: Recording, { sender, ms }: Word): boolean {
   const facts = during(recording, ms, Infinity).map((moment) =>
     factsOf(moment, sender),
   );

@@ -337,12 +337,14 @@ function falsePages(recording: Recording, receiver: Told): readonly string[] {
   return words
     .filter(isPage)
     .filter((word) => !isFiredByClock(recording, receiver, word))
-    .filter(({ id, ms, sender, peers: [nodeId = sender] }) => {
+    .filter(({ id, text, ms, sender, peers: [nodeId = sender] }) => {
       // A node that writes about itself, straight to the receiver, knows the present.
       const isFirstHand = nodeId === sender && kind !== "alertmanager";
+      // An open CorosyncQuorumLost stands for stuck membership too.
+      const isStuck =
+        id.endsWith("Stuck") || text.includes("membership is stuck");
       const lagMs =
-        (isFirstHand ? 1 : LAG_MS[kind]) +
-        (id.endsWith("Stuck") ? SETTLES_MS : 0);
+        (isFirstHand ? 1 : LAG_MS[kind]) + (isStuck ? SETTLES_MS : 0);
       return during(recording, ms - lagMs, ms).every(
         (moment) => factsOf(moment, nodeId).corosync === "works",
       );
