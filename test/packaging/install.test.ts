@@ -183,6 +183,22 @@ test("--config.check alone checks the files that ARGS names", async () => {
   assert.match(said, /broken.yml:1: notify: expected a list/);
 });
 
+test("the service listens only on the management address and localhost if ARGS says so, inside its sandbox", async () => {
+  const hosts = [cluster.node(1).address, "localhost"];
+  const flags = hosts.map((host) => `--web.listen-address=${host}:10064`);
+  await debian.run(`
+    cp ${FLAGS} /run/flags
+    echo 'ARGS="${flags.join(" ")}"' >${FLAGS}
+    systemctl restart votequorum-exporter`);
+  await showsQuorum();
+  const connectTo = (host: string) => `bash -c ': </dev/tcp/${host}/10064'`;
+  await debian.run(connectTo("localhost"));
+  assert.match(await failing(connectTo("127.0.0.2")), /refused/);
+  await debian.run(`
+    mv /run/flags ${FLAGS}
+    systemctl restart votequorum-exporter`);
+});
+
 test("corosync accepts the service again after its restart", async () => {
   await debian.run("systemctl restart corosync");
   await showsQuorum();

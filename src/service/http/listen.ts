@@ -1,9 +1,8 @@
 // Binds one address.
 import dns from "node:dns/promises";
 import { once } from "node:events";
-import { chmodSync, lstatSync, unlinkSync } from "node:fs";
+import { chmodSync, lstatSync, readFileSync, unlinkSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
-import { networkInterfaces } from "node:os";
 import {
   formatListenAddress,
   type ListenAddress,
@@ -41,15 +40,22 @@ export async function resolveAddress(
   try {
     const found = await dns.lookup(address.host, { all: true });
     // /etc/hosts names ::1 also where IPv6 is disabled.
-    const own = Object.values(networkInterfaces()).flat();
-    const hasIpv6 = own.some((each) => each?.family === "IPv6");
-    const usable = found.filter(({ family }) => family === 4 || hasIpv6);
+    const usable = found.filter(({ family }) => family === 4 || hasIpv6());
     const hosts = new Set(
       (usable.length > 0 ? usable : found).map((each) => each.address),
     );
     return [...hosts].map((host) => ({ ...address, host }));
   } catch (error) {
     throw failed(address, error);
+  }
+}
+
+/** Not by `os.networkInterfaces()`, which needs a netlink socket. The unit of the service forbids those. */
+function hasIpv6(): boolean {
+  try {
+    return readFileSync("/proc/net/if_inet6", "utf8") !== "";
+  } catch {
+    return false;
   }
 }
 
