@@ -80,6 +80,13 @@ const examples: Readonly<Record<string, History>> = {
     ),
   "an alert resolves if the clock is corrected after its end was sent":
     historyOf(3, ["clock ahead", [3], 5, 200], ["cut", [3], 10, 60]),
+  "an end from a clock that was ahead is sent again to an Alertmanager that was away when the clock was corrected":
+    historyOf(
+      3,
+      ["clock ahead", [3], 5, 250],
+      ["cut", [3], 10, 60],
+      ["restarts", RECEIVERS, 200, 1_200],
+    ),
   "a clock step and a restart of the exporter do not shorten the time for a reboot":
     historyOf(
       3,

@@ -60,12 +60,22 @@ export function followAlerts(
       hasRelapsed:
         version.endsAtMs !== undefined &&
         (alert.condition ?? "gone") !== "gone",
-      accepted: known?.accepted ?? { kind: "nothing" },
+      accepted: stillAccepted(known, version),
       upToDateAtMs: isNew ? undefined : known?.upToDateAtMs,
       error: known?.error,
     });
   }
   return recorded;
+}
+
+/** An end moves back when the clock is corrected. The one that Alertmanager has was in its future, so it fired there. */
+function stillAccepted(
+  known: RecordedAlert | undefined,
+  { endsAtMs = Infinity }: AlertVersion,
+): Accepted {
+  if (known === undefined) return { kind: "nothing" };
+  const hasMovedBack = endsAtMs < (known.version.endsAtMs ?? -Infinity);
+  return hasMovedBack ? { kind: "open" } : known.accepted;
 }
 
 export function dueAlerts(
