@@ -10,7 +10,7 @@ import { collect } from "../../lab/process.ts";
 import { until } from "../../lab/until.ts";
 import { quantile, type Row, type Section } from "./measure.ts";
 
-const LOSSES = 30;
+const LOSSES = 20;
 
 /** In milliseconds since the callback. */
 interface Delays {
