@@ -87,6 +87,13 @@ const examples: Readonly<Record<string, History>> = {
       ["cut", [3], 10, 60],
       ["restarts", RECEIVERS, 200, 1_200],
     ),
+  "a clock that was set back does not make a loss that is over page afterwards":
+    historyOf(
+      3,
+      ["refuses", RECEIVERS, 20, 638],
+      ["clock behind", [3], 188, 276],
+      ["cut", [3], 543, 615],
+    ),
   "a clock step and a restart of the exporter do not shorten the time for a reboot":
     historyOf(
       3,

@@ -68,14 +68,17 @@ export function followAlerts(
   return recorded;
 }
 
-/** An end moves back when the clock is corrected. The one that Alertmanager has was in its future, so it fired there. */
+/** An end moves back when the clock is corrected. The one that Alertmanager has accepted may have been in its future, and fired. */
 function stillAccepted(
   known: RecordedAlert | undefined,
   { endsAtMs = Infinity }: AlertVersion,
 ): Accepted {
   if (known === undefined) return { kind: "nothing" };
-  const hasMovedBack = endsAtMs < (known.version.endsAtMs ?? -Infinity);
-  return hasMovedBack ? { kind: "open" } : known.accepted;
+  const { accepted, version } = known;
+  const hasMovedBack = endsAtMs < (version.endsAtMs ?? -Infinity);
+  return accepted.kind === "resolved" && hasMovedBack
+    ? { kind: "nothing" }
+    : accepted;
 }
 
 export function dueAlerts(
