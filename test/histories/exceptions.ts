@@ -85,7 +85,7 @@ export function isLeftToLowerIds(
   return kind === "webhook" && hadLowerIds(recording, nodeId, ms, ms);
 }
 
-/** A node that becomes one of those two during an incident takes over a little later. */
+/** The same, and a little longer: a node that becomes one of those two during an incident needs time to take over. */
 export function isTakingOver(
   recording: Recording,
   { kind }: Told,

@@ -84,7 +84,6 @@ function untold(recording: Recording, receiver: Told): readonly string[] {
     const untoldMs = times.find(
       (ms) =>
         !hasOpenPage(recording, receiver, nodeId, ms) &&
-        !isLeftToLowerIds(recording, receiver, nodeId, ms) &&
         !isTakingOver(recording, receiver, nodeId, ms) &&
         !isLeftToPrometheus(recording, receiver, nodeId, ms) &&
         !isRepeatedSlowly(receiver, isPage, ms),

@@ -68,7 +68,10 @@ export function followAlerts(
   return recorded;
 }
 
-/** An end moves back when the clock is corrected. The one that Alertmanager has accepted may have been in its future, and fired. */
+/**
+ * An end moves back when the clock is corrected. The one that Alertmanager has accepted may have been in its future,
+ * so that the alert still fires there.
+ */
 function stillAccepted(
   known: RecordedAlert | undefined,
   { endsAtMs = Infinity }: AlertVersion,

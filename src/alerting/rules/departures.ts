@@ -1,4 +1,5 @@
-// How nodes have left, and when one last returned. A node that fails takes the token with it, and one that is stopped announces that it leaves.
+// How nodes have left, and when one last returned. A node that fails takes the token with it, and one that is
+// stopped announces that it leaves.
 import type { Change } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
 import type { Peer } from "./alert.ts";

@@ -12,23 +12,13 @@ import type { View } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { at, healthy as healthyState } from "../../state/quorum/events.ts";
+import { working } from "../delivery/views.ts";
 
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
 
-const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
-const healthy: View = {
-  clusterName: "shop",
-  self,
-  nodes: [self],
-  quorum: undefined,
-  isWorking: true,
-  isSteady: true,
-  downSinceMs: undefined,
-  absent: [],
-  stopped: [],
-  symptoms: [],
-};
+const { self } = working;
+const healthy: View = { ...working, quorum: undefined };
 const crashed: View = {
   ...healthy,
   isWorking: false,
