@@ -20,8 +20,6 @@ struct Options {
 };
 
 constexpr double kTryAgainMs = 50;
-// An answer usually takes 0.1 ms.
-constexpr double kSlowAnswerMs = 500;
 // votequorum_getinfo(3) does not say so, but corosync-qdevice asks for its own node in the same way.
 constexpr std::uint32_t kThisNode = VOTEQUORUM_QDEVICE_NODEID;
 // More than one for each node of the largest cluster.
@@ -61,8 +59,10 @@ struct Answers {
 };
 
 // Only the first event that JavaScript takes has `nodes`, because converting them is costly.
-Event ToPollEvent(Instant at, const std::shared_ptr<Answers>& answers) {
-  return {"poll", at, [answers](Napi::Object& event) {
+Event ToPollEvent(Instant asked_at, Instant at,
+                  const std::shared_ptr<Answers>& answers) {
+  return {"poll", at, [asked_at, answers](Napi::Object& event) {
+            event["askedAt"] = InstantToObject(event.Env(), asked_at);
             if (std::exchange(answers->is_delivered, true)) return;
             event["nodes"] = ToArray(event.Env(), answers->infos, ToObject);
           }};
@@ -196,14 +196,15 @@ class Connection {
   // Votes and the quorum device are only available from getinfo.
   std::optional<Failure> Poll() {
     std::vector<votequorum_info> infos;
-    // Not the time of the answer, which may have waited while this process was stopped.
-    const Instant at = Now();
+    const Instant asked_at = Now();
+    Instant at{};
     for (const std::uint32_t node_id : node_ids_) {
       if (!infos.empty() && node_id == infos[0].node_id) continue;
       const bool is_first = infos.empty();
       const auto failure = polls_.Ask("votequorum_getinfo", std::array{node_id},
                                       infos, votequorum_getinfo);
       const cs_error_t code = failure ? failure->code : CS_OK;
+      if (is_first) at = Now();
       // The node is just joining.
       if (code == CS_ERR_NOT_EXIST && !is_first) continue;
       if (code == CS_ERR_TRY_AGAIN || code == CS_ERR_INTERRUPT) {
@@ -214,28 +215,24 @@ class Connection {
       if (infos.back().node_id == kThisNode) {
         return Failure{"votequorum_getinfo", CS_ERR_NOT_SUPPORTED};
       }
-      // Ask again, because `at` would date a change too early if it was corosync that was slow.
-      if (is_first && Now().monotonic_ms - at.monotonic_ms > kSlowAnswerMs) {
-        next_poll_ms_ = 0;
-        return std::nullopt;
-      }
       // Without a callback and with the same answer for this node, the answers for the others have not changed. Do not
       // query them, because corosync records 1 KiB per query, of 8 MiB for corosync-blackbox.
       if (is_first && answers_ && AreEqual(infos[0], answers_->infos[0]))
-        return ReportPoll(at);
+        return ReportPoll(asked_at, at);
     }
     answers_ = std::make_shared<Answers>(Answers{std::move(infos)});
-    return ReportPoll(at);
+    return ReportPoll(asked_at, at);
   }
 
-  std::optional<Failure> ReportPoll(Instant at) {
-    next_poll_ms_ = Now().monotonic_ms + options_.poll_interval_ms;
+  std::optional<Failure> ReportPoll(Instant asked_at, Instant at) {
+    // From the question, because that is when the answers begin to age.
+    next_poll_ms_ = asked_at.monotonic_ms + options_.poll_interval_ms;
     // Handle callbacks that arrived in the meantime first, because they can be older than these answers. They request a
     // new poll.
     if (const auto failure = Dispatch()) return failure;
     if (next_poll_ms_ == 0) return std::nullopt;
     has_answered_ = true;
-    thread_.Push(ToPollEvent(at, answers_));
+    thread_.Push(ToPollEvent(asked_at, at, answers_));
     return std::nullopt;
   }
 

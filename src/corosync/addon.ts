@@ -22,6 +22,7 @@ export type VotequorumEvent = CorosyncEvent | RepeatedPoll;
 interface RepeatedPoll {
   readonly kind: "poll";
   readonly at: Instant;
+  readonly askedAt: Instant;
   readonly nodes?: undefined;
 }
 

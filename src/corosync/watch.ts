@@ -85,7 +85,7 @@ export function watchCorosync(
     if (event.kind !== "poll") return event;
     const nodes = event.nodes ?? lastPoll?.nodes;
     if (nodes === undefined) throw new Error("The first poll has no answers");
-    lastPoll = { kind: "poll", at: event.at, nodes };
+    lastPoll = { ...event, nodes };
     return lastPoll;
   }
 

@@ -351,6 +351,11 @@ function stateOf(
     },
     nodelist(0, members),
     quorum(0, isQuorate),
-    { kind: "poll", at: at(0), nodes: [info(nodeId), ...others.map(info)] },
+    {
+      kind: "poll",
+      at: at(0),
+      askedAt: at(0),
+      nodes: [info(nodeId), ...others.map(info)],
+    },
   ]).state;
 }

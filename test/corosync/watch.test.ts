@@ -74,7 +74,7 @@ test("after a pause of the host, corosync gets the whole timeout before it is sa
   assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
-test("an answer that arrives while the exporter is stopped does not pass for a new one", async () => {
+test("an answer that arrives while the exporter is stopped tells how old it can be", async () => {
   await using standin = await startStandin();
   const { answers } = standin;
   const child = standin.start(watchArguments);
@@ -92,11 +92,34 @@ test("an answer that arrives while the exporter is stopped does not pass for a n
   // Until the answer is too old to be shown.
   await sleep(2 * TIMEOUT_MS);
   child.kill("SIGCONT");
-  await corosync.next("timeout", ({ at }) => at.monotonicMs > stoppedMs);
-  const later = corosync
-    .all()
-    .filter((line) => line.kind === "poll" && line.at.monotonicMs > stoppedMs);
-  assert.deepEqual(later, []);
+  const { askedAt } = await corosync.next(
+    "poll",
+    ({ at }) => at.monotonicMs > stoppedMs,
+  );
+  assert.ok(askedAt.monotonicMs < stoppedMs);
+});
+
+test("every answer of a corosync that is slow is reported, with the time at which it came", async () => {
+  await using standin = await startStandin();
+  const { answers } = standin;
+  const corosync = watch(standin);
+  await corosync.next("poll");
+  const getinfo = answers["votequorum_getinfo"] ?? hangs;
+  const answeredMs: number[] = [];
+  answers["votequorum_getinfo"] = (nodeId) => {
+    // The stand-in cannot wait for a promise.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600);
+    answeredMs.push(now().monotonicMs);
+    if (answeredMs.length === 3) answers["votequorum_getinfo"] = getinfo;
+    return getinfo(nodeId);
+  };
+  await until("three slow answers", () => answeredMs.length === 3);
+  for (const ms of answeredMs) {
+    await corosync.next(
+      "poll",
+      ({ askedAt, at }) => askedAt.monotonicMs < ms && ms < at.monotonicMs,
+    );
+  }
 });
 
 test("the first quorum callback is provisional if a member has not reported in yet", async () => {

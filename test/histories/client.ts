@@ -83,6 +83,7 @@ function poll(
   return {
     kind: "poll",
     at,
+    askedAt: at,
     nodes: [own, ...infos.filter((each) => each !== own)],
   };
 }

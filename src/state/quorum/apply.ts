@@ -73,7 +73,10 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         isGathering: false,
       };
     case "poll":
-      return { ...applyPoll(state, event.nodes, at), exit: undefined };
+      return {
+        ...applyPoll(state, event.nodes, event.askedAt),
+        exit: undefined,
+      };
     case "timeout":
       return { ...state, isLost, connection: { kind: "timeout" } };
     case "disconnected": {

@@ -53,6 +53,8 @@ export type CorosyncEvent = { readonly at: Instant } &
     /** `votequorum_getinfo` of all known nodes, starting with the local node. */
     | {
         readonly kind: "poll";
+        /** The answers can be this old: they may have waited while the exporter was stopped. */
+        readonly askedAt: Instant;
         readonly nodes: readonly [NodeInfo, ...NodeInfo[]];
       }
     /** corosync runs but did not answer in time. Repeated while that lasts. */

@@ -10,7 +10,7 @@ import type { State } from "./state.ts";
 export function applyPoll(
   state: State,
   infos: readonly [NodeInfo, ...NodeInfo[]],
-  at: Instant,
+  askedAt: Instant,
 ): State {
   const [own] = infos;
   const isStuck = blockedSince(state) !== undefined;
@@ -36,7 +36,7 @@ export function applyPoll(
     },
     connection: { kind: "answering" },
     isLost: false,
-    polledAt: at,
+    polledAt: askedAt,
     infos,
     areInfosProvisional: isProvisional,
     isUndeclared,

@@ -84,7 +84,7 @@ export interface State extends LifeState, StateOptions {
   readonly absentAt: Instant | undefined;
   /** When the last connection to corosync was made. */
   readonly connectedAt: Instant;
-  /** Time of the last answer to a poll. */
+  /** When the last poll that corosync answered was sent. */
   readonly polledAt: Instant | undefined;
   /** A sync runs from the node list callback to the quorum callback. The next poll has the new votes. */
   readonly sync: "none" | "running" | "ended";

@@ -117,6 +117,7 @@ test("another node that expects more votes explains why more are needed", () => 
       {
         kind: "poll",
         at: at(2000),
+        askedAt: at(2000),
         nodes: [{ ...own, ...raised }, second, { ...third, expectedVotes: 4 }],
       },
     ],

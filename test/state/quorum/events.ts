@@ -72,7 +72,7 @@ export function poll(
     quorum: 2,
   });
   const nodes = [{ ...info(1), ...own }, info(2), info(3)] as const;
-  return { kind: "poll", at: at(ms), nodes };
+  return { kind: "poll", at: at(ms), askedAt: at(ms), nodes };
 }
 
 /** The events of a membership change: a sync, and a poll. */

@@ -25,6 +25,8 @@ import {
 } from "./events.ts";
 
 const members = fc.subarray([1, 2, 3]);
+/** From the question of a poll to its answer. */
+const waitedMs = fc.constantFrom(0, 0, 600, FRESH_MS + 1);
 
 function eventAt(ms: number): fc.Arbitrary<CorosyncEvent> {
   const number = fc.nat(5);
@@ -40,7 +42,12 @@ function eventAt(ms: number): fc.Arbitrary<CorosyncEvent> {
         quorum: number,
         qdeviceVotes: number,
       })
-      .chain((own) => members.map((nodeIds) => poll(ms, nodeIds, own))),
+      .chain((own) =>
+        fc.tuple(members, waitedMs).map(([nodeIds, waited]) => ({
+          ...poll(ms, nodeIds, own),
+          askedAt: at(Math.max(0, ms - waited)),
+        })),
+      ),
     fc.constantFrom(
       disconnected(ms),
       { kind: "timeout", at: at(ms) } as const,
@@ -117,15 +124,15 @@ test("any event is valid in any state, and counters never decrease", () => {
   );
 });
 
-test("there is no current state if the last answer is older than poll interval plus timeout", () => {
+test("there is no current state if the last answer can be older than poll interval plus timeout", () => {
   fc.assert(
     fc.property(events, fc.nat(10_000), (given, laterMs) => {
       let state = started(0);
       for (const event of given) state = apply(state, event).state;
       const now = at((given.at(-1)?.at.monotonicMs ?? 0) + laterMs);
-      const polls = given.filter(({ kind }) => kind === "poll");
-      const answeredMs = polls.at(-1)?.at.monotonicMs ?? -Infinity;
-      if (now.monotonicMs - answeredMs > FRESH_MS) {
+      const polls = given.filter((event) => event.kind === "poll");
+      const askedMs = polls.at(-1)?.askedAt.monotonicMs ?? -Infinity;
+      if (now.monotonicMs - askedMs > FRESH_MS) {
         assert.equal(current(state, now), undefined);
       }
     }),
