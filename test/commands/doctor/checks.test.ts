@@ -375,6 +375,18 @@ test("doctor notices that corosync runs with other nodes than its file lists", a
   );
 });
 
+test("doctor waits for the check of the configuration on a host where Node.js takes seconds to start", async (t) => {
+  const host = withTools(
+    t,
+    hostWith({ "/etc/default/votequorum-exporter": "" }),
+    { id: "echo 0", "votequorum-exporter": "exec /bin/sleep 3.5" },
+  );
+  assert.equal(
+    textOf(await checkServiceFiles(host)),
+    "passed: The flags and files of the service are valid",
+  );
+});
+
 test("doctor names a line with flags that systemd ignores, and shows no flag", async () => {
   async function checked(file: string) {
     const text = textOf(
