@@ -74,7 +74,14 @@ export async function measureFleet(): Promise<Section> {
     async () => (await ask("sum(up)")) > CLUSTERS * NODES,
     300_000,
   );
-  await sleep(2 * INTERVAL_SECONDS * 1000);
+  // Only series that exist get a past, and this one is recorded once a minute.
+  await until(
+    "the rules have seen all clusters",
+    async () =>
+      (await ask("count(cluster:corosync_totem_token_gap:max_ratio)")) ===
+      CLUSTERS,
+    300_000,
+  );
   await addPast(prometheus, cluster, startSeconds);
   // Do not measure the start.
   await sleep(RUN_SECONDS * 1000);
@@ -127,17 +134,21 @@ async function addPast(
   endSeconds: number,
 ): Promise<void> {
   rmSync(PAST, { force: true });
+  // Rules read some series over several ranges, and promtool refuses a sample that is older than the one before.
+  const nextSeconds = new Map<string, number>();
   for (const { selector, fromSeconds, toSeconds } of pastReadByRules()) {
     for (const { metric, value } of await query(selector)) {
       const name = metric["__name__"] ?? "";
       const labels = Object.entries(metric)
         .filter(([label]) => label !== "__name__")
         .map(([label, text]) => `${label}="${text}"`);
+      const series = `${name}{${labels.join(",")}}`;
       let lines = "";
-      let at = endSeconds - fromSeconds;
+      let at = Math.max(endSeconds - fromSeconds, nextSeconds.get(series) ?? 0);
       for (; at < endSeconds - toSeconds; at += INTERVAL_SECONDS) {
-        lines += `${name}{${labels.join(",")}} ${value[1]} ${at}\n`;
+        lines += `${series} ${value[1]} ${at}\n`;
       }
+      nextSeconds.set(series, at);
       appendFileSync(PAST, lines);
     }
   }

@@ -59,11 +59,12 @@ for (const name of names.length > 0 ? names : Object.keys(parts)) {
   }
   const section = await part();
   process.stdout.write(show(section));
+  if (flags.compare !== undefined) continue;
+  // After each part, so that a failure of a later one does not lose it.
   sections.set(section.title, show(section));
-}
-const page = [head, ...sections.values()].join("");
-if (flags.compare === undefined)
+  const page = [head, ...sections.values()].join("");
   writeFileSync(PAGE, await format(page, { parser: "markdown" }));
+}
 process.exit();
 
 function version(debianPackage: string): string {
