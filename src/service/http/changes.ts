@@ -129,18 +129,23 @@ export function streamChanges(
       const missed = source.history().filter(({ id }) => id > lastId);
       send(response, missed.filter(hasKind).slice(-MAX_MISSED));
     }
-    const stop = source.subscribe((changes) =>
+    const unsubscribe = source.subscribe((changes) =>
       send(response, changes.filter(hasKind)),
     );
     const heartbeat = setInterval(() => {
       response.write(":\n\n");
       // After a change of the web config the client has to log in again.
-      if (web() !== config) response.end();
+      if (web() === config) return;
+      // A slow client keeps an ended response open, and a further write to it would end the process.
+      stopWriting();
+      response.end();
     }, HEARTBEAT_MS);
-    response.once("close", () => {
+    response.once("close", stopWriting);
+
+    function stopWriting(): void {
       clearInterval(heartbeat);
-      stop();
-    });
+      unsubscribe();
+    }
   };
 }
 
