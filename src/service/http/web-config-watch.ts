@@ -1,4 +1,5 @@
 // Reloads the web config when it, or a certificate or key in it, changes.
+import { unwatchFile, watchFile } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { UsageError } from "../../config/usage-error.ts";
@@ -8,6 +9,7 @@ import {
   readWebConfig,
   type WebConfig,
 } from "../../config/web/web-config.ts";
+import { inBackground } from "../../runtime/background.ts";
 import type { Log } from "../../runtime/log.ts";
 import { errorText } from "../../text.ts";
 
@@ -31,10 +33,13 @@ export async function watchWebConfig(
 ): Promise<WebConfigWatch> {
   let config = path === undefined ? openToAll : await readWebConfig(path);
   let problem: string | undefined;
-  let seen: FileContents = config.files;
+  /** What the last check has read. undefined while watches are new, because they miss a change just before they begin. */
+  let seen: FileContents | undefined;
+  let watched: readonly string[] = [];
   let isClosed = false;
 
-  async function check(file: string): Promise<void> {
+  /** Resolves with whether the config in use is that of the files. */
+  async function check(file: string): Promise<boolean> {
     const now = await readFiles(config.files.keys());
     // Wait until two checks read the same. Certificate and key are rarely replaced at the same moment, and an editor
     // may not have finished writing.
@@ -42,7 +47,11 @@ export async function watchWebConfig(
     const isNew =
       !isDeepStrictEqual(now, config.files) || problem !== undefined;
     seen = now;
-    if (!isSettled || !isNew) return;
+    if (isSettled && isNew) await reload(file);
+    return isSettled && !isNew;
+  }
+
+  async function reload(file: string): Promise<void> {
     try {
       const next = await readWebConfig(file);
       if (isOpen(next) && !isOpen(config)) {
@@ -52,7 +61,7 @@ export async function watchWebConfig(
         );
       }
       config = next;
-      seen = next.files;
+      watchFiles();
       problem = undefined;
       log.info({ file }, "Web config reloaded");
       await onChange();
@@ -63,18 +72,31 @@ export async function watchWebConfig(
     }
   }
 
-  async function watch(file: string): Promise<void> {
-    while (!isClosed) {
-      await check(file);
+  const checking = inBackground(async () => {
+    while (path !== undefined && !isClosed && !(await check(path)))
       await sleep(checkIntervalMs, undefined, { ref: false });
-    }
+  });
+
+  /**
+   * `watchFile()` compares the results of stat(2) without running any JavaScript. Unlike inotify, it notices a symbolic
+   * link with a new target, and what another node writes to /etc/pve.
+   */
+  function watchFiles(): void {
+    for (const file of watched) unwatchFile(file, checking.start);
+    watched = isClosed ? [] : [...config.files.keys()];
+    const options = { interval: checkIntervalMs, persistent: false };
+    for (const file of watched) watchFile(file, options, checking.start);
+    seen = undefined;
   }
-  if (path !== undefined) void watch(path);
+
+  watchFiles();
+  checking.start();
   return {
     current: () => config,
     problems: () => (problem === undefined ? [] : [OUTDATED]),
     close() {
       isClosed = true;
+      watchFiles();
     },
   };
 }
