@@ -44,6 +44,11 @@ paths:
   /api/v1/status:
     get:
       summary: The current status
+      parameters:
+        - name: view
+          in: query
+          description: For the other exporters. The response then has only the fields of the schema `Messages`.
+          schema: { type: string, enum: [messages] }
       responses:
         "200":
           description: The status
@@ -632,6 +637,209 @@ components:
         - counters
         - alertmanagers
         - problems
+    Messages:
+      type: object
+      properties:
+        clusterName:
+          anyOf:
+            - type: string
+            - type: "null"
+        nodeName:
+          anyOf:
+            - type: string
+            - type: "null"
+        nodeId:
+          anyOf:
+            - type: integer
+              minimum: 0
+            - type: "null"
+          default: null
+        config:
+          anyOf:
+            - type: object
+              properties:
+                nodes:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      addresses:
+                        type: array
+                        items:
+                          type: string
+                    required:
+                      - addresses
+              required:
+                - nodes
+            - type: "null"
+        messages:
+          type: array
+          items:
+            type: object
+            properties:
+              receiver:
+                type: string
+                description: The same on all nodes with the same URL.
+              sending:
+                type: array
+                items:
+                  type: string
+                description: The topics of the messages that this node is about to send.
+              problems:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: "`node/ID`, `membership` or `qdevice`."
+                    name:
+                      type: string
+                      maxLength: 512
+                    kind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                      type: string
+                    phase:
+                      enum:
+                        - firing
+                        - unclear
+                        - recovering
+                        - over
+                      type: string
+                    phaseSinceMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    lastSeenMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    beganMs:
+                      anyOf:
+                        - type: number
+                          minimum: -10000000000000
+                          maximum: 0
+                          description: Relative to this answer, so that clocks need not agree.
+                        - type: "null"
+                    count:
+                      type: integer
+                      minimum: 0
+                      description: How often it began.
+                    lastedMs:
+                      anyOf:
+                        - type: number
+                          minimum: 0
+                        - type: "null"
+                      description: In total, until it last recovered. null if that was not observed.
+                    wasReset:
+                      type: boolean
+                    wasAnnounced:
+                      type: boolean
+                    stopped:
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 512
+                      maxItems: 256
+                      description: The subjects of the nodes that were stopped cleanly while this one had no quorum.
+                  required:
+                    - subject
+                    - name
+                    - kind
+                    - phase
+                    - phaseSinceMs
+                    - lastSeenMs
+                    - beganMs
+                    - count
+                    - lastedMs
+                    - wasReset
+                    - wasAnnounced
+                maxItems: 256
+                description: What this node has seen, until an all-clear is delivered.
+              sent:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: That of a problem, or `warning/CODE`.
+                    topic:
+                      enum:
+                        - outage
+                        - fault
+                        - all-clear
+                        - warning
+                      type: string
+                    atMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    serial:
+                      type: integer
+                      minimum: 0
+                      description: Always 1. Version 0.3.0 requires it, and counts the messages of an incident in it.
+                  required:
+                    - subject
+                    - topic
+                    - atMs
+                    - serial
+                maxItems: 256
+                description: The last message of each topic about each subject that any node is known to have delivered.
+              unconfirmed:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    subject:
+                      type: string
+                      maxLength: 512
+                      description: That of a problem, or `warning/CODE`.
+                    topic:
+                      enum:
+                        - outage
+                        - fault
+                        - all-clear
+                        - warning
+                      type: string
+                    atMs:
+                      type: number
+                      minimum: -10000000000000
+                      maximum: 0
+                      description: Relative to this answer, so that clocks need not agree.
+                    attempts:
+                      type: integer
+                      minimum: 0
+                  required:
+                    - subject
+                    - topic
+                    - atMs
+                    - attempts
+                maxItems: 256
+                description: The last attempt for each message that the receiver may have stored without confirming it.
+                default: []
+            required:
+              - receiver
+              - sending
+              - problems
+              - sent
+      required:
+        - clusterName
+        - nodeName
+        - config
+        - messages
     Quorum:
       type: object
       properties:

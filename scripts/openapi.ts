@@ -4,6 +4,7 @@ import { toJsonSchemaDefs } from "@valibot/to-json-schema";
 import * as v from "valibot";
 import { parseDocument } from "yaml";
 import { eventSchemas } from "../src/api/events.ts";
+import { identitySchema } from "../src/api/identity.ts";
 import { reportsSchema } from "../src/api/messages.ts";
 import { described } from "../src/api/schema.ts";
 import { quorumSchema, statusSchema } from "../src/api/status.ts";
@@ -20,6 +21,10 @@ export function openapiDocument(): string {
             reportsSchema,
           ),
         ),
+      }),
+      Messages: v.object({
+        ...identitySchema.entries,
+        messages: reportsSchema,
       }),
       Quorum: quorumSchema,
       Kind: v.picklist(changeKinds),

@@ -3,8 +3,9 @@ import type { IncomingMessage } from "node:http";
 import { type HttpClient, loginOfUrl } from "../config/client/http-client.ts";
 import { withDeadline } from "./deadline.ts";
 import { type Exchange, exchange, type Route } from "./exchange.ts";
+import { lookupGivingWay } from "./lookup.ts";
+import { createNetwork, type Network } from "./network.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
-import { cacheSecureContext } from "./secure-context.ts";
 
 export interface ClientSource {
   readonly client: HttpClient;
@@ -56,14 +57,17 @@ export function isSuccess({ status }: HttpResponse): boolean {
   return status >= 200 && status <= 299;
 }
 
-export function createClient({ client }: ClientSource): Send {
-  const context = cacheSecureContext(client.tls);
+export function createClient(
+  { client }: ClientSource,
+  network: Network = createNetwork(),
+): Send {
   return async (request) => {
     try {
-      return await send(request, client, context.get);
+      return await send(request, client, network);
     } catch (error) {
-      context.refresh();
-      throw toRequestError(error);
+      const failure = toRequestError(error);
+      if (failure.code === "unknown-ca") network.secureContexts.refresh();
+      throw failure;
     }
   };
 }
@@ -71,7 +75,7 @@ export function createClient({ client }: ClientSource): Send {
 async function send(
   request: HttpRequest,
   client: HttpClient,
-  secureContext: Exchange["secureContext"],
+  network: Network,
 ): Promise<HttpResponse> {
   const { method, route, body, timeoutMs = client.timeoutMs } = request;
   const url = new URL(request.url);
@@ -83,14 +87,15 @@ async function send(
   return withDeadline(timeoutMs, request.signal, async (signal) => {
     const response = await followRedirects({
       client: { ...client, headers },
-      secureContext,
+      network: request.givesWay
+        ? { ...network, lookup: lookupGivingWay }
+        : network,
       method,
       url: withoutLogin(url),
       route,
       headers: request.headers,
       body,
       signal,
-      givesWay: request.givesWay ?? false,
       onSent: request.onSent,
     });
     return readResponse(response, request);

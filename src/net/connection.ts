@@ -1,43 +1,111 @@
-// How every outgoing connection finds its address.
-import dns from "node:dns";
-import type { LookupFunction } from "node:net";
+// Opens a TCP connection, for HTTP and mail, to whichever address of a host answers first (RFC 8305). Node.js' own
+// `autoSelectFamily` abandons an address before it tries the next, so it either waits long for a dead IPv6 route, or never
+// reaches another continent.
+import { connect, isIP, type Socket } from "node:net";
+import { codeOf } from "../text.ts";
+import { unlessAborted } from "./deadline.ts";
+import type { Lookup } from "./lookup.ts";
+import { RequestError } from "./request-error.ts";
 
-type Found = Parameters<LookupFunction>[2];
-
-/** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
-const MAX_LOOKUPS_GIVING_WAY = 4;
-
-/**
- * A lookup cannot be cancelled. While a name server is down, retries would occupy all threads, and delay even a name
- * from /etc/hosts. So each name has at most one lookup.
- * @param limit with this many names unanswered, further ones wait
- */
-function sharedLookup(limit: number): LookupFunction {
-  const lookups = new Map<string, Found[]>();
-  const queue: (() => void)[] = [];
-  return (hostname, options, found) => {
-    const key = JSON.stringify([hostname, options]);
-    const callbacks = lookups.get(key) ?? [];
-    if (callbacks.push(found) > 1) return;
-    lookups.set(key, callbacks);
-    const start = () =>
-      dns.lookup(hostname, options, (...result) => {
-        lookups.delete(key);
-        queue.shift()?.();
-        for (const callback of callbacks) callback(...result);
-      });
-    if (lookups.size > limit) queue.push(start);
-    else start();
-  };
+export interface HostAndPort {
+  /** A name or an IP address, without brackets. */
+  readonly host: string;
+  readonly port: number;
 }
 
-/** For requests to many hosts, which must leave threads to the receivers. */
-export const lookupGivingWay = sharedLookup(MAX_LOOKUPS_GIVING_WAY);
+/** How long an address is tried alone, as RFC 8305 recommends. */
+const ATTEMPT_DELAY_MS = 250;
 
-export const connectOptions = {
-  lookup: sharedLookup(Infinity),
-  // By default Node.js 18 tries only the first address of a name, which can be an unreachable IPv6 address.
-  autoSelectFamily: true,
-  // Node.js abandons an address after 250 ms by default, which is less than a round trip to another continent.
-  autoSelectFamilyAttemptTimeout: 1_000,
-} as const;
+export async function openConnection(
+  { host, port }: HostAndPort,
+  lookup: Lookup,
+  signal: AbortSignal,
+): Promise<Socket> {
+  const addresses = isIP(host)
+    ? [host]
+    : await addressesOf(host, lookup, signal);
+  signal.throwIfAborted();
+  return connectToFirst(alternateFamilies(addresses), port, signal);
+}
+
+export function hostOf({ hostname }: URL): string {
+  return hostname.replace(/^\[|\]$/g, "");
+}
+
+/** Takes IPv6 and IPv4 addresses in turn, because those of one family tend to fail together. */
+export function alternateFamilies(
+  addresses: readonly string[],
+): readonly string[] {
+  const family = isIP(addresses[0] ?? "");
+  const preferred = addresses.filter((each) => isIP(each) === family);
+  const others = addresses.filter((each) => isIP(each) !== family);
+  return addresses
+    .flatMap((_, index) => [preferred[index], others[index]])
+    .filter((address) => address !== undefined);
+}
+
+async function addressesOf(
+  hostname: string,
+  lookup: Lookup,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  try {
+    return await unlessAborted(lookup(hostname), signal);
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === "aborted") throw error;
+    const reason =
+      code === "timeout" || code === "EAI_AGAIN"
+        ? "no answer from the name servers"
+        : code;
+    const message = `cannot resolve ${hostname} (${reason})`;
+    throw new RequestError("unknown-host", message);
+  }
+}
+
+function connectToFirst(
+  addresses: readonly string[],
+  port: number,
+  signal: AbortSignal,
+): Promise<Socket> {
+  return new Promise((resolve, reject) => {
+    const untried = [...addresses];
+    const sockets: Socket[] = [];
+    const errors: Error[] = [];
+    const abort = () => fail(new Error("aborted"));
+    let timer: NodeJS.Timeout | undefined;
+
+    function tryNext(): void {
+      clearTimeout(timer);
+      const host = untried.shift();
+      if (host === undefined) return;
+      const socket = connect({ host, port, noDelay: true });
+      sockets.push(socket);
+      socket.once("connect", () => {
+        stopTrying(socket);
+        resolve(socket);
+      });
+      // The listener stays after the connection is open, because an error without one would end the process.
+      socket.on("error", (error) => {
+        if (errors.push(error) < addresses.length) tryNext();
+        else fail(errors[0] ?? error);
+      });
+      timer = setTimeout(tryNext, ATTEMPT_DELAY_MS);
+    }
+
+    function stopTrying(winner?: Socket): void {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", abort);
+      untried.length = 0;
+      for (const socket of sockets) if (socket !== winner) socket.destroy();
+    }
+
+    function fail(error: Error): void {
+      stopTrying();
+      reject(error);
+    }
+
+    signal.addEventListener("abort", abort);
+    tryNext();
+  });
+}

@@ -1,5 +1,5 @@
 // The limit on the time of a request.
-import { RequestError } from "./request-error.ts";
+import { RequestError, toRequestError } from "./request-error.ts";
 
 /** Aborts `work` when the time is up or the caller gives up. */
 export async function withDeadline<Result>(
@@ -18,10 +18,31 @@ export async function withDeadline<Result>(
   try {
     return await work(stop.signal);
   } catch (error) {
-    stop.signal.throwIfAborted();
+    // The work may know better what it was waiting for, such as a name server.
+    const isExplained =
+      error instanceof RequestError && error.code !== "aborted";
+    if (!isExplained) stop.signal.throwIfAborted();
     throw error;
   } finally {
     clearTimeout(timer);
     caller?.removeEventListener("abort", cancel);
+  }
+}
+
+/** For work that cannot be cancelled: stops waiting for it, and rejects with the reason of the signal. */
+export async function unlessAborted<Result>(
+  work: Promise<Result>,
+  signal: AbortSignal,
+): Promise<Result> {
+  let giveUp = (): void => undefined;
+  const aborted = new Promise<never>((_, reject) => {
+    giveUp = () => reject(toRequestError(signal.reason));
+  });
+  if (signal.aborted) giveUp();
+  signal.addEventListener("abort", giveUp);
+  try {
+    return await Promise.race([aborted, work]);
+  } finally {
+    signal.removeEventListener("abort", giveUp);
   }
 }

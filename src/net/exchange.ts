@@ -1,11 +1,14 @@
 // One request on a new connection: directly, through a proxy, or on a Unix socket. Connections are not reused, because
 // days can pass between alerts and firewalls drop idle connections.
+import { once } from "node:events";
 import http, { type IncomingMessage } from "node:http";
 import type { RequestOptions } from "node:https";
+import { connect } from "node:net";
 import type { Duplex } from "node:stream";
-import type { ConnectionOptions, SecureContext } from "node:tls";
+import type { ConnectionOptions } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/client/http-client.ts";
-import { connectOptions, lookupGivingWay } from "./connection.ts";
+import { hostOf, openConnection } from "./connection.ts";
+import { type Network, secureContextOf } from "./network.ts";
 import { RequestError } from "./request-error.ts";
 
 /** Where to connect if a URL cannot express it. No proxy is used then. */
@@ -16,23 +19,20 @@ export type Route =
 
 export interface Exchange {
   readonly client: HttpClient;
-  readonly secureContext: () => Promise<SecureContext>;
+  readonly network: Network;
   readonly method: string;
   /** Without a login. */
   readonly url: URL;
   readonly route: Route | undefined;
   readonly headers: Readonly<Record<string, string>> | undefined;
   readonly body: string | undefined;
-  readonly givesWay: boolean;
   readonly signal: AbortSignal;
   readonly onSent: (() => void) | undefined;
 }
 
-const connection = { agent: false, ...connectOptions } as const;
-
 /** Resolves when the headers of the response have arrived. */
 export async function exchange(what: Exchange): Promise<IncomingMessage> {
-  const { client, secureContext, method, url, route, body, signal } = what;
+  const { client, network, method, url, route, body, signal } = what;
   const { proxy, tls } = client;
   const isTls = url.protocol === "https:";
   const options = {
@@ -44,31 +44,52 @@ export async function exchange(what: Exchange): Promise<IncomingMessage> {
       ...(body !== undefined && { "Content-Type": "application/json" }),
       ...what.headers,
     },
-    ...(what.givesWay && { lookup: lookupGivingWay }),
     servername: tls.servername,
     rejectUnauthorized: tls.rejectUnauthorized,
-    secureContext: isTls ? await secureContext() : undefined,
+    secureContext: isTls
+      ? await secureContextOf(network, tls, signal)
+      : undefined,
   };
   if (proxy === undefined || route !== undefined) {
-    return request(url, { ...options, ...route }, what);
+    return request(url, options, await open(url, what), what);
   }
-  if (isTls) {
-    const socket = await openTunnel(proxy, url, signal);
-    return request(url, { ...options, socket }, what);
-  }
-  const headers = { ...options.headers, ...proxy.headers, Host: url.host };
+  if (isTls) return request(url, options, await openTunnel(proxy, what), what);
+  const headers = { ...options.headers, ...proxy.headers };
   const path = url.origin + url.pathname + url.search;
-  return request(new URL(proxy.origin), { ...options, path, headers }, what);
+  const socket = await open(new URL(proxy.origin), what);
+  return request(url, { ...options, path, headers }, socket, what);
 }
 
-function openTunnel(
-  proxy: HttpProxy,
+async function open(
   url: URL,
-  signal: AbortSignal,
+  { route, network, signal }: Exchange,
 ): Promise<Duplex> {
-  const path = `${url.hostname}:${url.port || 443}`;
+  if (route !== undefined && "socketPath" in route) {
+    const socket = connect({ path: route.socketPath, signal });
+    await once(socket, "connect");
+    return socket;
+  }
+  const host = route?.hostname ?? hostOf(url);
+  return openConnection({ host, port: portOf(url) }, network.lookup, signal);
+}
+
+function portOf({ protocol, port }: URL): number {
+  return Number(port || (protocol === "https:" ? 443 : 80));
+}
+
+async function openTunnel(proxy: HttpProxy, what: Exchange): Promise<Duplex> {
+  const { url, signal } = what;
+  const toProxy = await open(new URL(proxy.origin), what);
+  const path = `${url.hostname}:${portOf(url)}`;
   const headers = { ...proxy.headers, Host: path };
-  const options = { ...connection, signal, method: "CONNECT", path, headers };
+  const createConnection = () => toProxy;
+  const options = {
+    createConnection,
+    signal,
+    method: "CONNECT",
+    path,
+    headers,
+  };
   return new Promise((resolve, reject) => {
     http
       .request(proxy.origin, options)
@@ -88,12 +109,17 @@ function openTunnel(
 async function request(
   url: URL,
   options: RequestOptions & ConnectionOptions,
+  socket: Duplex,
   { body, signal, onSent }: Exchange,
 ): Promise<IncomingMessage> {
+  const isTls = url.protocol === "https:";
   // Loaded only for TLS, because it takes memory.
-  const protocol =
-    url.protocol === "https:" ? await import("node:https") : http;
-  return new Promise((resolve, reject) => {
+  const protocol = isTls ? await import("node:https") : http;
+  // The agent of HTTPS starts TLS on the socket, and checks the certificate against the host of the URL.
+  const connection = isTls
+    ? { agent: false, socket }
+    : { createConnection: () => socket, defaultPort: 80 };
+  return new Promise<IncomingMessage>((resolve, reject) => {
     const outgoing = protocol.request(
       url,
       { ...connection, ...options },
@@ -106,11 +132,15 @@ async function request(
         if (!signal.aborted && !outgoing.socket?.errored) onSent?.();
       })
       // Without this listener, status 101 ends the request with neither a response nor an error.
-      .on("upgrade", (_response, socket) => {
-        socket.destroy();
+      .on("upgrade", (_response, upgraded) => {
+        upgraded.destroy();
         reject(new RequestError("not-http", "the server switched protocols"));
       })
       // Given a string, Node.js would write the headers with it as UTF-8, and so change a password that is not ASCII.
       .end(body && Buffer.from(body));
+  }).catch((error: unknown) => {
+    // A request that Node.js refuses, as for an invalid header, never takes over the socket.
+    socket.destroy();
+    throw error;
   });
 }

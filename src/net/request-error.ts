@@ -45,8 +45,6 @@ const codes: Readonly<Record<string, RequestErrorCode>> = {
   ENETUNREACH: "unreachable",
   EADDRNOTAVAIL: "unreachable",
   EINVAL: "unreachable",
-  ENOTFOUND: "unknown-host",
-  EAI_AGAIN: "unknown-host",
   ENOENT: "no-socket",
   EACCES: "no-permission",
   ECONNRESET: "closed",
@@ -68,8 +66,6 @@ const NOT_TLS = ["wrong version number", "packet length too long"];
 /** The original is not kept as `cause`, because its properties can hold the URL. */
 export function toRequestError(error: unknown): RequestError {
   if (error instanceof RequestError) return error;
-  // One error for each address of a name.
-  if (error instanceof AggregateError) return toRequestError(error.errors[0]);
   const text = errorText(error);
   // "…:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:../deps/…"
   const tlsReason = /SSL routines:[^:]*:([^:]+)/.exec(text)?.[1];

@@ -1,44 +1,52 @@
-// The TLS settings of a client, with the certificate authorities of the system unless it has its own.
+// The TLS settings of clients, with the certificate authorities of the system unless they have their own. Those take
+// megabytes, and parsing them blocks for 25 ms, so clients with the same settings share one context.
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { inBackground } from "../runtime/background.ts";
 import { systemAuthorities } from "../config/client/system-authorities.ts";
+import { inBackground } from "../runtime/background.ts";
 
-export interface ContextCache {
-  readonly get: () => Promise<SecureContext>;
-  /** Call after a failure, because a CA may have been installed. Runs in the background, because a disk can be stuck. */
+export interface SecureContexts {
+  /** Waits for the disk only until the system's authorities have been read once. */
+  readonly get: (tls: SecureContextOptions) => Promise<SecureContext>;
+  /** Reads them again, because a CA may have been installed. Runs in the background, because a disk can be stuck. */
   readonly refresh: () => void;
 }
 
-export async function trustedOptions(
-  tls: SecureContextOptions,
-): Promise<SecureContextOptions> {
-  const ca = tls.ca ?? (await systemAuthorities());
-  // Prometheus accepts an intermediate CA or the server's own certificate in `ca_file`, whereas OpenSSL wants the root.
-  return { ...tls, ca, allowPartialTrustChain: true };
-}
+/** Each renewal of a client certificate leaves a context behind. */
+const MAX_CONTEXTS = 8;
 
-export function cacheSecureContext(tls: SecureContextOptions): ContextCache {
-  let options: SecureContextOptions | undefined;
-  let context: SecureContext | undefined;
+export function cacheSecureContexts(
+  readAuthorities = systemAuthorities,
+): SecureContexts {
+  /** By their settings. The one that was used longest ago comes first. */
+  const contexts = new Map<string, SecureContext>();
+  let authorities: Promise<Buffer[] | undefined> | undefined;
 
-  async function update(): Promise<SecureContext> {
+  async function get(tls: SecureContextOptions): Promise<SecureContext> {
     // Loaded only for TLS, because it takes memory.
     const { createSecureContext } = await import("node:tls");
-    const next = await trustedOptions(tls);
-    // Parsing the system's CAs blocks for 25 ms, so it is repeated only if they have changed.
-    if (context === undefined || !isDeepStrictEqual(next, options)) {
-      context = createSecureContext(next);
-      options = next;
-    }
+    const ca = tls.ca ?? (await (authorities ??= readAuthorities()));
+    const key = JSON.stringify(tls);
+    // Prometheus accepts an intermediate CA or the server's own certificate in `ca_file`, whereas OpenSSL wants the root.
+    const context =
+      contexts.get(key) ??
+      createSecureContext({ ...tls, ca, allowPartialTrustChain: true });
+    contexts.delete(key);
+    contexts.set(key, context);
+    const [oldest = ""] = contexts.keys();
+    if (contexts.size > MAX_CONTEXTS) contexts.delete(oldest);
     return context;
   }
 
-  return {
-    get: async () => context ?? (await update()),
-    refresh: inBackground(async () => {
-      // If the files cannot be read now, the last valid settings stay in use.
-      if (context !== undefined) await update().catch(() => undefined);
-    }).start,
-  };
+  async function refresh(): Promise<void> {
+    if (authorities === undefined) return;
+    const previous = await authorities;
+    const next = await readAuthorities();
+    // If the files cannot be read now, the last authorities stay in use.
+    if (next === undefined || isDeepStrictEqual(next, previous)) return;
+    authorities = Promise.resolve(next);
+    contexts.clear();
+  }
+
+  return { get, refresh: inBackground(refresh).start };
 }

@@ -53,13 +53,24 @@ export async function askStatus(target: Target): Promise<Answer<Exporter>> {
   };
 }
 
-/** Like `askStatus`, but switches to TLS if the port closes a plain connection, as an exporter with TLS does. */
-export async function reachExporter(target: Target): Promise<Answer<Exporter>> {
-  const plain = await askStatus(target);
+/** One question to one address. Never rejects. */
+export type Query<Value> = (target: Target) => Promise<Answer<Value>>;
+
+/** Like `askStatus`, with or without TLS. */
+export function reachExporter(target: Target): Promise<Answer<Exporter>> {
+  return withTlsIfNeeded(target, askStatus);
+}
+
+/** Switches to TLS if the port closes a plain connection, as an exporter with TLS does. */
+export async function withTlsIfNeeded<Value>(
+  target: Target,
+  query: Query<Value>,
+): Promise<Answer<Value>> {
+  const plain = await query(target);
   if (target.kind === "socket" || plain.failure?.code !== "closed")
     return plain;
   const { address, access } = target;
-  const secure = await askStatus(
+  const secure = await query(
     portTarget({ ...address, scheme: "https" }, access),
   );
   return secure.failure?.code === "not-tls" ? plain : secure;

@@ -6,14 +6,26 @@ import {
   namedNodes,
   ownNodeId,
 } from "../api/node-names.ts";
+import type { NodeIdentity } from "../api/identity.ts";
 import { stoppedIds } from "../api/members.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client/client-file.ts";
 import type { Answer } from "./ask.ts";
-import { type Exporter, reachExporter } from "./exporter.ts";
+import {
+  askStatus,
+  type Exporter,
+  type Query,
+  withTlsIfNeeded,
+} from "./exporter.ts";
 import { type Failure, failureOf, isSilence, mostUseful } from "./failure.ts";
 import type { FirstExporter } from "./find-exporter.ts";
-import { type Address, failureAt, LOCALHOST, portTarget } from "./target.ts";
+import {
+  type Address,
+  failureAt,
+  LOCALHOST,
+  portTarget,
+  type Target,
+} from "./target.ts";
 
 export type NodeAnswer = NamedNode &
   (
@@ -32,6 +44,12 @@ export type NodeAnswer = NamedNode &
 /** The exporter whose peers are wanted. It has no target if it is this process. */
 export type Asker = Pick<FirstExporter, "status" | "isLocal" | "access"> &
   Partial<Pick<FirstExporter, "target">>;
+
+/** An answer that says where it came from. */
+export interface Identified {
+  readonly target: Target;
+  readonly status: NodeIdentity;
+}
 
 /** Asks all nodes of corosync's node list concurrently. Never rejects. */
 export async function askNodes(
@@ -67,22 +85,31 @@ function withoutNetworkAdvice(answer: NodeAnswer): NodeAnswer {
   return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
-/** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
-export async function reachPeer(
+/** Asks one node for its status. */
+export function reachPeer(
   first: Asker,
   node: NamedNode,
 ): Promise<Answer<Exporter>> {
+  return queryPeer(first, node, askStatus);
+}
+
+/** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
+export async function queryPeer<Value extends Identified>(
+  first: Asker,
+  node: NamedNode,
+  query: Query<Value>,
+): Promise<Answer<Value>> {
   const peers = addressesOf(first, node);
   const tryAt = (base: Address) =>
-    peers.map((peer) => reachAddress(first, node, base, peer));
+    peers.map((peer) => reachAddress(first, node, base, peer, query));
   const [likely = LOCALHOST, ...others] = baseAddresses(first);
   const attempts = tryAt(likely);
   const hasPort = peers.some(({ port }) => port !== undefined);
-  const exporter = await firstValue([
+  const value = await firstValue([
     ...attempts,
     ...(hasPort ? [] : others.flatMap(tryAt)),
   ]);
-  if (exporter) return { value: exporter };
+  if (value) return { value };
   // That the other ports are closed is no news.
   const failures = (await Promise.all(attempts)).flatMap(
     ({ failure }) => failure ?? [],
@@ -100,7 +127,7 @@ function addressesOf(
   { access, status }: Asker,
   node: NamedNode,
 ): readonly PeerAddress[] {
-  const nodes = namedNodes(status);
+  const nodes = access.file.peers.size > 0 ? namedNodes(status) : [];
   const listed = [...access.file.peers]
     .filter(([word]) =>
       findNodes(nodes, word).some(({ nodeId }) => nodeId === node.nodeId),
@@ -131,21 +158,23 @@ function baseAddresses({ isLocal, target, status }: Asker): readonly Address[] {
   );
 }
 
-async function reachAddress(
+async function reachAddress<Value extends Identified>(
   first: Asker,
   node: NamedNode,
   base: Address,
   peer: PeerAddress,
-): Promise<Answer<Exporter>> {
+  query: Query<Value>,
+): Promise<Answer<Value>> {
   const { access, isLocal } = first;
   const address = { ...base, ...peer };
-  let answer = await reachExporter(portTarget(address, access));
+  let answer = await withTlsIfNeeded(portTarget(address, access), query);
   // TLS is enabled on one node after the other. A node without it gets no password.
   const isTlsDemanded =
     !isLocal || peer.scheme === "https" || access.file.hasTlsConfig;
   if (answer.failure?.code === "not-tls" && !isTlsDemanded) {
-    answer = await reachExporter(
+    answer = await withTlsIfNeeded(
       portTarget({ ...address, scheme: "http" }, access),
+      query,
     );
   }
   if (answer.failure) return answer;
@@ -158,9 +187,9 @@ function checkIdentity(
   own: StatusDocument,
   node: NamedNode,
   host: string,
-  { target, status }: Exporter,
+  { target, status }: Identified,
 ): Failure | undefined {
-  const { clusterName, nodeName, config } = status;
+  const { clusterName, nodeName, nodeId, config } = status;
   if (config !== null && clusterName !== own.clusterName) {
     const reason = `belongs to another cluster (${clusterName ?? "no name"})`;
     return failureAt(target, "other-cluster", reason);
@@ -169,9 +198,8 @@ function checkIdentity(
   if (!node.addresses.includes(host) && haveSeparateRings(own, status)) {
     return failureAt(target, "other-cluster");
   }
-  const nodeId = ownNodeId(status);
   const isMeant =
-    nodeId === undefined
+    nodeId === null
       ? nodeName === null || nodeName === node.label
       : nodeId === node.nodeId;
   if (isMeant) return undefined;
@@ -179,8 +207,8 @@ function checkIdentity(
   return failureAt(target, "other-node", reason);
 }
 
-function haveSeparateRings(a: StatusDocument, b: StatusDocument): boolean {
-  const ringAddresses = ({ config }: StatusDocument) =>
+function haveSeparateRings(a: NodeIdentity, b: NodeIdentity): boolean {
+  const ringAddresses = ({ config }: NodeIdentity) =>
     config?.nodes.flatMap(({ addresses }) => addresses) ?? [];
   const ours = new Set(ringAddresses(a));
   const theirs = ringAddresses(b);
@@ -192,9 +220,9 @@ function haveSeparateRings(a: StatusDocument, b: StatusDocument): boolean {
 }
 
 /** Resolves as soon as one attempt succeeds, or with undefined when all have failed. */
-function firstValue(
-  attempts: readonly Promise<Answer<Exporter>>[],
-): Promise<Exporter | undefined> {
+function firstValue<Value>(
+  attempts: readonly Promise<Answer<Value>>[],
+): Promise<Value | undefined> {
   const values = attempts.map(async (attempt) => {
     const { value, failure } = await attempt;
     if (failure) throw new Error(failure.reason);

@@ -2,53 +2,89 @@
 import * as v from "valibot";
 import { type Report, reportsSchema } from "../api/messages.ts";
 import { namedNodes } from "../api/node-names.ts";
+import { identitySchema } from "../api/identity.ts";
 import type { StatusDocument } from "../api/status.ts";
-import { readClientFile } from "../config/client/client-file.ts";
+import {
+  type ClientFile,
+  readClientFile,
+} from "../config/client/client-file.ts";
+import { withoutStalling } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { createClient } from "../net/client.ts";
+import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
-import { type Asker, reachPeer } from "./peers.ts";
-
-/** One round of questions shares the client file and the node list. */
-const REUSE_MS = 5_000;
+import { type Answer, ask } from "./ask.ts";
+import { type Asker, type Identified, queryPeer } from "./peers.ts";
+import { inRounds } from "./rounds.ts";
+import type { Target } from "./target.ts";
 
 /** By then this exporter listens, and knows its node. */
 const WARM_UP_AFTER_MS = 5_000;
+/** If the disk is slower, the peers are asked with the client file as it was last read. */
+const READ_WITHIN_MS = 100;
 
-const answerSchema = v.object({ messages: reportsSchema });
+/** An older version ignores the parameter, and answers with its whole status. */
+const QUESTION = "/api/v1/status?view=messages";
+
+const answerSchema = v.object({
+  ...identitySchema.entries,
+  messages: v.fallback(reportsSchema, []),
+});
+
+interface Reported extends Identified {
+  readonly reports: readonly Report[];
+}
+
+export interface PeerReports {
+  /** Never rejects. A node that cannot be queried, or runs an older version, has no reports. */
+  readonly ask: (nodeId: number) => Promise<readonly Report[]>;
+  /** Does ahead of an incident what would make the first question, or the first answer, slow. */
+  readonly prepare: () => void;
+}
 
 export interface PeerReportsDeps {
   /** Of this exporter. */
   readonly status: () => StatusDocument;
+  readonly network: Network;
   readonly log: Log;
+  /** Default: reads the file that the commands use by default. */
+  readonly readFile?: () => Promise<ClientFile>;
 }
 
-/** The function never rejects. A node that cannot be queried, or runs an older version, has no reports. */
 export function peerReports({
   status,
+  network,
   log,
-}: PeerReportsDeps): (nodeId: number) => Promise<readonly Report[]> {
+  readFile = () => readClientFile(undefined),
+}: PeerReportsDeps): PeerReports {
   /** The last one that was logged, by node ID. */
   const failures = new Map<number, string>();
-  let asker: Promise<Asker> | undefined;
+  /** The last valid one. */
+  let file: ClientFile | undefined;
+  let whyNoFile = "the client file has not been read yet";
 
-  async function ask(nodeId: number): Promise<readonly Report[]> {
-    // Counted from the end, so that reads do not pile up on a stuck disk.
-    asker ??= readAsker(status()).finally(() => {
-      setTimeout(() => (asker = undefined), REUSE_MS).unref();
+  const reloadFile = withoutStalling(READ_WITHIN_MS, async () => {
+    try {
+      file = await readFile();
+    } catch (error) {
+      whyNoFile = errorText(error);
+    }
+  });
+
+  const askInRound = inRounds(() => {
+    const asker = reloadFile().then(() => {
+      if (file === undefined) throw new Error(whyNoFile);
+      return askerOf(status(), file, network);
     });
-    const own = await asker;
-    const node = namedNodes(own.status).find((each) => each.nodeId === nodeId);
-    if (node === undefined) return [];
-    const { value: exporter, failure } = await reachPeer(own, node);
-    if (failure) throw new Error(failure.reason);
-    failures.delete(nodeId);
-    const answer = v.safeParse(answerSchema, exporter.json);
-    return answer.success ? answer.output.messages : [];
-  }
+    return async (nodeId) => reportsOf(await asker, nodeId);
+  });
 
-  function askOrLog(nodeId: number): Promise<readonly Report[]> {
-    return ask(nodeId).catch((error: unknown) => {
+  async function askOrLog(nodeId: number): Promise<readonly Report[]> {
+    try {
+      const reports = await askInRound(nodeId);
+      failures.delete(nodeId);
+      return reports;
+    } catch (error) {
       const reason = errorText(error);
       if (failures.get(nodeId) !== reason) {
         log.info(
@@ -58,19 +94,47 @@ export function peerReports({
       }
       failures.set(nodeId, reason);
       return [];
-    });
+    }
   }
 
-  // The first check of a password takes much of the time that peers wait for an answer, so this node asks itself once.
-  setTimeout(() => {
+  /** Loading the TLS settings, and the first check of a password, would take much of the time that peers wait. */
+  function askItself(): void {
     const { nodeId } = status();
     if (nodeId !== null) void askOrLog(nodeId);
-  }, WARM_UP_AFTER_MS).unref();
-  return askOrLog;
+  }
+
+  return {
+    ask: askOrLog,
+    prepare() {
+      void reloadFile();
+      setTimeout(askItself, WARM_UP_AFTER_MS).unref();
+    },
+  };
 }
 
-async function readAsker(status: StatusDocument): Promise<Asker> {
-  const file = await readClientFile(undefined);
+async function reportsOf(
+  asker: Asker,
+  nodeId: number,
+): Promise<readonly Report[]> {
+  const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
+  if (node === undefined) return [];
+  const { value, failure } = await queryPeer(asker, node, askReports);
+  if (failure) throw new Error(failure.reason);
+  return value.reports;
+}
+
+async function askReports(target: Target): Promise<Answer<Reported>> {
+  const answer = await ask(target, { path: QUESTION, schema: answerSchema });
+  if (answer.failure) return answer;
+  const { messages: reports, ...status } = answer.value;
+  return { value: { target, status, reports } };
+}
+
+function askerOf(
+  status: StatusDocument,
+  file: ClientFile,
+  network: Network,
+): Asker {
   // While this exporter does not listen yet, no password may go out without TLS.
   const isPlain = status.listeners?.some(({ scheme }) => scheme === "http");
   return {
@@ -79,7 +143,7 @@ async function readAsker(status: StatusDocument): Promise<Asker> {
     access: {
       file,
       env: {},
-      send: createClient(file),
+      send: createClient(file, network),
       urlLogin: undefined,
       usesTls: () => Promise.resolve(isPlain !== true),
     },

@@ -6,6 +6,7 @@ import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import { type Server, startServer } from "./http/server.ts";
 import { addTestAlert } from "./http/test-alert.ts";
 import { addReload } from "./http/reload.ts";
+import { startPreparation } from "./preparation.ts";
 import { createReloader, type Reloader } from "./reload.ts";
 import { statusDocument, whyUnknown } from "./status-document.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -13,6 +14,10 @@ import { parseSavedState, savedParts } from "../journal/saved-state.ts";
 import { type Log, logChange } from "../runtime/log.ts";
 import { createMetrics } from "../metrics/metrics.ts";
 import { createClient } from "../net/client.ts";
+import { isNoSuchName, systemLookup } from "../net/lookup.ts";
+import { rememberNames, type SavedNames } from "../net/names.ts";
+import { createNetwork } from "../net/network.ts";
+import type { PeerReports } from "../peers/reports.ts";
 import type { AskPeer } from "../alerting/delivery/turns.ts";
 import { createPager } from "../alerting/delivery/pager.ts";
 import type { SavedPager } from "../alerting/delivery/saved.ts";
@@ -29,7 +34,7 @@ import { createStore } from "../state/store.ts";
 import { explainMissing, explainReset } from "../why/alone.ts";
 
 /** State kept in the journal. */
-interface Saved {
+interface Saved extends SavedNames {
   readonly state: SavedState;
   readonly alert: SavedPager;
 }
@@ -73,7 +78,9 @@ export async function startExporter(
 ): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
-  let askPeer = deps.askPeer;
+  const names = rememberNames({ lookup: systemLookup, isNoSuchName, log, now });
+  const network = createNetwork(names.lookup);
+  let peers: PeerReports | undefined;
   await loadPeersFor(config);
   const store = createStore(
     initialState(now(), { freshForMs, bootId: deps.bootId }),
@@ -84,6 +91,7 @@ export async function startExporter(
   const pager = createPager(config, {
     log,
     now,
+    network,
     createClient,
     generatorUrl: () =>
       config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
@@ -93,13 +101,21 @@ export async function startExporter(
         explainMissing(nodeIds, state, journal.history()),
       whyReset: (state) => explainReset(state, journal.history()),
     },
-    askPeer: (nodeId) => askPeer?.(nodeId) ?? Promise.resolve([]),
+    askPeer:
+      deps.askPeer ?? ((nodeId) => peers?.ask(nodeId) ?? Promise.resolve([])),
+  });
+  const preparation = startPreparation({
+    network,
+    reloadTargets: pager.reloadTargets,
+    preparePeers: () => peers?.prepare(),
   });
   const reloader = createReloader(deps.configError, {
     read: deps.readConfig ?? (() => Promise.resolve(config)),
     async apply(next) {
       await loadPeersFor(next);
-      if (!isStopping) pager.reconfigure(next);
+      if (isStopping) return;
+      pager.reconfigure(next);
+      preparation.renew();
     },
     log,
   });
@@ -133,6 +149,7 @@ export async function startExporter(
     (restored) => {
       const { alert, state } = savedParts(restored);
       const options = { isStale: journal.wasStale() };
+      names.restore(restored);
       pager.restore(alert, options);
       store.restore(parseSavedState(state, options));
     },
@@ -168,9 +185,9 @@ export async function startExporter(
 
   /** Only where it is needed, because it takes memory. */
   async function loadPeersFor({ notifiers }: Config): Promise<void> {
-    if (askPeer !== undefined || notifiers.length === 0) return;
+    if (deps.askPeer !== undefined || notifiers.length === 0) return;
     const { peerReports } = await import("../peers/reports.ts");
-    askPeer = peerReports({ status, log });
+    peers ??= peerReports({ status, network, log });
   }
   function status(): StatusDocument {
     return statusDocument(
@@ -196,6 +213,7 @@ export async function startExporter(
     return {
       state: save(store.state(), now(), isStopping),
       alert: pager.saved(),
+      ...names.saved(),
     };
   }
   function saveNow(): void {
@@ -213,6 +231,7 @@ export async function startExporter(
     async close(): Promise<void> {
       isStopping = true;
       clearInterval(saveTimer);
+      preparation.close();
       await corosync.close();
       await pager.close();
       saveNow();

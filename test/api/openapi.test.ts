@@ -88,6 +88,14 @@ test("the status is as documented, with and without corosync", async (t) => {
   }
 });
 
+test("the answer to a peer is as documented, and does not build the status", async (t) => {
+  const status = t.mock.fn(() => quorate);
+  const { get } = await serve(t, {}, { status, reports: () => [] });
+  const { body } = await get("/api/v1/status?view=messages");
+  assertMatches(JSON.parse(body), schemas["Messages"]);
+  assert.equal(status.mock.callCount(), 0);
+});
+
 test("a status that was built from events is as documented", () => {
   const sources = {
     version: "1.2.3",

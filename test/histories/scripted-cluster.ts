@@ -114,7 +114,7 @@ export async function startScriptedCluster({
           ...deps,
           createClient: (source) => (request) => {
             if (exporterOf(nodeId)?.pager === pager) note(request);
-            return deps.createClient(source)(request);
+            return deps.createClient(source, deps.network)(request);
           },
         });
         return pager;

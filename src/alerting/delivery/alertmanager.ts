@@ -160,6 +160,7 @@ export function startAlertmanager(
       const posted = api.post({ ...notification, endsAtMs });
       return endpoint.count(posted.then(() => assertKept(notification)));
     },
+    reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: pending() }),
     details() {
       const { name: url, error, sent, failed } = endpoint.status();

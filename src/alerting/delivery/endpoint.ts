@@ -1,6 +1,5 @@
 // The way to one receiver of any kind: its current secrets, its requests, Retry-After, and its health.
 import { createHash } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../../api/status.ts";
 import type {
@@ -12,6 +11,7 @@ import {
   type HttpResponse,
   isSuccess,
 } from "../../net/client.ts";
+import { withoutStalling } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
 import {
   assertAccepted,
@@ -72,41 +72,34 @@ export interface Endpoint<To extends Target = Target> {
 export function connectEndpoint<To extends Target>(
   kind: ReceiverKind,
   firstConfig: EndpointConfig<To>,
-  { log, now, createClient }: ReceiverDeps,
+  { log, now, network, createClient }: ReceiverDeps,
 ): Endpoint<To> {
   const receiverLog = createReceiverLog(log, kind);
   let config = firstConfig;
   let target: To = config;
-  let send = createClient(target);
-  let reloading: Promise<void> | undefined;
+  let send = createClient(target, network);
   /** On the monotonic clock. */
   let notBeforeMs = 0;
   let error: string | null = null;
   let sent = 0;
   let failed = 0;
 
-  async function readFiles(read: () => Promise<To>): Promise<void> {
+  const readFiles = withoutStalling(RELOAD_TIMEOUT_MS, async () => {
+    const read = config.reload;
     // The last valid settings stay in use.
-    const next = await read().catch(() => target);
+    const next = await read?.().catch(() => undefined);
     // A slow read must not undo settings that were adopted meanwhile.
-    if (read === config.reload) use(next);
-    reloading = undefined;
-  }
+    if (next !== undefined && read === config.reload) use(next);
+  });
 
   function use(next: To): void {
     if (!isDeepStrictEqual(next.client, target.client))
-      send = createClient(next);
+      send = createClient(next, network);
     target = next;
   }
 
   async function reload(): Promise<To> {
-    if (config.reload === undefined) return target;
-    // While a read is stuck, no further one starts and nobody waits again.
-    reloading ??= Promise.race([
-      readFiles(config.reload),
-      sleep(RELOAD_TIMEOUT_MS, undefined, { ref: false }),
-    ]);
-    await reloading;
+    if (config.reload !== undefined) await readFiles();
     return target;
   }
 

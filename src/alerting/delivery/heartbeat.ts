@@ -61,6 +61,7 @@ export function startHeartbeat(
   return {
     adopt: endpoint.adopt,
     update: dispatcher.wake,
+    reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: hasFailed ? 1 : 0 }),
     async test() {
       // Even a test must not claim that the cluster works.

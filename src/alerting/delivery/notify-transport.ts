@@ -5,6 +5,7 @@ import type {
   NotifyTarget,
 } from "../../config/receivers/notify-config.ts";
 import type { WebService } from "../../config/receivers/services.ts";
+import { loadOnce } from "../../config/files/load-once.ts";
 import { discord, discordRemedy } from "../formats/discord.ts";
 import { gotify, gotifyRemedy } from "../formats/gotify.ts";
 import { mail } from "../formats/mail.ts";
@@ -63,13 +64,15 @@ const formats: Readonly<Record<WebService, WebFormat>> = {
 /** A mail may take minutes, but `test-alert` waits only 30 s for the result. */
 const TEST_MAIL_MS = 25_000;
 
+const loadSmtp = loadOnce(() => import("./smtp.ts"));
+
 export function connectTransport(
   config: NotifierConfig,
   deps: ReceiverDeps,
 ): NotifyTransport {
   const endpoint = connectEndpoint<NotifyTarget>("notify", config, deps);
   // The disk can be stuck during an incident, so the module is loaded now. A failure shows with the first mail.
-  if (config.service === "mail") import("./smtp.ts").catch(() => undefined);
+  if (config.service === "mail") loadSmtp().catch(() => undefined);
 
   async function send(
     message: Message,
@@ -78,8 +81,13 @@ export function connectTransport(
     let deferred: readonly string[] = [];
     const outcome = await endpoint.deliver(async (target): Promise<Caveat> => {
       if (target.service === "mail") {
-        const { sendMail } = await import("./smtp.ts");
-        const receipt = await sendMail(target, mail(message), options);
+        const { sendMail } = await loadSmtp();
+        const receipt = await sendMail(
+          target,
+          mail(message),
+          deps.network,
+          options,
+        );
         deferred = receipt.deferred;
         return receipt.caveat;
       }

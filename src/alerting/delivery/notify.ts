@@ -249,6 +249,7 @@ export function startNotifyReceiver(
     restore(saved) {
       log = restoreLog(saved, endpoint.id(), now());
     },
+    reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),
     test: transport.test,
     close() {

@@ -9,6 +9,7 @@ import type { Report } from "../../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
 import type { TestResult } from "../../api/test-alert.ts";
 import type { ReceiversConfig } from "../../config/receivers/alertmanager-config.ts";
+import type { Target } from "../../config/receivers/endpoint-config.ts";
 import type { SavedMessages } from "../messages/saved.ts";
 import { viewOf } from "../messages/view.ts";
 import { followWarnings, noWarnings } from "../messages/warnings.ts";
@@ -46,6 +47,8 @@ export interface Pager {
   readonly update: (changes: readonly Change[], state: State) => void;
   /** A receiver that stays keeps its record and its requests in flight. A new one is told what is open. */
   readonly reconfigure: (config: ReceiversConfig) => void;
+  /** Reads the files of all receivers again. Neither rejects, nor waits for a stuck disk. */
+  readonly reloadTargets: () => Promise<readonly Target[]>;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager & SavedMessages;
   /** Call before the first `update`, with whatever the journal holds. */
@@ -191,6 +194,7 @@ export function createPager(
       update([], latestState);
       updateAlertmanagers();
     },
+    reloadTargets: () => Promise.all(receivers().map((each) => each.reload())),
     saved: () => ({
       ...saveEvaluation(evaluation),
       webhooks: Object.fromEntries(

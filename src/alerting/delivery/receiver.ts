@@ -3,6 +3,8 @@ import type { Notification } from "../rules/alert.ts";
 import type { ReceiverStatus } from "../../api/status.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { ClientSource, Send } from "../../net/client.ts";
+import type { Network } from "../../net/network.ts";
+import type { Target } from "../../config/receivers/endpoint-config.ts";
 import type { Instant } from "../../instant.ts";
 
 export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
@@ -10,6 +12,8 @@ export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 /** Each receiver has its own dispatcher, so that none can delay another. */
 export interface Receiver {
   readonly status: () => ReceiverStatus;
+  /** Reads its files again. Neither rejects, nor waits for a stuck disk. */
+  readonly reload: () => Promise<Target>;
   /** Makes one attempt. Rejects with the reason if it fails. */
   readonly test: (notification: Notification) => Promise<void>;
   /** Stops retrying. Resolves when the requests in flight have ended. */
@@ -26,5 +30,6 @@ export interface ReceiverDeps {
   readonly now: () => Instant;
   /** URL of this exporter. */
   readonly generatorUrl: () => string;
-  readonly createClient: (source: ClientSource) => Send;
+  readonly network: Network;
+  readonly createClient: (source: ClientSource, network: Network) => Send;
 }

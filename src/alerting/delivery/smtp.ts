@@ -1,15 +1,14 @@
 // Hands one mail to an SMTP server, on a new connection. Loaded only if mail is configured, because nodemailer takes memory.
-import { once } from "node:events";
-import { connect, type Socket } from "node:net";
 import { hostname } from "node:os";
 import { Readable } from "node:stream";
+import type { ConnectionOptions } from "node:tls";
 import MailComposer from "nodemailer/lib/mail-composer";
 import SMTPConnection from "nodemailer/lib/smtp-connection";
 import { loginOfUrl } from "../../config/client/http-client.ts";
 import type { MailTarget } from "../../config/receivers/notify-config.ts";
-import { connectOptions } from "../../net/connection.ts";
+import { hostOf, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
-import { trustedOptions } from "../../net/secure-context.ts";
+import { type Network, secureContextOf } from "../../net/network.ts";
 import type { Mail } from "../formats/mail.ts";
 import {
   type MailReceipt,
@@ -51,6 +50,7 @@ interface Login {
 export async function sendMail(
   target: MailTarget,
   mail: Mail,
+  network: Network,
   { onSent, recipients = target.to, timeoutMs = DIALOGUE_MS }: MailOptions = {},
 ): Promise<MailReceipt> {
   const { client } = target;
@@ -64,8 +64,6 @@ export async function sendMail(
     envelope: { from, to: [...recipients] },
   }).compile();
   const content = await message.build();
-  const tls =
-    server.secure || !server.ignoreTLS ? await trustedOptions(client.tls) : {};
   // A server that waits for TLS never greets, so on its usual port, waiting minutes would only delay the error.
   const isWrongScheme = !server.secure && server.port === IMPLICIT_TLS_PORT;
   const greetingMs = isWrongScheme ? client.timeoutMs : GREETING_MS;
@@ -77,9 +75,17 @@ export async function sendMail(
     yield content;
   }
 
+  async function tlsOptions(signal: AbortSignal): Promise<ConnectionOptions> {
+    if (!server.secure && server.ignoreTLS) return {};
+    const secureContext = await secureContextOf(network, client.tls, signal);
+    return { ...client.tls, secureContext };
+  }
+
   async function submit(signal: AbortSignal): Promise<MailReceipt> {
+    const tls = await withDeadline(client.timeoutMs, signal, tlsOptions);
+    // nodemailer's own connections ask DNS before /etc/hosts, and would not fall back on the last known addresses.
     const connection = await withDeadline(client.timeoutMs, signal, (stop) =>
-      open(server, stop),
+      openConnection(server, network.lookup, stop),
     );
     onSent?.();
     stage = "greeting";
@@ -112,6 +118,8 @@ export async function sendMail(
   try {
     return await withDeadline(timeoutMs, undefined, submit);
   } catch (error) {
+    // The cause may be a CA that has been installed since the authorities were read.
+    network.secureContexts.refresh();
     throw smtpFailure(error, stage);
   }
 }
@@ -122,18 +130,6 @@ const noTimeouts = {
   greetingTimeout: DIALOGUE_MS,
   socketTimeout: DIALOGUE_MS,
 } as const;
-
-/** nodemailer's own connections ask DNS before /etc/hosts, and would not share lookups with the other receivers. */
-async function open(
-  { host, port }: Server,
-  signal: AbortSignal,
-): Promise<Socket> {
-  const connection = connect({ host, port, signal, ...connectOptions });
-  // An error without a listener would end the process. nodemailer reports those that matter.
-  connection.on("error", () => undefined);
-  await once(connection, "connect");
-  return connection;
-}
 
 /** nodemailer reports a refusal to the callback, but a broken connection as an event. */
 function step<Result>(
@@ -151,7 +147,7 @@ function step<Result>(
 
 function serverOf(target: MailTarget, login: Login | undefined): Server {
   const url = new URL(target.url);
-  const host = url.hostname.replace(/^\[|\]$/g, "");
+  const host = hostOf(url);
   const secure = url.protocol === "smtps:";
   const isLoopback = /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host);
   return {

@@ -11,19 +11,23 @@ interface Timing {
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
+  /** For a node with a higher ID that was about to send, and is asked whether it has given way. */
+  readonly followUpAnswerMs: number;
   /** For how long to give way to a node that is sending. */
   readonly giveWayMs: number;
 }
 
 /**
- * A node without quorum may be fenced in seconds, and the other side of a partition may never answer. So it sends within
- * 2 s, even if all exporters ahead of it are dead. The first 100 ms are for reading the new votes.
+ * A node without quorum may be fenced in seconds, and the other side of a partition may never answer. So it sends after
+ * 1.4 s even if all other exporters are slow or dead, which leaves time to reach the receiver within 2 s. The first 100 ms
+ * are for reading the new votes.
  */
 const urgent: Timing = {
   groupWaitMs: 100,
-  stepMs: 250,
+  stepMs: 100,
   maxSteps: 3,
   answerMs: 1_000,
+  followUpAnswerMs: 400,
   giveWayMs: 30_000,
 };
 
@@ -33,6 +37,7 @@ const unhurried: Timing = {
   stepMs: 500,
   maxSteps: Infinity,
   answerMs: 3_000,
+  followUpAnswerMs: 3_000,
   giveWayMs: 900_000,
 };
 
@@ -79,31 +84,36 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
   async function waitForTurn(topic: Topic, view: View): Promise<void> {
     const { self, nodes } = view;
     const peers = nodes.filter(({ nodeId }) => nodeId !== self.nodeId);
-    const { answerMs, giveWayMs } = timingOf(topic);
+    const { answerMs, followUpAnswerMs, giveWayMs } = timingOf(topic);
     const deadlineMs = nowMs() + giveWayMs;
-    let rivals: readonly ViewedNode[] = peers;
+    const isAhead = ({ nodeId }: ViewedNode) => nodeId < self.nodeId;
+
+    async function isSending(peer: ViewedNode, timeoutMs: number) {
+      const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
+      if (answer?.includes(topic) !== true) return false;
+      // That node waits for this claim to end, and must not have to wait for the slowest peer of this one as well.
+      if (isAhead(peer)) claims.delete(topic);
+      return true;
+    }
+
+    let asked: readonly ViewedNode[] = peers;
     while (isDue(topic) && nowMs() < deadlineMs) {
       claims.set(topic, Infinity);
-      rivals = await whoIsSending(topic, rivals, answerMs);
+      const askedAtMs = nowMs();
+      const timeoutMs = asked === peers ? answerMs : followUpAnswerMs;
+      const answers = await Promise.all(
+        asked.map((peer) => isSending(peer, timeoutMs)),
+      );
+      const rivals = asked.filter((_, index) => answers[index]);
       if (rivals.length === 0) return;
-      const mustGiveWay = rivals.some(({ nodeId }) => nodeId < self.nodeId);
-      if (mustGiveWay) {
-        claims.delete(topic);
-        rivals = peers;
+      if (rivals.some(isAhead)) {
+        asked = peers;
+        await sleep(ASK_LOWER_ID_AGAIN_MS);
+      } else {
+        asked = rivals;
+        await sleep(Math.max(0, askedAtMs + ASK_HIGHER_ID_AGAIN_MS - nowMs()));
       }
-      await sleep(mustGiveWay ? ASK_LOWER_ID_AGAIN_MS : ASK_HIGHER_ID_AGAIN_MS);
     }
-  }
-
-  async function whoIsSending(
-    topic: Topic,
-    peers: readonly ViewedNode[],
-    timeoutMs: number,
-  ): Promise<readonly ViewedNode[]> {
-    const answers = await Promise.all(
-      peers.map(({ nodeId }) => Promise.race([ask(nodeId), sleep(timeoutMs)])),
-    );
-    return peers.filter((_, index) => answers[index]?.includes(topic));
   }
 
   return {

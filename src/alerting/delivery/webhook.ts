@@ -183,6 +183,7 @@ export function startWebhook(
     restore(saved) {
       outbox = saved;
     },
+    reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),
     async test(notification) {
       const outcome = await endpoint.deliver(async ({ url }) => {

@@ -1,5 +1,5 @@
 // `--http.config.file`: how commands connect to exporters. Prometheus' HTTP client format, and the key `peers`.
-import { existsSync } from "node:fs";
+import { access } from "node:fs/promises";
 import { isIPv4, isIPv6 } from "node:net";
 import {
   type HttpClient,
@@ -51,7 +51,7 @@ export async function readClientFile(
 ): Promise<ClientFile> {
   const path = chosen ?? DEFAULT_CLIENT_FILE;
   try {
-    const isUsed = chosen !== undefined || existsSync(path);
+    const isUsed = chosen !== undefined || (await exists(path));
     const root = isUsed ? await readYaml(path) : undefined;
     const map = keysOf(root, [...httpClientKeys, "peers"]);
     const peers = [...entriesOf(map.peers, "a map of NODE: HOST")];
@@ -65,6 +65,13 @@ export async function readClientFile(
     if (!(error instanceof UsageError)) throw error;
     throw new ClientFileError(error.message);
   }
+}
+
+function exists(path: string): Promise<boolean> {
+  return access(path).then(
+    () => true,
+    () => false,
+  );
 }
 
 /** Ignores login and query. Returns undefined if `text` is not an HTTP or HTTPS URL. */

@@ -16,6 +16,7 @@ import {
   textOf,
   wordOf,
 } from "../files/item.ts";
+import { loadOnce } from "../files/load-once.ts";
 
 /** The client settings of Prometheus. */
 export interface HttpClient {
@@ -188,11 +189,12 @@ function readProxy(item: Item | undefined): HttpClient["proxy"] {
   return { origin: url.origin, headers };
 }
 
+/** It is loaded on demand, so that setups with plain HTTP never load TLS. */
+const loadPem = loadOnce(() => import("../files/pem.ts"));
+
 async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
   if (item === undefined) return {};
-  // Node.js' TLS takes memory.
-  const { readAuthorities, readKeyPair, tlsVersions } =
-    await import("../files/pem.ts");
+  const { readAuthorities, readKeyPair, tlsVersions } = await loadPem();
   const map = keysOf(item, [
     "ca",
     "ca_file",

@@ -3,6 +3,7 @@
 import type { ErrorCode, Node, Pair } from "yaml";
 import { decode, readBytes, readFailure } from "./read.ts";
 import { entriesOf, type Item, listOf, refusal, textOf } from "./item.ts";
+import { loadOnce } from "./load-once.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** Parsing takes 0.2 s then, during which a running exporter does nothing else. */
@@ -25,6 +26,8 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
   BAD_DQ_ESCAPE: "'single quotes' around a value with a backslash",
 };
 
+const loadYaml = loadOnce(() => import("yaml"));
+
 function expectedSyntax(code: ErrorCode): string {
   const reason = code.toLowerCase().replaceAll("_", " ");
   return remedies[code] ?? `valid YAML (${reason})`;
@@ -43,7 +46,7 @@ export async function readYaml(path: string): Promise<Item> {
     throw new UsageError(`Cannot read ${path}: ${readFailure(error)}`);
   }
   // Not needed without such a file, and takes memory.
-  const yaml = await import("yaml");
+  const yaml = await loadYaml();
   const lineCounter = new yaml.LineCounter();
   const options = { lineCounter, prettyErrors: false, uniqueKeys: false };
   const anchors = new Map<string, Item["value"]>();

@@ -1,8 +1,9 @@
 // The routes of the exporter.
 import type { Express } from "express";
 import type { Report } from "../../api/messages.ts";
+import { nodeIdentity } from "../identity.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
-import { listChanges, streamChanges } from "./changes.ts";
+import { listChanges, queryOf, streamChanges } from "./changes.ts";
 import { addPages, type PageDeps } from "./pages.ts";
 import { addRunbooks } from "./runbooks.ts";
 
@@ -29,8 +30,10 @@ export function addRoutes(
     const metrics = await deps.metrics();
     response.set("Content-Type", METRICS_TYPE).end(metrics);
   });
-  app.get("/api/v1/status", (_request, response) => {
-    response.json({ ...deps.status(), messages: deps.reports?.() });
+  app.get("/api/v1/status", (request, response) => {
+    const isForPeer = queryOf(request).get("view") === "messages";
+    const status = isForPeer ? nodeIdentity(deps.state()) : deps.status();
+    response.json({ ...status, messages: deps.reports?.() });
   });
   app.get("/api/v1/events", listChanges(deps));
   app.get("/api/v1/events/stream", streamChanges(deps, web));

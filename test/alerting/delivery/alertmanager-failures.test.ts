@@ -249,12 +249,6 @@ test("a clock difference of more than a minute is logged once and not corrected"
 });
 
 test("an Alertmanager is reached by name even if two name servers and its first address are down", async (t) => {
-  // As in Node.js 18.
-  const wasOn = net.getDefaultAutoSelectFamily();
-  net.setDefaultAutoSelectFamily(false);
-  t.after(() => {
-    net.setDefaultAutoSelectFamily(wasOn);
-  });
   const port = await listen(t, http.createServer(takeIt));
   t.mock.timers.enable({ apis: ["setTimeout"] });
   type Found = (error: null, addresses: readonly object[]) => void;

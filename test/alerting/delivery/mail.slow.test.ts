@@ -266,7 +266,7 @@ test("a server that never greets is given up, and its connection closed", async 
   const target = notifyUrl.parse(`smtp://127.0.0.1:${port}?to=root`);
   assert.equal(target?.service, "mail");
   await assert.rejects(
-    sendMail(target, mail(message), { timeoutMs: 2_000 }),
+    sendMail(target, mail(message), realDeps.network, { timeoutMs: 2_000 }),
     /no answer within 2 s: port 465 needs smtps:\/\//,
   );
   await (closed ?? assert.fail());

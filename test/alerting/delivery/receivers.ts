@@ -12,6 +12,7 @@ import type {
 } from "../../../src/alerting/rules/routes.ts";
 import { now } from "../../../src/runtime/clock.ts";
 import { createClient } from "../../../src/net/client.ts";
+import { createNetwork } from "../../../src/net/network.ts";
 import { knowsNoCause } from "../rules/explainers.ts";
 
 /** Real time and real requests, without a log or a journal. */
@@ -19,6 +20,7 @@ export const realDeps = {
   log: pino({ enabled: false }),
   now,
   generatorUrl: () => "http://node1:10064/",
+  network: createNetwork(),
   createClient,
   onAccepted: () => undefined,
   onChange: () => undefined,

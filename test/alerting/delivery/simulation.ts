@@ -19,6 +19,7 @@ import {
   save,
   type SavedState,
 } from "../../../src/state/quorum/state.ts";
+import { createNetwork } from "../../../src/net/network.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
 import { explainMissing, explainReset } from "../../../src/why/alone.ts";
 import { type Posted, respond } from "../../histories/receivers.ts";
@@ -245,6 +246,7 @@ export class Simulation implements Disposable {
           whyReset: (state) => explainReset(state, history),
         },
         generatorUrl: () => "http://node1:10064/",
+        network: createNetwork(),
         createClient: () => (request) =>
           (answers.get(new URL(request.url).origin) ?? assert.fail())(request),
       },

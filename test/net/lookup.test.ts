@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import dns from "node:dns";
 import { test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
 import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createClient } from "../../src/net/client.ts";
 
@@ -24,6 +25,7 @@ test("while DNS is down, retries share one lookup, and peers take four", async (
   assert.deepEqual(asked.splice(0), ["a", "b", "c", "d", "ping", "am"]);
 
   for (const fail of hanging) fail(new Error("no answer"));
+  await settled();
   await giveUp("ping", false);
   assert.deepEqual(asked, ["e", "ping"]);
 });

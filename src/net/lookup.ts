@@ -1,0 +1,74 @@
+// Asks the system's resolver for the addresses of a name, without letting a dead name server occupy all threads.
+import dns from "node:dns";
+import { codeOf } from "../text.ts";
+
+/** Resolves with at least one IP address, the preferred one first. */
+export type Lookup = (hostname: string) => Promise<readonly string[]>;
+
+/** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
+const MAX_LOOKUPS_GIVING_WAY = 4;
+
+export const systemLookup = sharedLookup(Infinity);
+
+/** For requests to many hosts, which must leave threads to the receivers. */
+export const lookupGivingWay = sharedLookup(MAX_LOOKUPS_GIVING_WAY);
+
+/**
+ * Whether a lookup failed because a name server said that the name does not exist. If another source follows `dns` in
+ * nsswitch.conf, such as `myhostname`, getaddrinfo(3) reports the same error while all name servers are down. So they
+ * are asked directly.
+ */
+export async function isNoSuchName(
+  hostname: string,
+  lookupError: unknown,
+): Promise<boolean> {
+  if (codeOf(lookupError) !== dns.NOTFOUND) return false;
+  const resolver = new dns.promises.Resolver({ tries: 1 });
+  const denials: readonly string[] = [dns.NOTFOUND, dns.NODATA];
+  const answers = await Promise.allSettled([
+    resolver.resolve4(hostname),
+    resolver.resolve6(hostname),
+  ]);
+  return answers.every(
+    (answer) =>
+      answer.status === "rejected" && denials.includes(codeOf(answer.reason)),
+  );
+}
+
+/**
+ * A lookup cannot be cancelled. While a name server is down, retries would occupy all threads, and delay even a name
+ * from /etc/hosts. So each name has at most one lookup.
+ * @param limit with this many names unanswered, further ones wait
+ */
+function sharedLookup(limit: number): Lookup {
+  const lookups = new Map<string, Promise<readonly string[]>>();
+  const queue: (() => void)[] = [];
+
+  async function lookUpInTurn(hostname: string): Promise<readonly string[]> {
+    if (lookups.size >= limit)
+      await new Promise<void>((resolve) => queue.push(resolve));
+    try {
+      return await getaddrinfo(hostname);
+    } finally {
+      lookups.delete(hostname);
+      queue.shift()?.();
+    }
+  }
+
+  return (hostname) => {
+    const lookup = lookups.get(hostname) ?? lookUpInTurn(hostname);
+    lookups.set(hostname, lookup);
+    return lookup;
+  };
+}
+
+function getaddrinfo(hostname: string): Promise<readonly string[]> {
+  return new Promise((resolve, reject) => {
+    dns.lookup(
+      hostname,
+      { all: true, hints: dns.ADDRCONFIG },
+      (error, found) =>
+        error ? reject(error) : resolve(found.map(({ address }) => address)),
+    );
+  });
+}

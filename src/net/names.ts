@@ -1,0 +1,120 @@
+// The last known addresses of receivers and proxies, which are used while the name servers fail (RFC 8767). A name server
+// is often a guest of the cluster, and so is down just when a page has to be sent.
+import { isIP } from "node:net";
+import * as v from "valibot";
+import type { Parsed } from "../api/schema.ts";
+import type { Instant } from "../instant.ts";
+import { waitAtMost } from "../runtime/background.ts";
+import type { Log } from "../runtime/log.ts";
+import { codeOf } from "../text.ts";
+import { alternateFamilies } from "./connection.ts";
+import type { Lookup } from "./lookup.ts";
+
+/** A lookup that takes longer goes on, and its answer serves the next request. */
+const ANSWER_WITHIN_MS = 200;
+/** The manual names this age. It covers a cluster that was off over the holidays. */
+const MAX_AGE_MS = 7 * 86_400_000;
+const MAX_NAMES = 64;
+const MAX_ADDRESSES = 8;
+
+const knownNameSchema = v.object({
+  hostname: v.pipe(v.string(), v.maxLength(255)),
+  addresses: v.pipe(
+    v.array(v.string()),
+    v.minLength(1),
+    v.maxLength(MAX_ADDRESSES),
+    v.everyItem((address) => isIP(address) !== 0),
+  ),
+  /** On the real-time clock, because it has to outlast a reboot. */
+  resolvedAtMs: v.number(),
+});
+
+const savedSchema = v.object({
+  addresses: v.pipe(v.array(knownNameSchema), v.maxLength(MAX_NAMES)),
+});
+
+type KnownName = Parsed<typeof knownNameSchema>;
+export type SavedNames = Parsed<typeof savedSchema>;
+
+export interface Names {
+  /** Always asks the name servers, so that a receiver that has moved is found at once. */
+  readonly lookup: Lookup;
+  /** The state for the journal, as plain JSON. */
+  readonly saved: () => SavedNames;
+  /** Call with whatever the journal holds. */
+  readonly restore: (saved: unknown) => void;
+}
+
+export interface NamesDeps {
+  readonly lookup: Lookup;
+  /** Tells the answer that a name does not exist from a failure to get any answer. */
+  readonly isNoSuchName: (hostname: string, error: unknown) => Promise<boolean>;
+  readonly log: Log;
+  readonly now: () => Instant;
+}
+
+export function rememberNames(deps: NamesDeps): Names {
+  const { log, now } = deps;
+  /** The name that was resolved longest ago comes first. */
+  let names: readonly KnownName[] = [];
+  /** The entries whose renewal has failed, which is logged once. */
+  const stale = new WeakSet<KnownName>();
+
+  const unexpired = () =>
+    names.filter((each) => now().realtimeMs - each.resolvedAtMs <= MAX_AGE_MS);
+  const lastKnown = (hostname: string) =>
+    unexpired().find((each) => each.hostname === hostname);
+
+  async function renew(hostname: string): Promise<readonly string[]> {
+    try {
+      const addresses = await deps.lookup(hostname);
+      remember(hostname, addresses);
+      return addresses;
+    } catch (error) {
+      await noteFailure(hostname, error);
+      throw error;
+    }
+  }
+
+  function remember(hostname: string, found: readonly string[]): void {
+    const previous = lastKnown(hostname);
+    if (previous !== undefined && stale.has(previous))
+      log.info({ hostname }, "The name is resolved again");
+    const addresses = alternateFamilies(found).slice(0, MAX_ADDRESSES);
+    names = [
+      ...names.filter((each) => each.hostname !== hostname),
+      { hostname, addresses, resolvedAtMs: now().realtimeMs },
+    ].slice(-MAX_NAMES);
+  }
+
+  async function noteFailure(hostname: string, error: unknown): Promise<void> {
+    const known = lastKnown(hostname);
+    if (known === undefined) return;
+    if (await deps.isNoSuchName(hostname, error)) {
+      names = names.filter((each) => each !== known);
+    } else if (!stale.has(known)) {
+      stale.add(known);
+      log.warn(
+        { hostname, code: codeOf(error), addresses: known.addresses },
+        "Cannot resolve a name, so its last known addresses are used: check this node's name servers",
+      );
+    }
+  }
+
+  return {
+    async lookup(hostname) {
+      const renewal = renew(hostname);
+      await waitAtMost(ANSWER_WITHIN_MS, renewal);
+      return lastKnown(hostname)?.addresses ?? renewal;
+    },
+    saved: () => ({ addresses: unexpired() }),
+    restore(saved) {
+      const { success, output } = v.safeParse(savedSchema, saved);
+      if (!success) return;
+      const older = output.addresses.filter(
+        ({ hostname }) => lastKnown(hostname) === undefined,
+      );
+      names = [...older, ...names].slice(-MAX_NAMES);
+    },
+  };
+}

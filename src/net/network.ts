@@ -1,0 +1,52 @@
+// What the outgoing connections of a process share, and can have ready before they are needed.
+import { isIP } from "node:net";
+import type { SecureContext, SecureContextOptions } from "node:tls";
+import type { HttpClient } from "../config/client/http-client.ts";
+import { hostOf } from "./connection.ts";
+import { unlessAborted } from "./deadline.ts";
+import { type Lookup, systemLookup } from "./lookup.ts";
+import { RequestError } from "./request-error.ts";
+import { cacheSecureContexts, type SecureContexts } from "./secure-context.ts";
+
+export interface Network {
+  readonly lookup: Lookup;
+  readonly secureContexts: SecureContexts;
+}
+
+export function createNetwork(lookup: Lookup = systemLookup): Network {
+  return { lookup, secureContexts: cacheSecureContexts() };
+}
+
+/** Resolves the name and loads the TLS settings for this URL, but does not connect. Never rejects. */
+export async function prepareConnection(
+  { lookup, secureContexts }: Network,
+  url: URL,
+  { proxy, tls }: HttpClient,
+): Promise<void> {
+  // A proxy resolves the name of the receiver itself.
+  const host = hostOf(proxy ? new URL(proxy.origin) : url);
+  // smtp:// switches to TLS if the server offers it.
+  const mayUseTls = url.protocol !== "http:";
+  await Promise.allSettled([
+    ...(isIP(host) ? [] : [lookup(host)]),
+    ...(mayUseTls ? [secureContexts.get(tls), import("node:https")] : []),
+  ]);
+}
+
+/** If the disk has been stuck since the start, this rejects at the deadline of the request, and names the disk. */
+export async function secureContextOf(
+  { secureContexts }: Network,
+  tls: SecureContextOptions,
+  signal: AbortSignal,
+): Promise<SecureContext> {
+  try {
+    return await unlessAborted(secureContexts.get(tls), signal);
+  } catch (error) {
+    if (!(error instanceof RequestError && error.code === "timeout"))
+      throw error;
+    throw new RequestError(
+      "other",
+      "cannot read the system's certificate authorities in time: check this node's disk",
+    );
+  }
+}

@@ -1,0 +1,31 @@
+// Lets all receivers share one question to each peer, because an answer covers them all.
+
+/** The receivers learn of an incident in the same tick, but each reads its files before it asks. */
+const GATHER_MS = 25;
+
+/**
+ * Returns a function whose calls for one node are answered together if they come within a moment. A call never joins a
+ * question that has already left: taking turns relies on an answer being newer than the caller's claim.
+ * @param beginRound returns how to ask in a new round
+ */
+export function inRounds<Answer>(
+  beginRound: () => (nodeId: number) => Promise<Answer>,
+): (nodeId: number) => Promise<Answer> {
+  /** Those of the round that has not begun yet, by node ID. */
+  const answers = new Map<number, Promise<Answer>>();
+  let next: Promise<(nodeId: number) => Promise<Answer>> | undefined;
+
+  async function gather() {
+    await new Promise((resolve) => setTimeout(resolve, GATHER_MS));
+    next = undefined;
+    answers.clear();
+    return beginRound();
+  }
+
+  return (nodeId) => {
+    next ??= gather();
+    const answer = answers.get(nodeId) ?? next.then((ask) => ask(nodeId));
+    answers.set(nodeId, answer);
+    return answer;
+  };
+}

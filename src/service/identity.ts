@@ -1,0 +1,16 @@
+// Which node this is, for GET /api/v1/status?view=messages. All peers ask at once when a page is due, so unlike the whole
+// status, this analyses nothing.
+import type { NodeIdentity } from "../api/identity.ts";
+import { identity } from "../state/quorum/names.ts";
+import type { State } from "../state/quorum/state.ts";
+
+export function nodeIdentity(state: State): NodeIdentity {
+  const { clusterName, nodeName } = identity(state);
+  const nodes = state.config?.nodes.map(({ addresses }) => ({ addresses }));
+  return {
+    clusterName: clusterName || null,
+    nodeName: nodeName || null,
+    nodeId: state.infos[0]?.nodeId ?? state.config?.ownNodeId ?? null,
+    config: nodes === undefined ? null : { nodes },
+  };
+}
