@@ -1,5 +1,5 @@
-# For Alertmanager >= 0.22, one or up to three in a cluster. Every exporter and every Prometheus must send to each of them,
-# without a load balancer.
+# This example needs Alertmanager 0.22 or newer, alone or in a cluster of up to three. Every exporter and every Prometheus
+# must send to each of them, without a load balancer.
 #
 # To merge it into your configuration, copy the first entry of `routes` before your own routes, and the inhibit_rules. Then
 # replace the receivers `pager` and `tickets` with yours, and `critical` if you relabel the severities.
@@ -14,37 +14,43 @@ route:
       group_interval: 5m
       repeat_interval: 4d
       routes:
-        # One page per cluster and alert, for any number of nodes. Different alerts are separate pages, because an update
-        # of an acknowledged page alerts nobody.
+        # Send one page per cluster and alert, for any number of nodes. Different alerts are separate pages, because an
+        # update of an acknowledged page alerts nobody.
         - matchers: ['severity="critical"']
           receiver: pager
           group_by: [cluster_name, alertname, source]
-          # Longer than two evaluations of the rules, so that the first page lists all affected nodes.
-          group_wait: 20s
+          group_wait: 15s
           group_interval: 1m
           routes:
-            # Sent by the nodes themselves within milliseconds. group_interval delays the next page of a cluster that
+            # The rules have an alert for each node. Wait for two more evaluations, so that the first page lists all nodes.
+            - matchers: ['source="rules"']
+              group_wait: 22s
+            # The nodes send their own alerts within milliseconds. group_interval delays the next page of a cluster that
             # already has one. It must be longer than the last Alertmanager waits for the others, which is 15s
             # (--cluster.peer-timeout) for each of them. Otherwise that one sends a resolved page again.
             - matchers: ['source="node"']
               group_wait: 5s
               group_interval: 35s
-        # One ticket after a power failure, even if some nodes boot minutes later than others.
+        # Wait so that a power failure is one ticket, even if some nodes boot minutes later than others.
         - matchers: ['alertname="CorosyncNodeReset"']
           group_wait: 5m
         # With two_node this may be a split brain, so it waits only long enough to include the other node's alert.
         - matchers: ['alertname="CorosyncPeerVanished"']
           group_wait: 10s
           group_interval: 1m
-        # An Alertmanager or a webhook that is down is one ticket, not one per cluster.
+        # A fault of the monitoring that affects many clusters is one ticket, not one per cluster.
+        - matchers: ['alertname="VotequorumScrapesTooRare"']
+          group_by: [alertname]
+          # The alerts of different clusters can begin a whole scrape interval apart.
+          group_wait: 5m
         - matchers: ['alertname="VotequorumAlertsNotDelivered"']
           group_by: [alertname, alertmanager]
         - matchers: ['alertname="VotequorumWebhookFailing"']
           group_by: [alertname, kind, receiver]
 
-# Each requires an equal severity, so that an alert that goes to the tickets never suppresses one that would page.
+# Each rule requires an equal severity, so that an alert that goes to the tickets never suppresses one that would page.
 inhibit_rules:
-  # The rule is not needed if the node has sent the alert itself.
+  # Prometheus' alert is not needed if the node has sent the same one itself.
   - source_matchers:
       [
         'alertname=~"CorosyncQuorumLost|CorosyncMembershipStuck"',
@@ -60,12 +66,12 @@ inhibit_rules:
   - source_matchers: ['alertname="CorosyncQuorumLost"', 'source="node"']
     target_matchers: ['alertname="CorosyncMembershipStuck"', 'source="rules"']
     equal: [cluster_name, node_name, severity]
-  # No pages for single nodes while the whole cluster is down or booting.
+  # Single nodes do not page while the whole cluster is down or booting.
   - source_matchers: ['alertname="CorosyncClusterDown"']
     target_matchers:
       ['alertname=~"CorosyncQuorumLost|CorosyncQuorumAtRisk"', 'source!="node"']
     equal: [cluster_name, severity]
-  # No second ticket after 10 minutes for a node that its peer reported at once.
+  # A node that its peer reported at once gets no second ticket after 10 minutes.
   - source_matchers: ['alertname="CorosyncPeerVanished"']
     target_matchers: ['alertname="CorosyncNodeLost"']
     equal: [cluster_name, peer_name, severity]

@@ -7,25 +7,9 @@ metadata:
     release: kube-prometheus-stack
 spec:
   groups:
-    - name: corosync
-      interval: 15s
+    - name: corosync-targets
+      interval: 20s
       rules:
-        - record: instance:votequorum_newest_sample:timestamp_seconds
-          expr: |
-            floor(max by (instance, cluster_name, node_name) (timestamp(votequorum_up)))
-            and on (cluster_name) instance:votequorum_last_seen:timestamp_seconds
-        - record: instance:votequorum_silence:seconds
-          expr: |
-            45 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 45s)
-            + 15 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 1m)
-        - record: instance:votequorum_relabelled:timestamp_seconds
-          expr: |
-            time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
-            or (
-              instance:votequorum_relabelled:timestamp_seconds
-              or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
-            ) > time() - 7 * 86400
-            and on (job) up == 0
         - record: instance:votequorum_cluster:last
           expr: |
             group by (job, instance, cluster_name) (
@@ -33,14 +17,81 @@ spec:
               or instance:votequorum_relabelled:timestamp_seconds
               or instance:votequorum_last_seen:timestamp_seconds > 0
             )
-            or (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
-            and on (job, instance) (up == 0 or up unless on (job, instance) votequorum_up{cluster_name!=""})
+            or (
+              (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
+              and on (job, instance) (up == 0 or (up unless on (job, instance) votequorum_up{cluster_name!=""}))
+            )
+        - record: instance:votequorum_relabelled:timestamp_seconds
+          expr: |
+            time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
+            or (
+              (
+                instance:votequorum_relabelled:timestamp_seconds
+                or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
+              ) > time() - 7 * 86400
+              and on (job) up == 0
+            )
+    - name: corosync-shared-names
+      interval: 1m
+      rules:
+        - record: cluster:votequorum_name_shared:group
+          expr: |
+            group by (cluster_name) (
+              (
+                count by (cluster_name) (instance:votequorum_quorate:live == 1)
+                > max by (cluster_name) (count without (peer_name, peer_id) (votequorum_node_state{state="member"}))
+                and stddev by (cluster_name) (corosync_config_hash) > 0
+              )
+              or stddev by (cluster_name) (
+                last_over_time(instance:votequorum_namesake_config:last[6h])
+                and on (job, instance, cluster_name) instance:votequorum_cluster:last
+              ) > 0
+            )
+        - record: instance:votequorum_namesake_config:last
+          expr: |
+            (
+              max by (job, instance, cluster_name, node_name) (corosync_config_hash)
+              or last_over_time(instance:votequorum_namesake_config:last[6h])
+            )
+            and on (cluster_name) cluster:votequorum_name_shared:group
+            and on (job, instance, cluster_name) instance:votequorum_cluster:last
+    - name: corosync
+      interval: 10s
+      rules:
+        - record: instance:votequorum_newest_sample:timestamp_seconds
+          expr: |
+            floor(max by (instance, cluster_name, node_name) (timestamp(votequorum_up)))
+            and on (cluster_name) instance:votequorum_last_seen:timestamp_seconds
+        - record: instance:votequorum_silence:seconds
+          expr: |
+            time() - (instance:votequorum_newest_sample:timestamp_seconds == instance:votequorum_newest_sample:timestamp_seconds offset 1m)
+            or 0 * instance:votequorum_newest_sample:timestamp_seconds
+        - record: cluster:votequorum_namesakes_down:count
+          expr: |
+            count by (cluster_name) (
+              count_values by (cluster_name) ("config", instance:votequorum_namesake_config:last) > 1
+              unless count_values by (cluster_name) ("config",
+                (instance:votequorum_namesake_config:last and on (job, instance, cluster_name, node_name) votequorum_quorate == 1)
+                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+              )
+            )
+        - record: instance:votequorum_quorate:live
+          expr: |
+            votequorum_quorate{cluster_name!=""}
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+        - record: instance:votequorum_sync_blocked_seconds:live
+          expr: |
+            votequorum_sync_blocked_seconds{cluster_name!=""}
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+        - record: instance:votequorum_missing_voters:live
+          expr: votequorum_missing_voters > 0 and instance:votequorum_quorate:live
+        - record: instance:votequorum_node_failures_tolerated:live
+          expr: votequorum_node_failures_tolerated and instance:votequorum_missing_voters:live
         - record: path:votequorum_excluded:count
           expr: |
             count by (cluster_name, node_name, peer_name) (
-              votequorum_node_state{cluster_name!="",state="member"} == 0
-              and on (instance, cluster_name, node_name) votequorum_quorate == 1
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+              votequorum_node_state{state="member"} == 0
+              and on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 1
             )
         - record: cluster:votequorum_split_brain_pairs:count
           expr: |
@@ -51,22 +102,10 @@ spec:
                 path:votequorum_excluded:count,
                 "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
             )
-        - record: cluster:votequorum_namesakes_down:count
-          expr: |
-            count by (cluster_name) (
-              count_values by (cluster_name) ("config", instance:votequorum_namesake_config:last) > 1
-              unless count_values by (cluster_name) ("config",
-                instance:votequorum_namesake_config:last
-                and on (job, instance, cluster_name, node_name) votequorum_quorate == 1
-                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
-              )
-            )
         - alert: CorosyncClusterDown
           expr: |
-            group by (cluster_name) (instance:votequorum_cluster:last)
-            unless on (cluster_name) (
-              votequorum_quorate == 1
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
+            group by (cluster_name) (
+              instance:votequorum_cluster:last unless on (cluster_name) instance:votequorum_quorate:live == 1
             )
             or cluster:votequorum_namesakes_down:count
           for: 90s
@@ -76,10 +115,10 @@ spec:
             summary: A whole cluster is down, or Prometheus cannot reach it.
             description: |-
               {{ $cluster := printf "{cluster_name=%q}" $labels.cluster_name -}}
-              {{ $silent := "on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45" -}}
+              {{ $silent := "on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0" -}}
               {{ if query (printf "cluster:votequorum_namesakes_down:count%s" $cluster) -}}
               Several clusters are named {{ $labels.cluster_name }}, and in at least one of them no node reports quorum. These nodes do not:
-              {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) (votequorum_quorate%s == 1 unless %s)" $cluster $cluster $silent) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
+              {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) instance:votequorum_quorate:live%s == 1" $cluster $cluster) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
               {{- else if query (printf "votequorum_up%s unless %s" $cluster $silent) -}}
               No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
               {{- else -}}
@@ -88,10 +127,7 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
         - alert: CorosyncQuorumLost
           expr: |
-            max by (cluster_name, node_name) (
-              votequorum_quorate{cluster_name!=""} == 0
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-            )
+            max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
             unless on (cluster_name) (
               ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
               unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
@@ -105,11 +141,7 @@ spec:
             description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced."
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
         - alert: CorosyncMembershipStuck
-          expr: |
-            max by (cluster_name, node_name) (
-              votequorum_sync_blocked_seconds{cluster_name!=""} > 0
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-            )
+          expr: max by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
           labels:
             severity: critical
             source: rules
@@ -119,16 +151,11 @@ spec:
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
         - alert: CorosyncQuorumAtRisk
           expr: |
-            min by (cluster_name) (
-              votequorum_missing_voters{cluster_name!=""} > 0
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-            ) >= 2
-            unless on (cluster_name) (
-              (votequorum_quorate == 0 or votequorum_node_failures_tolerated > 0 and votequorum_missing_voters > 0)
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-            )
-            unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown",alertstate="firing"}[5m])
+            min by (cluster_name) (instance:votequorum_missing_voters:live) >= 2
+            unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+            unless on (cluster_name) instance:votequorum_quorate:live == 0
             unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
+            unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m])
           for: 90s
           labels:
             severity: critical
@@ -149,7 +176,7 @@ spec:
           expr: |
             max by (cluster_name, peer_name) (
               votequorum_node_state{state="member"}
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
             ) == 0
           for: 10m
           labels:
@@ -231,28 +258,6 @@ spec:
             summary: A link to a cluster node is flapping.
             description: Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers.
             runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
-        - record: cluster:votequorum_name_shared:group
-          expr: |
-            group by (cluster_name) (
-              count by (cluster_name) (
-                votequorum_quorate{cluster_name!=""} == 1
-                unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-              )
-              > max by (cluster_name) (count without (peer_name, peer_id) (votequorum_node_state{state="member"}))
-              and stddev by (cluster_name) (corosync_config_hash) > 0
-              or stddev by (cluster_name) (
-                last_over_time(instance:votequorum_namesake_config:last[6h])
-                and on (job, instance, cluster_name) instance:votequorum_cluster:last
-              ) > 0
-            )
-        - record: instance:votequorum_namesake_config:last
-          expr: |
-            (
-              max by (job, instance, cluster_name, node_name) (corosync_config_hash)
-              or last_over_time(instance:votequorum_namesake_config:last[6h])
-            )
-            and on (cluster_name) cluster:votequorum_name_shared:group
-            and on (job, instance, cluster_name) instance:votequorum_cluster:last
         - alert: CorosyncConfigMismatch
           expr: |
             max by (cluster_name) (corosync_config_hash) != min by (cluster_name) (corosync_config_hash)
@@ -308,10 +313,12 @@ spec:
             )
         - alert: CorosyncLinkDegraded
           expr: |
-            count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
-            == on (cluster_name, link) group_left
-            max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
-            and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
+            (
+              count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
+              == on (cluster_name, link) group_left
+              max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
+              and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
+            )
             unless on (cluster_name, link) (
               last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
               unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
@@ -336,8 +343,10 @@ spec:
             unless on (cluster_name) increase(votequorum_total_votes_changes_total[3m]) > 0
         - alert: CorosyncRetransmitting
           expr: |
-            max_over_time(cluster:corosync_totem_retransmitting:ratio[20m])
-            and count_over_time(cluster:corosync_totem_retransmitting:ratio[20m:1m]) > 10
+            (
+              max_over_time(cluster:corosync_totem_retransmitting:ratio[20m])
+              and count_over_time(cluster:corosync_totem_retransmitting:ratio[20m:1m]) > 10
+            )
             unless on (cluster_name) (
               (
                 path:corosync_knet_degraded:minutes > 5
@@ -359,14 +368,16 @@ spec:
             )
         - alert: CorosyncTokenLate
           expr: |
-            round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
-            and on (cluster_name) (
-              increase(corosync_totem_token_gaps_total{over="0.5"}[1h]) >= 3
-              or increase(corosync_totem_token_gaps_total{over="1"}[1h]) > 0
+            (
+              round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
+              and on (cluster_name) (
+                increase(corosync_totem_token_gaps_total{over="0.5"}[1h]) >= 3
+                or increase(corosync_totem_token_gaps_total{over="1"}[1h]) > 0
+              )
             )
             unless on (cluster_name) (
               (
-                path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)
+                (path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds))
                 or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
                 or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
                 or min_over_time(votequorum_quorate[5m]) == 0
@@ -388,6 +399,15 @@ spec:
     - name: votequorum-exporter
       interval: 1m
       rules:
+        - alert: VotequorumScrapesTooRare
+          expr: max by (cluster_name) (count_over_time(votequorum_up{cluster_name!=""}[10m])) < 8
+          for: 20m
+          labels:
+            severity: warning
+          annotations:
+            summary: A cluster is scraped too rarely for its alerts to work.
+            description: The nodes of cluster {{ $labels.cluster_name }} are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less.
+            runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
         - alert: VotequorumExporterDown
           expr: |
             label_replace(
@@ -445,16 +465,15 @@ spec:
           expr: |
             max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes) > 0
             or (
-              max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
-              or
-              -1 * group by (job, instance, cluster_name) (
-                instance:corosync_qnetd_cluster:last
-                or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h])
+              (
+                max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
+                or -1 * group by (job, instance, cluster_name) (
+                  (instance:corosync_qnetd_cluster:last or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h]))
+                  and on (job, instance) (up unless on (job, instance) corosync_qnetd_up == 1)
+                )
               )
-              unless on (job, instance) corosync_qnetd_up == 1
-              and on (job, instance) up
+              unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
             )
-            unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
         - alert: CorosyncQnetdDown
           expr: |
             count by (job, instance) (instance:corosync_qnetd_cluster:last == -1)

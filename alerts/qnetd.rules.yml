@@ -4,25 +4,24 @@ groups:
   - name: corosync-qnetd
     interval: 1m
     rules:
-      # Which clusters use which quorum device: the number of connected nodes, or -1 while corosync-qnetd or its host does not
-      # answer. The clusters are then those of the last answer, until the target is removed; last_over_time covers a downtime
-      # of Prometheus itself. A cluster that is connected to another quorum device has moved there.
+      # Record how many nodes of each cluster are connected to each quorum device. While corosync-qnetd or its host does not
+      # answer, record -1 for the clusters of its last answer, until the target is removed. last_over_time keeps that memory
+      # across an outage of Prometheus. A cluster that is connected to another quorum device has moved, and is forgotten here.
       - record: instance:corosync_qnetd_cluster:last
         expr: |
           max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes) > 0
           or (
-            max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
-            or
-            -1 * group by (job, instance, cluster_name) (
-              instance:corosync_qnetd_cluster:last
-              or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h])
+            (
+              max by (job, instance, cluster_name) (corosync_qnetd_cluster_connected_nodes)
+              or -1 * group by (job, instance, cluster_name) (
+                (instance:corosync_qnetd_cluster:last or on (job, instance) last_over_time(instance:corosync_qnetd_cluster:last[6h]))
+                and on (job, instance) (up unless on (job, instance) corosync_qnetd_up == 1)
+              )
             )
-            unless on (job, instance) corosync_qnetd_up == 1
-            and on (job, instance) up
+            unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
           )
-          unless on (cluster_name) corosync_qnetd_cluster_connected_nodes > 0
 
-      # One alert for all clusters of a host. It replaces their CorosyncQdeviceNotVoting from votequorum.rules.yml.
+      # One alert covers all clusters of a host. It replaces their CorosyncQdeviceNotVoting from votequorum.rules.yml.
       # The second text has to be true in both cases, because `query` returns nothing in Grafana-managed alerting.
       - alert: CorosyncQnetdDown
         expr: |
@@ -40,7 +39,7 @@ groups:
             {{- end }} Clusters that use this quorum device: {{ $value }}.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQnetdDown.md
 
-      # Not if the cluster has moved to another quorum device, nor if all of its nodes are down, which pages.
+      # There is no ticket if the cluster has moved to another quorum device, or if all of its nodes are down, which pages.
       - alert: CorosyncQnetdClusterDisconnected
         expr: |
           instance:corosync_qnetd_cluster:last == 0

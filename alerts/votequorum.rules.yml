@@ -1,50 +1,27 @@
 # Alerts for corosync clusters, based on the metrics of votequorum-exporter. They need Prometheus 2.42 or newer and a
-# scrape interval of at most 30 s. If agents on the nodes push the samples, load push.rules.yml as well.
-#
-# Critical alerts page someone: a node or a cluster has no quorum, or is one failure away from losing it. Warnings are
-# tickets. Most of them wait 10 minutes, so that reboots and restarts do not raise one.
+# scrape interval of at most 60 s. If agents on the nodes push the samples, load push.rules.yml as well.
 #
 # One Prometheus must get the samples of all nodes of a cluster. cluster_name should be unique within it.
 # node_name is the affected node, so one silence covers all alerts about a node.
 #
-# Three patterns recur:
-# - `unless instance:votequorum_silence:seconds >= 60` leaves out the last samples of a dead node that pushed them.
-# - `unless (OTHER_ALERT unless THIS_ALERT)` keeps an alert from starting while another one covers the same fault. If it
-#   is already firing it continues, because it would otherwise be reported as resolved.
-# - `increase(x) and max_over_time(x) > min_over_time(x)` requires that the counter really changed. VictoriaMetrics takes
-#   the first value of a new series for an increase.
+# Prometheus evaluates a group from top to bottom, so the recording rules come first. To review the alerts, start at 4.
+#
+#   1. Which clusters exist
+#   2. Relabelling, shared names and pushing
+#   3. What the live nodes say
+#   4. Pages (severity critical)
+#   5. Tickets about the cluster (severity warning)
+#   6. Tickets that warn early
+#   7. Tickets about the monitoring itself
 groups:
-  - name: corosync
-    interval: 15s
+  - name: corosync-targets
+    interval: 20s
     rules:
-      # A node that pushes gets no stale markers when it dies, so queries return its last samples for 5 more minutes. Their
-      # age does not tell it from a node whose samples arrive late, but whether new ones arrive does. These two series
-      # exist only with push.rules.yml. They are in this group so that they are in step with the `for` of its alerts.
-      - record: instance:votequorum_newest_sample:timestamp_seconds
-        expr: |
-          floor(max by (instance, cluster_name, node_name) (timestamp(votequorum_up)))
-          and on (cluster_name) instance:votequorum_last_seen:timestamp_seconds
+      # ==== 1. Which clusters exist ===================================================================================
 
-      # For how long no sample has arrived, rounded down to 0, 45 or 60. An alert with `for: 1m` thus fires only if a
-      # later sample has confirmed it.
-      - record: instance:votequorum_silence:seconds
-        expr: |
-          45 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 45s)
-          + 15 * (instance:votequorum_newest_sample:timestamp_seconds == bool instance:votequorum_newest_sample:timestamp_seconds offset 1m)
-
-      # When a target last answered whose `instance` is replaced by metric_relabel_configs. That does not apply to `up`, so
-      # any target of the job that is down may be this one. Kept while there is one, for at most a week.
-      - record: instance:votequorum_relabelled:timestamp_seconds
-        expr: |
-          time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
-          or (
-            instance:votequorum_relabelled:timestamp_seconds
-            or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
-          ) > time() - 7 * 86400
-          and on (job) up == 0
-
-      # The cluster of each target. Kept from the last scrape while the target is down or names no cluster, until it is
-      # removed from the configuration. last_over_time covers an outage of Prometheus itself.
+      # A dead cluster exports nothing, and `up` has no cluster_name. Remember the cluster of each target while the target
+      # is down or names no cluster, and forget it when the target is removed. Here and below, a rule that reads its own
+      # last 6 hours does so to keep its memory across an outage of Prometheus.
       - record: instance:votequorum_cluster:last
         expr: |
           group by (job, instance, cluster_name) (
@@ -52,19 +29,117 @@ groups:
             or instance:votequorum_relabelled:timestamp_seconds
             or instance:votequorum_last_seen:timestamp_seconds > 0
           )
-          or (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
-          and on (job, instance) (up == 0 or up unless on (job, instance) votequorum_up{cluster_name!=""})
+          or (
+            (instance:votequorum_cluster:last or on (job, instance) last_over_time(instance:votequorum_cluster:last[6h]))
+            and on (job, instance) (up == 0 or (up unless on (job, instance) votequorum_up{cluster_name!=""}))
+          )
 
-      # The nodes that a node with quorum lists as not a member.
+      # ==== 2. Relabelling, shared names and pushing ==================================================================
+      # These rules record nothing unless metric_relabel_configs replaces `instance`, two clusters have the same name, or
+      # push.rules.yml is loaded.
+
+      # Relabelling can change `instance` on our series but not on `up`, so any target of the job that is down may be this
+      # one. Remember when each such target last answered, while one of the job is down and for at most a week.
+      - record: instance:votequorum_relabelled:timestamp_seconds
+        expr: |
+          time() * group by (job, instance, cluster_name) (votequorum_up{cluster_name!=""} unless on (job, instance) up)
+          or (
+            (
+              instance:votequorum_relabelled:timestamp_seconds
+              or on (job, instance) last_over_time(instance:votequorum_relabelled:timestamp_seconds[6h])
+            ) > time() - 7 * 86400
+            and on (job) up == 0
+          )
+
+  - name: corosync-shared-names
+    interval: 1m
+    rules:
+      # A healthy cluster would hide a dead one of the same name, so find the names that are shared: more nodes have quorum
+      # than any of them lists, and their configurations differ. A name stays shared while one of its clusters is down.
+      - record: cluster:votequorum_name_shared:group
+        expr: |
+          group by (cluster_name) (
+            (
+              count by (cluster_name) (instance:votequorum_quorate:live == 1)
+              > max by (cluster_name) (count without (peer_name, peer_id) (votequorum_node_state{state="member"}))
+              and stddev by (cluster_name) (corosync_config_hash) > 0
+            )
+            or stddev by (cluster_name) (
+              last_over_time(instance:votequorum_namesake_config:last[6h])
+              and on (job, instance, cluster_name) instance:votequorum_cluster:last
+            ) > 0
+          )
+
+      # Only the hash of the configuration tells clusters of the same name apart. Remember it for each of their nodes.
+      - record: instance:votequorum_namesake_config:last
+        expr: |
+          (
+            max by (job, instance, cluster_name, node_name) (corosync_config_hash)
+            or last_over_time(instance:votequorum_namesake_config:last[6h])
+          )
+          and on (cluster_name) cluster:votequorum_name_shared:group
+          and on (job, instance, cluster_name) instance:votequorum_cluster:last
+
+  - name: corosync
+    interval: 10s
+    rules:
+      # A node that pushes gets no stale markers when it dies, so queries return its last samples for 5 more minutes. Old
+      # samples do not prove that it is dead, because they may just arrive late. Record the time of its newest sample, so
+      # that the next rule can see whether new ones arrive.
+      - record: instance:votequorum_newest_sample:timestamp_seconds
+        expr: |
+          floor(max by (instance, cluster_name, node_name) (timestamp(votequorum_up)))
+          and on (cluster_name) instance:votequorum_last_seen:timestamp_seconds
+
+      # A node is silent once no sample has arrived for a minute. This is then the age of its newest sample, and otherwise 0.
+      # It has to be in the group of the pages, so that a dead node is silent before an alert with `for: 1m` fires.
+      - record: instance:votequorum_silence:seconds
+        expr: |
+          time() - (instance:votequorum_newest_sample:timestamp_seconds == instance:votequorum_newest_sample:timestamp_seconds offset 1m)
+          or 0 * instance:votequorum_newest_sample:timestamp_seconds
+
+      # Count the dead clusters among those that share a name: configurations with which no node reports quorum. A single
+      # node with a configuration of its own is not a cluster. It was off when the others got a new one.
+      - record: cluster:votequorum_namesakes_down:count
+        expr: |
+          count by (cluster_name) (
+            count_values by (cluster_name) ("config", instance:votequorum_namesake_config:last) > 1
+            unless count_values by (cluster_name) ("config",
+              (instance:votequorum_namesake_config:last and on (job, instance, cluster_name, node_name) votequorum_quorate == 1)
+              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+            )
+          )
+
+      # ==== 3. What the live nodes say ================================================================================
+      # A series that ends in :live is the metric of that name, from the nodes that know their cluster and are not silent.
+
+      - record: instance:votequorum_quorate:live
+        expr: |
+          votequorum_quorate{cluster_name!=""}
+          unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+
+      - record: instance:votequorum_sync_blocked_seconds:live
+        expr: |
+          votequorum_sync_blocked_seconds{cluster_name!=""}
+          unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
+
+      # These two leave out nodes that miss no voter. If another node misses one, their samples are from before the failure
+      # or from a cluster of the same name.
+      - record: instance:votequorum_missing_voters:live
+        expr: votequorum_missing_voters > 0 and instance:votequorum_quorate:live
+
+      - record: instance:votequorum_node_failures_tolerated:live
+        expr: votequorum_node_failures_tolerated and instance:votequorum_missing_voters:live
+
+      # The node node_name has quorum without the node peer_name.
       - record: path:votequorum_excluded:count
         expr: |
           count by (cluster_name, node_name, peer_name) (
-            votequorum_node_state{cluster_name!="",state="member"} == 0
-            and on (instance, cluster_name, node_name) votequorum_quorate == 1
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            votequorum_node_state{state="member"} == 0
+            and on (instance, cluster_name, node_name) instance:votequorum_quorate:live == 1
           )
 
-      # Pairs of nodes that exclude each other. The second half of the expression swaps node_name and peer_name.
+      # Count the pairs of nodes that each have quorum without the other. The label_replace calls swap the two names.
       - record: cluster:votequorum_split_brain_pairs:count
         expr: |
           count by (cluster_name) (
@@ -75,40 +150,29 @@ groups:
               "other", "$1", "node_name", "(.*)"), "node_name", "$1", "peer_name", "(.*)"), "peer_name", "$1", "other", "(.*)")
           )
 
-      # Of clusters that share a name, those in which no node reports quorum. A single node with a configuration of its
-      # own is no cluster: it was off when the others got a new one.
-      - record: cluster:votequorum_namesakes_down:count
-        expr: |
-          count by (cluster_name) (
-            count_values by (cluster_name) ("config", instance:votequorum_namesake_config:last) > 1
-            unless count_values by (cluster_name) ("config",
-              instance:votequorum_namesake_config:last
-              and on (job, instance, cluster_name, node_name) votequorum_quorate == 1
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
-            )
-          )
+      # ==== 4. Pages ==================================================================================================
+      # Here and in the tickets, `unless (OTHER_ALERT unless THIS_ALERT)` keeps an alert from starting while another one
+      # covers the same fault. If it is already firing it continues, because it would otherwise be reported as resolved.
 
-      # No node reports quorum. Resolves as soon as one does, so that nobody is paged when a maintenance silence expires.
-      # 45 s: the page for a cluster that pushed has to arrive within 3 minutes, and `for` outlasts a pause of 2 minutes.
-      # The last text has to be true in every case, because `query` returns nothing in Grafana-managed alerting.
+      # No node of a known cluster reports quorum. The alert resolves as soon as one does, so that nobody is paged when a
+      # maintenance silence expires.
       - alert: CorosyncClusterDown
         expr: |
-          group by (cluster_name) (instance:votequorum_cluster:last)
-          unless on (cluster_name) (
-            votequorum_quorate == 1
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45
+          group by (cluster_name) (
+            instance:votequorum_cluster:last unless on (cluster_name) instance:votequorum_quorate:live == 1
           )
           or cluster:votequorum_namesakes_down:count
         for: 90s
         labels: { severity: critical }
         annotations:
           summary: A whole cluster is down, or Prometheus cannot reach it.
+          # The last text has to be true in every case, because `query` returns nothing in Grafana-managed alerting.
           description: |-
             {{ $cluster := printf "{cluster_name=%q}" $labels.cluster_name -}}
-            {{ $silent := "on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 45" -}}
+            {{ $silent := "on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0" -}}
             {{ if query (printf "cluster:votequorum_namesakes_down:count%s" $cluster) -}}
             Several clusters are named {{ $labels.cluster_name }}, and in at least one of them no node reports quorum. These nodes do not:
-            {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) (votequorum_quorate%s == 1 unless %s)" $cluster $cluster $silent) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
+            {{- range query (printf "instance:votequorum_namesake_config:last%s unless on (job, instance, node_name) instance:votequorum_quorate:live%s == 1" $cluster $cluster) | sortByLabel "node_name" }} {{ .Labels.node_name }} ({{ .Labels.instance }}){{ end }}.
             {{- else if query (printf "votequorum_up%s unless %s" $cluster $silent) -}}
             No reachable node of cluster {{ $labels.cluster_name }} has quorum, so its services are stopped. Check corosync and the network between the nodes.
             {{- else -}}
@@ -118,13 +182,10 @@ groups:
 
       # A node that loses quorum sends this alert itself (source="node"). The rule covers nodes that boot without quorum or
       # cannot reach Alertmanager. It waits a minute because every node boots without quorum. In a cold start the first
-      # nodes wait longer than that, and their last scrape can still say "no quorum" when CorosyncClusterDown resolves.
+      # nodes wait longer than that, which CorosyncClusterDown covers.
       - alert: CorosyncQuorumLost
         expr: |
-          max by (cluster_name, node_name) (
-            votequorum_quorate{cluster_name!=""} == 0
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-          )
+          max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
           unless on (cluster_name) (
             ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
             unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}
@@ -136,35 +197,25 @@ groups:
           description: "Node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} has no quorum: its services are blocked, and it may be fenced."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
 
-      # Sent by the nodes as well (source="node"), because a cluster manager may reset all of them after a minute.
+      # The nodes send this alert as well (source="node"), because a cluster manager may reset all of them after a minute.
       - alert: CorosyncMembershipStuck
-        expr: |
-          max by (cluster_name, node_name) (
-            votequorum_sync_blocked_seconds{cluster_name!=""} > 0
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-          )
+        expr: max by (cluster_name, node_name) (instance:votequorum_sync_blocked_seconds:live > 0)
         labels: { severity: critical, source: rules }
         annotations:
           summary: Cluster membership is stuck.
           description: "Membership has been stuck for {{ humanizeDuration $value }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }}. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
-      # All reachable nodes have quorum, but the next failure stops the cluster. One missing voter is only a ticket. Small
-      # clusters that never tolerate a failure are not affected, because no voter is missing. Not while the last nodes boot
-      # after the whole cluster was down, and not for the halves of a split brain, which must not be connected.
-      # A node that misses no voter has no say: its sample is from before the failure, or from a cluster of the same name.
+      # Two or more voters are missing, and the next failure stops the cluster. One missing voter is only a ticket, so that
+      # a small cluster can reboot a node. The last three lines leave out what has paged already: a node without quorum,
+      # a split brain, and a cluster that was down and whose last nodes are still booting.
       - alert: CorosyncQuorumAtRisk
         expr: |
-          min by (cluster_name) (
-            votequorum_missing_voters{cluster_name!=""} > 0
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-          ) >= 2
-          unless on (cluster_name) (
-            (votequorum_quorate == 0 or votequorum_node_failures_tolerated > 0 and votequorum_missing_voters > 0)
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-          )
-          unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown",alertstate="firing"}[5m])
+          min by (cluster_name) (instance:votequorum_missing_voters:live) >= 2
+          unless on (cluster_name) instance:votequorum_node_failures_tolerated:live > 0
+          unless on (cluster_name) instance:votequorum_quorate:live == 0
           unless on (cluster_name) cluster:votequorum_split_brain_pairs:count
+          unless on (cluster_name) last_over_time(ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}[5m])
         for: 90s
         labels: { severity: critical }
         annotations:
@@ -172,6 +223,7 @@ groups:
           description: "Cluster {{ $labels.cluster_name }} has quorum, but {{ $value }} of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
+      # Two nodes each have quorum without the other. The alert waits a minute because they are scraped at different times.
       - alert: CorosyncSplitBrain
         expr: cluster:votequorum_split_brain_pairs:count > 0
         for: 1m
@@ -181,13 +233,19 @@ groups:
           description: "Two partitions of cluster {{ $labels.cluster_name }} have quorum at the same time. Both may be running the same services and writing to the same data."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
-      # No node sees it as a member. A node that is cut off but still scraped sees itself: that is CorosyncQuorumLost.
-      # This ticket is in the fast group so that it resolves before CorosyncPeerVanished, which inhibits it.
+      # ==== 5. Tickets about the cluster ==============================================================================
+      # Most tickets wait 10 minutes, so that reboots and restarts do not raise one.
+      #
+      # `increase(x) and max_over_time(x) > min_over_time(x)` requires that a counter really changed. VictoriaMetrics takes
+      # the first value of a new series for an increase.
+
+      # No node sees this one as a member. A node that is cut off but still scraped sees itself, and is CorosyncQuorumLost.
+      # This ticket is in the group of the pages so that it resolves before CorosyncPeerVanished, which inhibits it.
       - alert: CorosyncNodeLost
         expr: |
           max by (cluster_name, peer_name) (
             votequorum_node_state{state="member"}
-            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
+            unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds > 0
           ) == 0
         for: 10m
         labels: { severity: warning, node_name: "{{ $labels.peer_name }}" }
@@ -196,11 +254,11 @@ groups:
           description: "Node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} is down or cut off, or corosync is not running on it."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
-  # Tickets can wait, and evaluating them once a minute halves the load on Prometheus.
+  # The other tickets can wait, so they are evaluated only once a minute to spare Prometheus.
   - name: corosync-tickets
     interval: 1m
     rules:
-      # The loss ended before any Alertmanager accepted the alert. Not if a rule has already reported the node.
+      # A quorum loss ended before any Alertmanager accepted the alert, and no rule has reported the node either.
       - alert: CorosyncQuorumLostUnnoticed
         expr: |
           max by (cluster_name, node_name) (
@@ -254,7 +312,7 @@ groups:
           description: "Corosync has marked ring {{ $labels.ring }} of cluster {{ $labels.cluster_name }} as faulty. The cluster now depends on its other ring."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
 
-      # How many peers see a node's link flapping. A reboot takes a link down once, so 5 times is no planned work.
+      # Count the peers that see a node's link flapping. A reboot takes a link down once, so 5 times is not planned work.
       - record: link:corosync_knet_flapping_peers:count
         expr: |
           count by (cluster_name, peer_name, link) (
@@ -262,8 +320,8 @@ groups:
             and max_over_time(corosync_knet_link_down_total[15m]) > min_over_time(corosync_knet_link_down_total[15m])
           )
 
-      # Names the node that the most peers see flapping. With two nodes, or one bad path, that is both ends. Peers do not
-      # count each flap at the same moment, so `for` waits until they agree.
+      # The alert names the node that the most peers see flapping. With two nodes, or one bad path, it names both ends.
+      # Peers do not count each flap at the same moment, so `for` waits until they agree.
       - alert: CorosyncLinkFlapping
         expr: |
           link:corosync_knet_flapping_peers:count
@@ -275,33 +333,6 @@ groups:
           summary: A link to a cluster node is flapping.
           description: "Link {{ $labels.link }} of node {{ $labels.peer_name }} of cluster {{ $labels.cluster_name }} went down at least 5 times in 15 minutes, as seen by {{ $value }} of its peers."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
-
-      # Clusters share a name if more nodes have quorum than any of them lists, and their configurations differ. That holds
-      # until the targets of all but one are renamed or removed, whether they are up or not.
-      - record: cluster:votequorum_name_shared:group
-        expr: |
-          group by (cluster_name) (
-            count by (cluster_name) (
-              votequorum_quorate{cluster_name!=""} == 1
-              unless on (instance, cluster_name, node_name) instance:votequorum_silence:seconds >= 60
-            )
-            > max by (cluster_name) (count without (peer_name, peer_id) (votequorum_node_state{state="member"}))
-            and stddev by (cluster_name) (corosync_config_hash) > 0
-            or stddev by (cluster_name) (
-              last_over_time(instance:votequorum_namesake_config:last[6h])
-              and on (job, instance, cluster_name) instance:votequorum_cluster:last
-            ) > 0
-          )
-
-      # The last configuration of each of their nodes, which tells the clusters apart.
-      - record: instance:votequorum_namesake_config:last
-        expr: |
-          (
-            max by (job, instance, cluster_name, node_name) (corosync_config_hash)
-            or last_over_time(instance:votequorum_namesake_config:last[6h])
-          )
-          and on (cluster_name) cluster:votequorum_name_shared:group
-          and on (job, instance, cluster_name) instance:votequorum_cluster:last
 
       - alert: CorosyncConfigMismatch
         expr: |
@@ -338,13 +369,13 @@ groups:
             {{- with query (printf "round(100 * max_over_time(cluster:corosync_totem_token_gap:max_ratio{cluster_name=%q}[1h])) > 0" $labels.cluster_name) }} The cluster's longest stall took {{ . | first | value }}% of the timeout.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
-      # ---- Early warnings --------------------------------------------------------------------------------------------
+      # ==== 6. Tickets that warn early ================================================================================
       # One bad cable flaps, loses pings, causes retransmits and delays the token. Only the most specific alert starts.
       # The nodes use the same thresholds for `status` and their status pages.
 
-      # The share of lost pings, only for paths that lose some. A path is one link from node_name to peer_name.
-      # 1%: a healthy network loses none, and every lost token stalls the cluster for a quarter of the token timeout.
-      # 3 pings: one can be in flight, and with a long token timeout a single ping is more than 1%.
+      # Record the share of lost pings for each path that loses 1% or more. A path is one link from node_name to peer_name.
+      # A healthy network loses none, and every lost token stalls the cluster for a quarter of the token timeout.
+      # At least 3 pings must be lost, because one can be in flight, and with a long token timeout one is more than 1%.
       - record: path:corosync_knet_lossy:ratio
         expr: |
           max by (cluster_name, node_name, peer_name, link) (
@@ -352,10 +383,10 @@ groups:
             / increase(corosync_knet_link_pings_sent_total[5m]) >= 0.01
           )
 
-      # The round-trip time, only for paths that are much slower than usual, so that a stretched cluster is not slow.
-      # Usual is knet's long-term average 6 hours ago, before a nightly backup began, or else its recent minimum.
-      # Twice the usual: more than the jitter of a long-distance link.
-      # Plus 5 ms: Proxmox VE's limit for a LAN, and well above the measuring error of 2 ms.
+      # Record the round-trip time of each path that is much slower than usual. A fixed limit would not suit a stretched
+      # cluster. "Usual" is knet's long-term average 6 hours ago, before a nightly backup began, or else its recent minimum.
+      # The factor of 2 exceeds the jitter of a long-distance link. The 5 ms are Proxmox VE's limit for a LAN, and well
+      # above the measuring error of 2 ms.
       - record: path:corosync_knet_slow:seconds
         expr: |
           max by (cluster_name, node_name, peer_name, link) (
@@ -365,22 +396,25 @@ groups:
             )
           )
 
-      # Loss is random, so minutes are counted: with `for`, one good minute would restart the wait or resolve the alert.
+      # Count the bad minutes of each path. Loss is random, so with `for` one good minute would restart the wait or
+      # resolve the alert.
       - record: path:corosync_knet_degraded:minutes
         expr: |
           count_over_time(
             group by (cluster_name, node_name, peer_name, link) (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)[20m:1m]
           )
 
-      # Names the node that the most degraded paths lead to. With two nodes, or one bad path, that is both ends.
-      # 5 and 10 minutes: a crash or a short outage loses a few pings at once, which stay in the loss ratio for 5 minutes.
-      # One such event names no node, and two raise no alert.
+      # The alert names the node that the most degraded paths lead to. With two nodes, or one bad path, it names both ends.
+      # A crash or a short outage loses a few pings at once, which stay in the loss ratio for 5 minutes. So a path counts
+      # only after more than 5 bad minutes, and the alert needs more than 10, which two such events do not reach.
       - alert: CorosyncLinkDegraded
         expr: |
-          count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
-          == on (cluster_name, link) group_left
-          max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
-          and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
+          (
+            count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5)
+            == on (cluster_name, link) group_left
+            max by (cluster_name, link) (count by (cluster_name, peer_name, link) (path:corosync_knet_degraded:minutes > 5))
+            and on (cluster_name, link) path:corosync_knet_degraded:minutes > 10
+          )
           unless on (cluster_name, link) (
             last_over_time(ALERTS{alertname="CorosyncLinkFlapping", alertstate="firing"}[20m])
             unless on (cluster_name, link) ALERTS{alertname="CorosyncLinkDegraded", alertstate="firing"}
@@ -395,8 +429,8 @@ groups:
             {{- with query (printf "round(1000 * max(max_over_time(path:corosync_knet_slow:seconds%s[20m])))" $link) }} Its round-trip time rose to {{ . | first | value }} ms.{{ end }}
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
 
-      # Retransmits per message, only for clusters that have many. A node resends for others, so no node can be named.
-      # 1%: as for pings. 10 a minute on one node: in a quiet cluster, a single one is more than 1%.
+      # Record the share of retransmitted messages for each cluster with 1% or more. A node resends for others, so no node
+      # can be named. One node must resend 10 a minute, because in a quiet cluster a single message is more than 1%.
       # Retransmits are normal while a node joins or leaves.
       - record: cluster:corosync_totem_retransmitting:ratio
         expr: |
@@ -406,12 +440,14 @@ groups:
           )
           unless on (cluster_name) increase(votequorum_total_votes_changes_total[3m]) > 0
 
-      # Catches what pings miss: the loss of large packets only, and transports other than knet. It waits as long as
-      # CorosyncLinkDegraded, and leaves the fault to that alert if a path has been degraded for most of that time.
+      # This alert catches what pings miss: the loss of large packets only, and transports other than knet. It waits as
+      # long as CorosyncLinkDegraded, and leaves the fault to that alert if a path has been degraded for most of that time.
       - alert: CorosyncRetransmitting
         expr: |
-          max_over_time(cluster:corosync_totem_retransmitting:ratio[20m])
-          and count_over_time(cluster:corosync_totem_retransmitting:ratio[20m:1m]) > 10
+          (
+            max_over_time(cluster:corosync_totem_retransmitting:ratio[20m])
+            and count_over_time(cluster:corosync_totem_retransmitting:ratio[20m:1m]) > 10
+          )
           unless on (cluster_name) (
             (
               path:corosync_knet_degraded:minutes > 5
@@ -425,8 +461,8 @@ groups:
           description: "Cluster {{ $labels.cluster_name }} has been retransmitting up to {{ humanizePercentage $value }} of its messages for 10 minutes or more. Packets between its nodes are being lost."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
 
-      # The longest wait for the token in the last 5 minutes, as a share of its timeout; 0 if it was under a quarter.
-      # Not from a node that had no quorum in that time: it has paged, and its stalls are not the cluster's.
+      # Record the longest wait for the token in the last 5 minutes as a share of its timeout, or 0 if it was under a
+      # quarter. A node that had no quorum in that time is left out: it has paged, and its stalls are not the cluster's.
       - record: cluster:corosync_totem_token_gap:max_ratio
         expr: |
           max by (cluster_name) (
@@ -434,20 +470,22 @@ groups:
             unless min_over_time(votequorum_quorate[6m]) == 0
           )
 
-      # Half the timeout: an idle ring holds the token for a fifth of it, and resending a lost token takes another
-      # quarter, so a single lost packet stays below. 3 times: one or two can be a live migration or a switch failover.
-      # A token that timed out counts at once, because only luck kept the members together.
-      # `for` gives the more specific alerts time to start. It also waits while a node has no quorum, which has paged.
+      # The token is late after half its timeout. A single lost packet stays below that: an idle ring holds the token for
+      # a fifth of the timeout, and resending it takes another quarter. It must be late 3 times, because once or twice can
+      # be a live migration or a switch failover. A token that timed out counts at once, because only luck kept the members
+      # together. `for` gives the more specific alerts time to start. The alert also waits while a node has no quorum.
       - alert: CorosyncTokenLate
         expr: |
-          round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
-          and on (cluster_name) (
-            increase(corosync_totem_token_gaps_total{over="0.5"}[1h]) >= 3
-            or increase(corosync_totem_token_gaps_total{over="1"}[1h]) > 0
+          (
+            round(100 * (max_over_time(cluster:corosync_totem_token_gap:max_ratio[1h]) > 0.5))
+            and on (cluster_name) (
+              increase(corosync_totem_token_gaps_total{over="0.5"}[1h]) >= 3
+              or increase(corosync_totem_token_gaps_total{over="1"}[1h]) > 0
+            )
           )
           unless on (cluster_name) (
             (
-              path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds)
+              (path:corosync_knet_degraded:minutes > 5 and (path:corosync_knet_lossy:ratio or path:corosync_knet_slow:seconds))
               or last_over_time(ALERTS{alertname=~"Corosync(LinkFlapping|LinkDegraded|Retransmitting|MembershipStuck)", alertstate="firing"}[1h])
               or ALERTS{alertname=~"Corosync(LinkFlapping|NotScheduled)"}
               or min_over_time(votequorum_quorate[5m]) == 0
@@ -466,11 +504,24 @@ groups:
             {{- end }} The longest stall took {{ $value }}% of the token timeout. A longer one can get a node fenced.
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
-  # Tickets about the exporter itself. By default, Mimir accepts at most 20 rules in a group.
   - name: votequorum-exporter
     interval: 1m
     rules:
-      # Other nodes see it as a member, so corosync runs there, but there is no data from its exporter.
+      # ==== 7. Tickets about the monitoring itself ====================================================================
+
+      # With scrapes more than a minute apart, a single sample outlasts the `for` of a page, and with push.rules.yml every
+      # node is silent between two scrapes. A scrape every 60 s gives 10 samples, of which two may be late or fail. An
+      # outage of the cluster or of Prometheus lowers the count too, but for less than 20 minutes.
+      - alert: VotequorumScrapesTooRare
+        expr: max by (cluster_name) (count_over_time(votequorum_up{cluster_name!=""}[10m])) < 8
+        for: 20m
+        labels: { severity: warning }
+        annotations:
+          summary: A cluster is scraped too rarely for its alerts to work.
+          description: "The nodes of cluster {{ $labels.cluster_name }} are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
+
+      # Other nodes see this one as a member, so corosync runs there, but there is no data from its exporter.
       - alert: VotequorumExporterDown
         expr: |
           label_replace(

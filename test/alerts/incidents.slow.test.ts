@@ -42,7 +42,7 @@ interface Incident {
   readonly cluster: (seconds: number) => Cluster;
   /** Number of alerts per name that fired. */
   readonly fires: Readonly<Record<string, number>>;
-  /** Maximum seconds until each page fires. */
+  /** Maximum seconds until each page fires, with scrapes every 15 s. Rarer ones delay it by as much. */
   readonly within?: Readonly<Record<string, number>>;
 }
 
@@ -191,11 +191,11 @@ const incidents: readonly Incident[] = [
   },
 ];
 
-for (const interval of [15, 30]) {
+for (const interval of [15, 30, 60]) {
   test(`rules fire only for what needs a person, with scrapes every ${interval} s`, async () => {
     const tests = [];
     for (const each of incidents) tests.push(await ruleTest(each, interval));
-    assertRuleTests(tests, "15s");
+    assertRuleTests(tests, "10s");
   });
 }
 
@@ -226,7 +226,7 @@ async function ruleTest(
       },
       ...Object.entries(incident.within ?? {}).map(([alertname, seconds]) => ({
         expr: `# ${incident.name}\ncount by (alertname) (ALERTS{alertname="${alertname}",alertstate="firing"})`,
-        eval_time: `${START + seconds}s`,
+        eval_time: `${START + seconds + interval - 15}s`,
         exp_samples: samples({ [alertname]: 1 }),
       })),
     ],

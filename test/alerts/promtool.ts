@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { groupsIn } from "./shipped.ts";
 
 export interface InputSeries {
   readonly series: string;
@@ -43,6 +44,8 @@ export function assertRuleTests(
   const content = {
     rule_files: ruleFiles.map((file) => resolve(file)),
     evaluation_interval: evaluationInterval,
+    // Otherwise promtool evaluates the groups in a random order.
+    group_eval_order: ruleFiles.flatMap(groupsIn).map(({ name }) => name),
     tests,
   };
   try {

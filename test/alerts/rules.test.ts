@@ -7,12 +7,14 @@ import { test } from "node:test";
 import { parse } from "yaml";
 import { sections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
+import { chainsOf } from "./clauses.ts";
 import { assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
-import { groups, rules } from "./shipped.ts";
+import { groupsIn, rules } from "./shipped.ts";
 
 const RULE_TESTS = "test/alerts/rules.test.yml";
 const REPOSITORY = "https://github.com/votequorum-exporter/votequorum-exporter";
 
+const groups = WITH_PUSH_RULES.flatMap(groupsIn);
 const alerts = rules.filter((rule) => rule.alert !== undefined);
 
 test("promtool accepts the rules and their tests", needs("prometheus"), () => {
@@ -125,6 +127,50 @@ test("an alert inhibits only those of its own severity, so that a ticket never s
 
 test("no group has more rules than Mimir accepts by default", () => {
   for (const group of groups) assert.ok(group.rules.length <= 20);
+});
+
+// ValidateRuleGroupInterval in Grafana's source refuses any other interval.
+test("each group has an interval that Grafana-managed alerting accepts: a multiple of 10 s", () => {
+  for (const { name, interval } of groups)
+    assert.match(interval, /^[1-9]\d*(0s|m)$/, name);
+});
+
+test("no rule mixes and, or and unless without parentheses", () => {
+  const isMixed = (expr: string) =>
+    chainsOf(expr).some(({ operators }) => new Set(operators).size > 1);
+  assert.ok(isMixed('max by (a, b) (x{a="("} or y and on (a, b) z)'));
+  assert.ok(!isMixed("x or (y and z) or w"));
+  for (const { expr } of groups.flatMap((group) => group.rules))
+    assert.ok(!isMixed(expr), expr);
+});
+
+test("the recorded series of earlier releases are still recorded", () => {
+  const recorded = groups.flatMap((group) =>
+    group.rules.map(({ record }) => record),
+  );
+  const released = [
+    "cluster:corosync_totem_retransmitting:ratio",
+    "cluster:corosync_totem_token_gap:max_ratio",
+    "cluster:votequorum_name_shared:group",
+    "cluster:votequorum_namesakes_down:count",
+    "cluster:votequorum_split_brain_pairs:count",
+    "instance:corosync_qnetd_cluster:last",
+    "instance:votequorum_cluster:last",
+    "instance:votequorum_last_seen:timestamp_seconds",
+    "instance:votequorum_namesake_config:last",
+    "instance:votequorum_newest_sample:timestamp_seconds",
+    "instance:votequorum_relabelled:timestamp_seconds",
+    "instance:votequorum_silence:seconds",
+    "link:corosync_knet_flapping_peers:count",
+    "path:corosync_knet_degraded:minutes",
+    "path:corosync_knet_lossy:ratio",
+    "path:corosync_knet_slow:seconds",
+    "path:votequorum_excluded:count",
+  ];
+  assert.deepEqual(
+    released.filter((name) => !recorded.includes(name)),
+    [],
+  );
 });
 
 test("rules use existing metrics", () => {

@@ -700,3 +700,23 @@ tests:
               summary: A cluster node cannot reach a webhook or heartbeat URL.
               description: "The last request from node n1 of cluster c to the webhook URL at https://ntfy failed."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
+
+  - name: one cluster is scraped every 2 minutes, and another one every minute
+    interval: 1m
+    input_series:
+      - series: 'votequorum_up{cluster_name="rare",node_name="n1"}'
+        values: "1 _ 1 _ 1 _ 1 _ 1 _ 1 _ 1 _ 1 _ 1 _ 1 _ 1"
+      - series: 'votequorum_up{cluster_name="default",node_name="n1"}'
+        values: "1x20"
+    alert_rule_test:
+      - { eval_time: 19m, alertname: VotequorumScrapesTooRare, exp_alerts: [] }
+      - eval_time: 20m
+        alertname: VotequorumScrapesTooRare
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: rare
+            exp_annotations:
+              summary: A cluster is scraped too rarely for its alerts to work.
+              description: "The nodes of cluster rare are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md

@@ -1,4 +1,4 @@
-// The shipped rules for cluster nodes.
+// The shipped rules.
 import { readFileSync } from "node:fs";
 import * as v from "valibot";
 import { parse } from "yaml";
@@ -7,14 +7,26 @@ const ruleSchema = v.object({
   alert: v.optional(v.string()),
   record: v.optional(v.string()),
   expr: v.string(),
+  for: v.optional(v.string()),
+  labels: v.optional(v.record(v.string(), v.string())),
   annotations: v.optional(v.record(v.string(), v.string())),
 });
 
+const groupSchema = v.object({
+  name: v.string(),
+  interval: v.string(),
+  rules: v.array(ruleSchema),
+});
+
+export type Rule = v.InferOutput<typeof ruleSchema>;
+export type RuleGroup = v.InferOutput<typeof groupSchema>;
+
 export const RULES = "alerts/votequorum.rules.yml";
 
-export const { groups } = v.parse(
-  v.object({ groups: v.array(v.object({ rules: v.array(ruleSchema) })) }),
-  parse(readFileSync(RULES, "utf8")),
-);
+/** The rules for cluster nodes. */
+export const rules = groupsIn(RULES).flatMap((group) => group.rules);
 
-export const rules = groups.flatMap((group) => group.rules);
+export function groupsIn(file: string): readonly RuleGroup[] {
+  const schema = v.object({ groups: v.array(groupSchema) });
+  return v.parse(schema, parse(readFileSync(file, "utf8"))).groups;
+}

@@ -20,17 +20,19 @@ const INTERVAL_SECONDS = 15;
 const RUN_SECONDS = 240;
 const PAST = "build/past.txt";
 
-const PAGES =
-  'prometheus_rule_group_last_duration_seconds{rule_group=~".*;corosync"}[3m]';
-const TICKETS =
-  'prometheus_rule_group_last_duration_seconds{rule_group=~".*;(corosync-tickets|votequorum-exporter)"}[3m]';
+const DURATION = "prometheus_rule_group_last_duration_seconds";
+const PAGES = `${DURATION}{rule_group=~".*;corosync"}[3m]`;
+const OTHERS = `${DURATION}{rule_group!~".*;corosync"}[3m]`;
 
 /** Metrics of Prometheus itself. */
 const figures = {
-  "rules due every 15 s, median s": `quantile_over_time(0.5, ${PAGES})`,
-  "rules due every 15 s, longest s": `max_over_time(${PAGES})`,
-  "rules due every minute, median s": `sum(quantile_over_time(0.5, ${TICKETS}))`,
-  "rules due every minute, longest s": `sum(max_over_time(${TICKETS}))`,
+  "group of the pages, median s": `quantile_over_time(0.5, ${PAGES})`,
+  "group of the pages, longest s": `max_over_time(${PAGES})`,
+  "all other groups, median s": `sum(quantile_over_time(0.5, ${OTHERS}))`,
+  "all other groups, longest s": `sum(max_over_time(${OTHERS}))`,
+  "all evaluations of a minute, s": `60 * sum(quantile_over_time(0.5, ${DURATION}[3m]) / prometheus_rule_group_interval_seconds)`,
+  "missed evaluations":
+    "round(sum(increase(prometheus_rule_group_iterations_missed_total[3m])))",
   "failed evaluations": "sum(prometheus_rule_evaluation_failures_total)",
   "samples per second": "rate(prometheus_tsdb_head_samples_appended_total[3m])",
   "series in memory": "prometheus_tsdb_head_series",

@@ -32,6 +32,12 @@ const ONE_INSTANCE = [{ target_label: "instance", replacement: "shop" }];
 
 export const SETUPS: Readonly<Record<string, Setup>> = {
   scrape: { what: "Prometheus scrapes the nodes", server: "prometheus" },
+  "scrape-60s": {
+    what: "the same, at Prometheus' default interval of 60 s",
+    server: "prometheus",
+    job: { scrape_interval: "60s" },
+    lagSeconds: 45,
+  },
   push: {
     what: "Prometheus as agent on each node pushes, as instance localhost",
     server: "prometheus",
