@@ -108,7 +108,7 @@ class Thread {
     return thread;
   }
 
-  // Returns { take(), stop(), isRunning() }.
+  // Returns { take(), stop(), isRunning(), hasOverflowed() }.
   static Napi::Object ToObject(Napi::Env env,
                                const std::shared_ptr<Thread>& thread) {
     auto object = Napi::Object::New(env);
@@ -122,6 +122,11 @@ class Thread {
         env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
           const std::lock_guard lock(thread->mutex_);
           return Napi::Boolean::New(info.Env(), thread->is_running_);
+        });
+    object["hasOverflowed"] = Napi::Function::New(
+        env, [thread](const Napi::CallbackInfo& info) -> Napi::Value {
+          const std::lock_guard lock(thread->mutex_);
+          return Napi::Boolean::New(info.Env(), thread->has_overflowed_);
         });
     return object;
   }
@@ -150,8 +155,14 @@ class Thread {
   // `has_more` means that another event follows immediately, and both should be taken together.
   void Push(Event event, bool has_more = false) {
     const std::lock_guard lock(mutex_);
-    if (queue_.size() == kMaxQueued) queue_.pop_front();
-    queue_.push_back(std::move(event));
+    // corosync never repeats a callback, so the events after a lost one would give a wrong state. The thread ends
+    // instead, and its successor learns the whole state by connecting.
+    if (has_overflowed_ || queue_.size() == kMaxQueued) {
+      has_overflowed_ = true;
+      Stop();
+    } else {
+      queue_.push_back(std::move(event));
+    }
     has_more_ = has_more;
     changed_.notify_all();
     if (notify_ != nullptr) {
@@ -218,6 +229,7 @@ class Thread {
   std::condition_variable changed_;
   std::deque<Event> queue_;
   bool has_more_ = false;
+  bool has_overflowed_ = false;
   bool is_running_ = true;
   napi_threadsafe_function notify_ = nullptr;
 };

@@ -14,6 +14,8 @@ export interface NativeThread<Event> {
   /** Asks the thread to end without waiting for it. A frozen corosync can block it for ever. */
   readonly stop: () => void;
   readonly isRunning: () => boolean;
+  /** Whether its queue was full, because this process hung. It has then stopped, and reports nothing further. */
+  readonly hasOverflowed: () => boolean;
 }
 
 export type VotequorumEvent = CorosyncEvent | RepeatedPoll;

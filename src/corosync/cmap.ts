@@ -175,6 +175,11 @@ export function createCmapReader(
       if (event.kind === "sample") applySample(event);
       else answer(event);
     }
+    if (thread?.hasOverflowed() !== true) return;
+    // The answer to a read may be among what was lost. The next read starts a new thread.
+    thread = undefined;
+    const failure = { call: "cmap_get", code: "CS_ERR_QUEUE_FULL" };
+    answer({ kind: "failed", at: now(), ...failure });
   }
 
   function applySample(event: CmapSample): void {

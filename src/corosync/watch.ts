@@ -73,12 +73,22 @@ export function watchCorosync(
 
   function pump(): void {
     if (thread === undefined) return;
+    const hasOverflowed = thread.hasOverflowed();
     const events = thread.take().map(withNodes).map(withPidFile);
+    if (hasOverflowed) reconnect();
     if (events.length === 0) return;
     for (const event of events) follow(event);
     apply(events);
     // Read names immediately, and the links as they were when a node left.
     if (events.some(({ kind }) => kind === "quorum")) cmap.read();
+  }
+
+  /** As after any new connection, the time since the last event counts as unobserved. */
+  function reconnect(): void {
+    log.warn(
+      "The exporter hung for so long that it missed events of corosync, so it connects again",
+    );
+    start();
   }
 
   function withNodes(event: VotequorumEvent): CorosyncEvent {

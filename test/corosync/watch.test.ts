@@ -9,6 +9,9 @@ import { until } from "../../lab/until.ts";
 import { now } from "../../src/runtime/clock.ts";
 import { knetLinks } from "../../src/state/cmap/cmap-stats.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
+import { apply } from "../../src/state/quorum/apply.ts";
+import { initialState } from "../../src/state/quorum/state.ts";
+import { folderOf } from "../service/http/serve.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import {
   CS_ERR_ACCESS,
@@ -54,6 +57,51 @@ test("a quorum loss is reported even if corosync freezes right after it, and shu
   await corosync.next("quorum", ({ quorate }) => !quorate);
   await corosync.next("timeout");
   await corosync.next("timeout");
+  await corosync.close();
+});
+
+test("if the exporter hangs until its queue is full, the time after that is unobserved, and the state is read anew", async (t) => {
+  await using standin = await startStandin();
+  const hangFile = join(folderOf(t, { hang: "" }), "hang");
+  const child = standin.start([...watchArguments, hangFile]);
+  const corosync = watched(child);
+  await corosync.next("poll");
+  child.kill("SIGUSR2");
+  await corosync.next("log", ({ message }) => message === "Hanging");
+  standin.answers["votequorum_trackstart"] = () => {
+    standin.send("nodelist 1 1", "quorum 1 1 1 2 2");
+    return CS_OK;
+  };
+  // The thread has two connections.
+  const finalized = () =>
+    standin.calls.filter((call) => call === "votequorum_finalize").length;
+  const finalizedBefore = finalized();
+  const filling = Array<string>(1_000).fill("quorum 1 1 1 2 1");
+  standin.send("quorum 0 1 1 2 1", ...filling, "nodelist 1 1");
+  await until(
+    "the thread has disconnected",
+    () => finalized() >= finalizedBefore + 2,
+  );
+  rmSync(hangFile);
+  await corosync.next("log", ({ message }) =>
+    message.includes("missed events"),
+  );
+  const connected = await corosync.next("connected");
+  await corosync.next("poll");
+
+  const events = corosync.all().filter((line) => line.kind !== "log");
+  const stateAfter = (some: readonly CorosyncEvent[]) =>
+    some.reduce(
+      (state, event) => apply(state, event).state,
+      initialState(now(), { freshForMs: Infinity, bootId: "boot" }),
+    );
+  const before = stateAfter(
+    events.filter(({ at }) => at.monotonicMs < connected.at.monotonicMs),
+  );
+  const { known, counters } = stateAfter(events);
+  assert.equal(counters.quorumLost, 1);
+  assert.ok(counters.unobservedMs > before.counters.unobservedMs);
+  assert.deepEqual(known.members, [1]);
   await corosync.close();
 });
 

@@ -1,4 +1,5 @@
 // Monitors corosync and writes events and log lines to standard output as JSON. Closes on SIGTERM.
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { now } from "../../src/runtime/clock.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
@@ -39,3 +40,9 @@ const corosync = watchCorosync(
   },
 );
 process.on("SIGTERM", () => void corosync.close());
+// Hangs like a main thread that waits for a stuck disk, as long as the file exists. The native threads keep running.
+process.on("SIGUSR2", () => {
+  log.info("Hanging");
+  const nothing = new Int32Array(new SharedArrayBuffer(4));
+  while (existsSync(process.argv[2] ?? "")) Atomics.wait(nothing, 0, 0, 10);
+});
