@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { test } from "node:test";
 import type { RecordedChange } from "../../../src/state/quorum/change.ts";
-import { serve, until } from "./serve.ts";
+import { folderOf, serve, until } from "./serve.ts";
 import { events } from "../../api/statuses.ts";
 
 test("events are listed newest first, by time, kind and number", async (t) => {
@@ -65,6 +66,30 @@ async function openStream(port: number, lastEventId?: string, query = "") {
   response.on("close", () => (stream.isOpen = false));
   return stream;
 }
+
+// This is the first test with a stream, because its mock would keep that of an earlier test from clearing its timer.
+test("a new web config ends the stream, and an event at that moment does no harm", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const webConfigFile = `${folderOf(t, { "web.yml": "{}" })}/web.yml`;
+  const listeners = new Set<(events: readonly RecordedChange[]) => void>();
+  const { port, log } = await serve(
+    t,
+    { webConfigFile, webConfigIntervalMs: 10 },
+    {
+      subscribe(listener) {
+        listeners.add(listener);
+        return () => listeners.delete(listener);
+      },
+    },
+  );
+  const stream = await openStream(port);
+  writeFileSync(webConfigFile, "{} # renewed");
+  await until(() => log.join().includes("Web config reloaded"));
+  t.mock.timers.tick(5_000);
+  for (const listener of listeners) listener(events);
+  await until(() => !stream.isOpen);
+  assert.equal(stream.text, ":\n\n");
+});
 
 test("the stream sends missed events first, and then each new one", async (t) => {
   const listeners = new Set<(events: readonly RecordedChange[]) => void>();

@@ -1,0 +1,135 @@
+// Which addresses a receiver's name has while the name servers fail, in simulated time.
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import type { Lookup } from "../../src/net/lookup.ts";
+import { rememberNames } from "../../src/net/names.ts";
+import { startClock } from "../histories/clock.ts";
+import { at } from "../state/quorum/events.ts";
+
+const OLD = ["192.0.2.1"];
+const NEW = ["192.0.2.2"];
+const DAY_MS = 86_400_000;
+const noSuchName = new Error("no such name");
+
+const answers =
+  (addresses: readonly string[], afterMs = 1): Lookup =>
+  () =>
+    new Promise((resolve) => setTimeout(resolve, afterMs, addresses));
+const fails: Lookup = () => Promise.reject(new Error("server failure"));
+const denies: Lookup = () => Promise.reject(noSuchName);
+const hangs: Lookup = () => new Promise(() => undefined);
+
+function start(t: TestContext) {
+  const clock = startClock();
+  t.after(clock[Symbol.dispose]);
+  const levels: string[] = [];
+  const logs = (level: string) => () => void levels.push(level);
+  let nameServer = hangs;
+  const names = rememberNames({
+    lookup: (hostname) => nameServer(hostname),
+    isNoSuchName: (_, error) => Promise.resolve(error === noSuchName),
+    now: () => at(clock.nowMs()),
+    log: {
+      debug: logs("debug"),
+      info: logs("info"),
+      warn: logs("warn"),
+      error: logs("error"),
+    },
+  });
+  const wait = (ms: number) => clock.runUntil(clock.nowMs() + ms);
+
+  /** What a request has after this time. */
+  async function lookUp(server: Lookup, ms = 200, hostname = "phone.test") {
+    nameServer = server;
+    let result: readonly string[] | "failed" | "waiting" = "waiting";
+    names.lookup(hostname).then(
+      (addresses) => (result = addresses),
+      () => (result = "failed"),
+    );
+    await wait(ms);
+    return result;
+  }
+  return { names, levels, lookUp, wait };
+}
+
+function savedAt(ms: number, addresses: unknown = OLD) {
+  const resolvedAtMs = at(ms).realtimeMs;
+  return { addresses: [{ hostname: "phone.test", addresses, resolvedAtMs }] };
+}
+
+test("the last addresses are used at once if the name server fails, and after 200 ms if it is silent", async (t) => {
+  const { lookUp } = start(t);
+  await lookUp(answers(OLD));
+  assert.deepEqual(await lookUp(fails, 0), OLD);
+  assert.deepEqual(await lookUp(hangs, 200), OLD);
+  assert.equal(await lookUp(fails, 0, "other.test"), "failed");
+});
+
+test("a name without known addresses waits for a slow name server", async (t) => {
+  assert.deepEqual(await start(t).lookUp(answers(OLD, 8_000), 8_000), OLD);
+});
+
+test("a receiver that has moved is found by the next request, or the one after a late answer", async (t) => {
+  const { lookUp } = start(t);
+  await lookUp(answers(OLD));
+  assert.deepEqual(await lookUp(answers(NEW, 150)), NEW);
+  assert.deepEqual(await lookUp(answers(OLD, 5_000), 5_000), NEW);
+  assert.deepEqual(await lookUp(hangs), OLD);
+});
+
+test('"no such name" is believed, also when the name server fails afterwards', async (t) => {
+  const { lookUp } = start(t);
+  await lookUp(answers(OLD));
+  assert.equal(await lookUp(denies), "failed");
+  assert.equal(await lookUp(fails), "failed");
+});
+
+test("addresses are used for 7 days after the last answer, across a reboot", async (t) => {
+  const { names, lookUp, wait } = start(t);
+  names.restore(savedAt(-6 * DAY_MS));
+  await wait(DAY_MS - 1_000);
+  assert.deepEqual(await lookUp(fails), OLD);
+  assert.deepEqual(names.saved(), savedAt(-6 * DAY_MS));
+  await wait(1_000);
+  assert.equal(await lookUp(fails), "failed");
+  assert.deepEqual(names.saved(), { addresses: [] });
+});
+
+test("a host that boots with its clock years behind still uses the saved addresses", async (t) => {
+  const { names, lookUp } = start(t);
+  names.restore(savedAt(3_000 * DAY_MS));
+  assert.deepEqual(await lookUp(fails), OLD);
+});
+
+test("a journal that is read late does not replace a newer answer", async (t) => {
+  const { names, lookUp } = start(t);
+  await lookUp(answers(NEW));
+  names.restore(savedAt(0));
+  assert.deepEqual(await lookUp(fails), NEW);
+});
+
+test("a journal without addresses, or with damaged ones, is ignored", async (t) => {
+  const { names, lookUp } = start(t);
+  for (const saved of [undefined, {}, savedAt(0, []), savedAt(0, ["a.test"])]) {
+    names.restore(saved);
+    assert.equal(await lookUp(fails), "failed");
+  }
+});
+
+test("a failing name server is logged once, and so is its return", async (t) => {
+  const { lookUp, levels } = start(t);
+  for (const server of [answers(OLD), fails, fails, answers(OLD), answers(OLD)])
+    await lookUp(server);
+  assert.deepEqual(levels, ["warn", "info"]);
+});
+
+test("at most 64 names are kept, each with 8 addresses that include both families", async (t) => {
+  const { names, lookUp } = start(t);
+  const ipv6 = Array.from({ length: 20 }, (_, index) => `2001:db8::${index}`);
+  for (let index = 0; index < 70; index += 1)
+    await lookUp(answers([...ipv6, ...OLD]), 1, `${index}.test`);
+  const kept = names.saved().addresses;
+  assert.equal(kept.length, 64);
+  assert.equal(kept[0]?.hostname, "6.test");
+  assert.deepEqual(kept[0].addresses, [ipv6[0], ...OLD, ...ipv6.slice(1, 7)]);
+});

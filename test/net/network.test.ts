@@ -1,0 +1,129 @@
+// What is loaded ahead of a request, and what a request does without it.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { test, type TestContext } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { createAuthority } from "../../lab/certificates.ts";
+import { defaultClient } from "../../src/config/client/http-client.ts";
+import { createClient, type HttpRequest } from "../../src/net/client.ts";
+import { prepareConnection } from "../../src/net/network.ts";
+import { cacheSecureContexts } from "../../src/net/secure-context.ts";
+import { needs } from "../needs.ts";
+
+type Read = () => Promise<Buffer[] | undefined>;
+
+const hangs: Read = () => new Promise(() => undefined);
+const finds =
+  (pem?: string): Read =>
+  () =>
+    Promise.resolve(pem === undefined ? undefined : [Buffer.from(pem)]);
+
+/** Every name resolves to this host. */
+function networkOf(t: TestContext, firstRead: Read) {
+  const read = t.mock.fn(firstRead);
+  const resolved: string[] = [];
+  const network = {
+    lookup(hostname: string) {
+      resolved.push(hostname);
+      return Promise.resolve(["127.0.0.1"]);
+    },
+    secureContexts: cacheSecureContexts(read),
+  };
+  const get = (url: string, options: Partial<HttpRequest> = {}) =>
+    createClient(
+      { client: defaultClient },
+      network,
+    )({ method: "GET", url, ...options });
+  return { network, read, resolved, get };
+}
+
+async function startReceiver(t: TestContext) {
+  const { ca, issue } = await createAuthority();
+  const keyPair = await issue("phone", ["DNS:phone.test", "IP:127.0.0.1"]);
+  const server = createServer(keyPair, (_, response) => response.end());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close());
+  const { port } = server.address() as AddressInfo;
+  return { ca, url: `https://phone.test:${port}` };
+}
+
+test("all clients share one read of the system's authorities, and one context", async (t) => {
+  const { network, read } = networkOf(t, finds());
+  const { get } = network.secureContexts;
+  const [first, second, other] = await Promise.all([
+    get({}),
+    get({}),
+    get({ minVersion: "TLSv1.3" }),
+  ]);
+  assert.equal(first, second);
+  assert.notEqual(first, other);
+  assert.equal(read.mock.callCount(), 1);
+});
+
+test(
+  "a prepared request succeeds while reading the authorities fails or hangs",
+  needs("openssl"),
+  async (t) => {
+    const { ca, url } = await startReceiver(t);
+    const { network, read, get } = networkOf(t, finds(ca));
+    await prepareConnection(network, new URL(url), defaultClient);
+    for (const broken of [finds(), hangs]) {
+      read.mock.mockImplementation(broken);
+      network.secureContexts.refresh();
+      await settled();
+      assert.equal((await get(url)).status, 200);
+    }
+  },
+);
+
+test(
+  "a CA that is installed later is trusted from the second attempt on",
+  needs("openssl"),
+  async (t) => {
+    const { ca, url } = await startReceiver(t);
+    const { network, read, get } = networkOf(t, finds());
+    await prepareConnection(network, new URL(url), defaultClient);
+    read.mock.mockImplementation(finds(ca));
+    await assert.rejects(get(url), { code: "unknown-ca" });
+    await settled();
+    assert.equal((await get(url)).status, 200);
+  },
+);
+
+test(
+  "a certificate for the address but not the name is refused, before anything is sent",
+  needs("openssl"),
+  async (t) => {
+    const { ca, url } = await startReceiver(t);
+    const { get } = networkOf(t, finds(ca));
+    const onSent = t.mock.fn();
+    await assert.rejects(get(url.replace("phone", "other"), { onSent }), {
+      code: "wrong-name",
+    });
+    assert.equal(onSent.mock.callCount(), 0);
+  },
+);
+
+test("a disk that has been stuck since the start is named at the deadline", async (t) => {
+  const { get } = networkOf(t, hangs);
+  await assert.rejects(
+    get("https://phone.test", { timeoutMs: 1 }),
+    /check this node's disk/,
+  );
+});
+
+test("the name of a proxy is resolved instead of the receiver's, and only TLS reads the authorities", async (t) => {
+  const { network, read, resolved } = networkOf(t, finds());
+  const proxy = { origin: "http://proxy.test:3128", headers: {} };
+  await prepareConnection(network, new URL("http://phone.test"), {
+    ...defaultClient,
+    proxy,
+  });
+  await prepareConnection(network, new URL("http://[::1]"), defaultClient);
+  assert.equal(read.mock.callCount(), 0);
+  await prepareConnection(network, new URL("smtp://mail.test"), defaultClient);
+  assert.equal(read.mock.callCount(), 1);
+  assert.deepEqual(resolved, ["proxy.test", "mail.test"]);
+});

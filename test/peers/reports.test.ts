@@ -1,0 +1,89 @@
+// How an exporter asks its peers which messages they have sent.
+import assert from "node:assert/strict";
+import type { RequestListener, ServerResponse } from "node:http";
+import { test, type TestContext } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { until } from "../../lab/until.ts";
+import {
+  addressOfUrl,
+  type ClientFile,
+} from "../../src/config/client/client-file.ts";
+import { defaultClient } from "../../src/config/client/http-client.ts";
+import { peerReports } from "../../src/peers/reports.ts";
+import { realDeps } from "../alerting/delivery/receivers.ts";
+import { startRecorder } from "../alerting/delivery/recorder.ts";
+import { statusOf } from "../commands/cluster/statuses.ts";
+
+const messages = [
+  {
+    receiver: "phone",
+    sending: ["outage"],
+    problems: [],
+    sent: [],
+    unconfirmed: [],
+  },
+];
+
+/** As an older version answers: with its whole status. */
+const answerOf = (nodeId: number) =>
+  JSON.stringify({ ...statusOf(nodeId, { size: 3 }), messages });
+
+/** Runs on node 1, and finds `answer` at the address of node 2. */
+async function start(
+  t: TestContext,
+  answer: RequestListener = (_, response) => response.end(answerOf(2)),
+) {
+  const { url, requests, stop } = await startRecorder("127.0.0.1", answer);
+  t.after(stop);
+  const address = addressOfUrl(url) ?? assert.fail();
+  const file: ClientFile = {
+    path: "client.yml",
+    client: defaultClient,
+    hasTlsConfig: false,
+    peers: new Map(["1", "2"].map((node) => [node, address])),
+  };
+  const readFile = t.mock.fn(() => Promise.resolve(file));
+  const status = () => statusOf(1, { size: 3 });
+  return {
+    ...peerReports({ ...realDeps, status, readFile }),
+    requests,
+    readFile,
+  };
+}
+
+test("three receivers that ask together cause one request, for the short answer", async (t) => {
+  const { ask, requests } = await start(t);
+  const answers = await Promise.all([ask(2), ask(2), ask(2)]);
+  assert.deepEqual(answers, [messages, messages, messages]);
+  assert.deepEqual(
+    requests.map(({ path }) => path),
+    ["/api/v1/status?view=messages"],
+  );
+});
+
+test("a receiver does not get the answer to a question that left before it asked", async (t) => {
+  const waiting: ServerResponse[] = [];
+  const { ask } = await start(t, (_, response) => waiting.push(response));
+  const first = ask(2);
+  const early = await until("the first question", () => waiting[0]);
+  const second = ask(2);
+  early.end(JSON.stringify(statusOf(2, { size: 3 })));
+  (await until("the second question", () => waiting[1])).end(answerOf(2));
+  assert.deepEqual([await first, await second], [[], messages]);
+});
+
+test("the reports of another node at that address are ignored", async (t) => {
+  const { ask } = await start(t, (_, response) => response.end(answerOf(3)));
+  assert.deepEqual(await ask(2), []);
+});
+
+test("peers are asked with the last valid client file while it is invalid or its disk is stuck", async (t) => {
+  const { prepare, ask, readFile } = await start(t);
+  prepare();
+  await settled();
+  readFile.mock.mockImplementation(() => Promise.reject(new Error("a typo")));
+  assert.deepEqual(await ask(2), messages);
+  readFile.mock.mockImplementation(() => new Promise(() => undefined));
+  assert.deepEqual([await ask(2), await ask(2)], [messages, messages]);
+  assert.equal(readFile.mock.callCount(), 3);
+});

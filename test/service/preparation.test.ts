@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { defaultClient } from "../../src/config/client/http-client.ts";
+import { createNetwork } from "../../src/net/network.ts";
+import { startPreparation } from "../../src/service/preparation.ts";
+
+test("files are read and names resolved at the start and every 5 minutes, even while a lookup hangs", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  let hosts = ["a.test", "b.test"];
+  const resolved: string[] = [];
+  const network = createNetwork((hostname) => {
+    resolved.push(hostname);
+    return new Promise(() => undefined);
+  });
+  const refresh = t.mock.method(network.secureContexts, "refresh");
+  const preparePeers = t.mock.fn();
+  const targetOf = (name: string) => ({
+    name,
+    url: `http://${name}`,
+    client: defaultClient,
+  });
+  const { close } = startPreparation({
+    network,
+    reloadTargets: () => Promise.resolve(hosts.map(targetOf)),
+    preparePeers,
+  });
+  hosts = ["renewed.test"];
+  t.mock.timers.tick(5 * 60_000);
+  await settled();
+  close();
+  assert.deepEqual(resolved, ["a.test", "b.test", "renewed.test"]);
+  assert.equal(refresh.mock.callCount(), 2);
+  assert.equal(preparePeers.mock.callCount(), 2);
+});
