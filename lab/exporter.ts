@@ -103,7 +103,7 @@ async function accepts(host: string, port: number): Promise<true> {
 }
 
 /** Like `fetch()`, which accepts no certificates. */
-async function request(
+export async function request(
   url: string,
   { tls, login }: ExporterOptions,
 ): Promise<Response> {

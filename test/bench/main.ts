@@ -1,5 +1,6 @@
 // `npm run bench`: writes docs/performance.md. With names of parts, only their sections. With
-// --compare=LAUNCHER, the parts `minute` and `delays` also measure that version, and the page is left as it is.
+// --compare=LAUNCHER, the parts `minute`, `minute-tls`, `delays` and `page` also measure that version,
+// and the file is left as it is.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release, totalmem } from "node:os";
@@ -9,7 +10,8 @@ import { startCluster } from "../../lab/cluster.ts";
 import { measureDelays } from "./delays.ts";
 import { measureFleet } from "./fleet.ts";
 import type { Section } from "./measure.ts";
-import { measureMinute } from "./minute.ts";
+import { measureMinute, measureSecuredMinute } from "./minute.ts";
+import { measurePage } from "./page.ts";
 import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
 import { measureWhy } from "./why.ts";
@@ -23,6 +25,7 @@ const { values: flags, positionals: names } = parseArgs({
 
 const parts: Readonly<Record<string, () => Promise<Section>>> = {
   minute: () => measureMinute(flags.compare),
+  "minute-tls": () => measureSecuredMinute(flags.compare),
   async scrapes() {
     await using cluster = await startCluster({ nodes: 3, timers: "default" });
     return await measureScrapes(cluster);
@@ -31,6 +34,7 @@ const parts: Readonly<Record<string, () => Promise<Section>>> = {
     await using cluster = await startCluster({ nodes: 3 });
     return await measureDelays(cluster, flags.compare);
   },
+  page: () => measurePage(flags.compare),
   sizes: measureSizes,
   why: measureWhy,
   fleet: measureFleet,

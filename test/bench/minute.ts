@@ -1,19 +1,20 @@
 // What monitoring a node costs in a minute, in the exporter and in corosync, beside Debian's ha_cluster_exporter.
 import { once } from "node:events";
-import { Agent, get, type IncomingMessage } from "node:http";
+import http, { type IncomingMessage } from "node:http";
+import https from "node:https";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ClusterNode, startCluster } from "../../lab/cluster.ts";
-import { startExporter } from "../../lab/exporter.ts";
+import { type ExporterOptions, startExporter } from "../../lab/exporter.ts";
 import type { LaunchOptions } from "../../lab/launcher.ts";
 import { requestsPerSecond } from "../../lab/usage.ts";
+import { secure, SECURED_FLAG } from "../alerting/messages/secure.ts";
 import {
   childrenMs,
   mainThreadMs,
   privateMiB,
   quantile,
   type Row,
-  scrapeTimes,
   type Section,
   threadUsage,
 } from "./measure.ts";
@@ -21,7 +22,10 @@ import { startHaClusterExporter, type Target } from "./targets.ts";
 
 interface Contender {
   readonly name: string;
-  readonly start: (node: ClusterNode) => Promise<Target>;
+  readonly start: (
+    node: ClusterNode,
+    access: ExporterOptions,
+  ) => Promise<Target>;
 }
 
 /** Times are in milliseconds a minute. */
@@ -43,35 +47,55 @@ const WARM_UP_MS = 80_000;
 const UNWATCHED_MS = 30_000;
 const MINUTE_MS = 60_000;
 
+const HEAD = [
+  "nodes",
+  "",
+  "total, ms",
+  "relative",
+  "exporter, ms",
+  "its children, ms",
+  "corosync's share, ms",
+  "wake-ups of the exporter",
+  "requests per second",
+  "scrape, median ms",
+  "private memory, MiB",
+];
+
 /** @param otherLauncher the start.sh of another version, to be measured as well */
 export async function measureMinute(otherLauncher?: string): Promise<Section> {
-  const contenders: Contender[] = [
-    { name: "ha_cluster_exporter", start: startHaClusterExporter },
-    exporter("this exporter", {}),
-  ];
-  if (otherLauncher !== undefined)
-    contenders.push(exporter("other version", { launcher: otherLauncher }));
+  const contenders = contendersWith(otherLauncher);
   return {
     title: "A minute",
     text: "CPU time in a minute in which nothing changes, with default timeouts and a scrape every 15 s. 600 ms are 1% of a core. The cluster of 3 nodes has one link, that of 32 has two. The exporters run at the same time, each on a node of its own, and are measured for 90 s after as long a warm-up. corosync's share is what its main thread, which answers clients, uses more than without them. Requests are those on lasting connections.",
     table: [
-      [
-        "nodes",
-        "",
-        "total, ms",
-        "relative",
-        "exporter, ms",
-        "its children, ms",
-        "corosync's share, ms",
-        "wake-ups of the exporter",
-        "requests per second",
-        "scrape, median ms",
-        "private memory, MiB",
-      ],
+      HEAD,
       ...(await measureCluster(3, contenders)),
       ...(await measureCluster(32, contenders)),
     ],
   };
+}
+
+export async function measureSecuredMinute(
+  otherLauncher?: string,
+): Promise<Section> {
+  return {
+    title: "A minute with TLS",
+    text: "The same, with TLS and a password for both exporters.",
+    table: [
+      HEAD,
+      ...(await measureCluster(3, contendersWith(otherLauncher), true)),
+    ],
+  };
+}
+
+function contendersWith(launcher: string | undefined): readonly Contender[] {
+  return [
+    { name: "ha_cluster_exporter", start: startHaClusterExporter },
+    exporter("this exporter", {}),
+    ...(launcher === undefined
+      ? []
+      : [exporter("other version", { launcher })]),
+  ];
 }
 
 function exporter(name: string, options: LaunchOptions): Contender {
@@ -79,7 +103,12 @@ function exporter(name: string, options: LaunchOptions): Contender {
   const env = { NOTIFY_SOCKET: "/run/notify" };
   return {
     name,
-    start: (node) => startExporter(node, [], { ...options, env }),
+    start: (node, access) =>
+      startExporter(node, access.tls ? [SECURED_FLAG] : [], {
+        ...options,
+        ...access,
+        env,
+      }),
   };
 }
 
@@ -87,18 +116,25 @@ function exporter(name: string, options: LaunchOptions): Contender {
 async function measureCluster(
   nodes: number,
   contenders: readonly Contender[],
+  isSecured = false,
 ): Promise<readonly Row[]> {
   await using cluster = await startCluster({
     nodes,
     twoRings: nodes > 3,
     timers: "default",
   });
+  const access = isSecured ? await secure(cluster) : {};
   const measured = await Promise.all(
     contenders.map(async ({ name, start }, index) => {
       // Node 1 last, because it is the one that holds the token of an idle ring.
       const node = cluster.node(nodes - index);
       const offsetMs = (index * SCRAPE_INTERVAL_MS) / contenders.length;
-      const costs = await measureNode(node, await start(node), offsetMs);
+      const costs = await measureNode(
+        node,
+        await start(node, access),
+        access,
+        offsetMs,
+      );
       const totalMs = costs.ownMs + costs.childrenMs + costs.corosyncMs;
       return { name, totalMs, ...costs };
     }),
@@ -125,10 +161,11 @@ async function measureCluster(
 async function measureNode(
   node: ClusterNode,
   { service, url }: Target,
+  access: ExporterOptions,
   offsetMs: number,
 ): Promise<Costs> {
   // Meanwhile V8 compiles the code, and the alerts come to rest. Counting requests costs corosync CPU time too.
-  await scrapeTimes(`${url}/metrics`, WARM_UP_SCRAPES, "--rate 2/s");
+  await scrapeLikePrometheus(url, access, WARM_UP_SCRAPES, 500);
   const requests = await requestsPerSecond(node, service, WARM_UP_MS);
   await sleep(offsetMs);
 
@@ -136,7 +173,12 @@ async function measureNode(
   const wakeUps = perMinute(() => threadUsage(service).wakeUps);
   const children = perMinute(() => childrenMs(service));
   const watched = perMinute(() => mainThreadMs(node.corosync));
-  const times = await scrapeLikePrometheus(`${url}/metrics`);
+  const times = await scrapeLikePrometheus(
+    url,
+    access,
+    SCRAPES,
+    SCRAPE_INTERVAL_MS,
+  );
   const watchedMs = watched();
   const costs = {
     ownMs: own(),
@@ -162,13 +204,24 @@ function perMinute(counter: () => number): () => number {
 }
 
 /** On one connection. Returns the duration of each scrape in milliseconds. */
-async function scrapeLikePrometheus(url: string): Promise<readonly number[]> {
-  const agent = new Agent({ keepAlive: true });
+async function scrapeLikePrometheus(
+  url: string,
+  { tls, login }: ExporterOptions,
+  count: number,
+  intervalMs: number,
+): Promise<readonly number[]> {
+  const protocol = tls ? https : http;
+  const agent = new protocol.Agent({ ...tls, keepAlive: true });
+  const auth = login && `${login.username}:${login.password}`;
   const times: number[] = [];
-  while (times.length < SCRAPES) {
-    const interval = sleep(SCRAPE_INTERVAL_MS);
+  while (times.length < count) {
+    const interval = sleep(intervalMs);
     const startMs = performance.now();
-    const request = get(url, { agent, headers: { "Accept-Encoding": "gzip" } });
+    const request = protocol.get(`${url}/metrics`, {
+      agent,
+      auth,
+      headers: { "Accept-Encoding": "gzip" },
+    });
     const [response] = (await once(request, "response")) as [IncomingMessage];
     if (response.statusCode !== 200)
       throw new Error(`${url} answered ${String(response.statusCode)}`);
