@@ -107,7 +107,15 @@ function replyRemedy(reply: Reply): string {
     return "the server needs a login and TLS: add USER:PASSWORD@ before the host";
   if (/gr[ae]ylist/i.test(response))
     return "the server delays mail from new senders: exempt this node from greylisting";
-  // Postfix reports an objection to the sender or to relaying only after the recipient, and some of them as temporary.
+  // Postfix reports an objection to the host, the sender or relaying only after the recipient, and some as temporary.
+  if (/\b(?:helo|ehlo) (?:command|name)/i.test(response))
+    return "the server refuses this host's name: give the host a fully qualified name, or add a login";
+  if (
+    /client host|blocked using|(?:block|black) ?list|\b(?:dnsbl|rbl|spamhaus)\b/i.test(
+      response,
+    )
+  )
+    return "the server refuses this host: allow its address there, or send through a relay with a login";
   if (verb === "RCPT" && /\bsender\b/i.test(response)) return CHECK_SENDER;
   if (
     /\brelay(?:ing)? (?:access )?(?:denied|not)|(?:unable|not permitted) to relay/i.test(

@@ -21,6 +21,7 @@ import {
 const GREETING_MS = 5 * 60_000;
 /** RFC 5321 allows 10 minutes more for the reply to the mail, because a client that gives up then sends it twice. */
 const DIALOGUE_MS = GREETING_MS + 10 * 60_000;
+const QUIT_MS = 250;
 const IMPLICIT_TLS_PORT = 465;
 
 export interface MailOptions {
@@ -92,6 +93,8 @@ export async function sendMail(
     const smtp = new SMTPConnection({
       ...server,
       ...noTimeouts,
+      // For a name without a dot nodemailer would say [127.0.0.1], which some relays refuse.
+      name: hostname(),
       tls,
       connection,
     });
@@ -108,6 +111,7 @@ export async function sendMail(
         signal,
         (done) => smtp.send(message.getEnvelope(), Readable.from(data()), done),
       );
+      await quit(smtp);
       return receiptOf(sent?.rejectedErrors ?? [], recipients.length);
     } finally {
       smtp.close();
@@ -130,6 +134,16 @@ const noTimeouts = {
   greetingTimeout: DIALOGUE_MS,
   socketTimeout: DIALOGUE_MS,
 } as const;
+
+/** Servers log a client that hangs up as a fault. The mail is accepted, so the answer does not matter. */
+async function quit(smtp: SMTPConnection): Promise<void> {
+  await withDeadline(QUIT_MS, undefined, (stop) =>
+    step(smtp, stop, (done) => {
+      smtp.once("end", done);
+      smtp.quit();
+    }),
+  ).catch(() => undefined);
+}
 
 /** nodemailer reports a refusal to the callback, but a broken connection as an event. */
 function step<Result>(

@@ -29,7 +29,9 @@ export function gotify(message: Message, url: string): Post {
 
 /** Only Gotify's own errors have this field, not those of a proxy. */
 export function gotifyRemedy({ status, text }: Refusal): string | undefined {
-  const isAboutToken = status === 401 || status === 403;
+  // Gotify 3 lets a client send too, but only with the ID of an application.
+  const isAboutToken =
+    status === 401 || status === 403 || text.includes("appid is required");
   return isAboutToken && text.includes('"errorDescription"')
     ? "add ?token= with the token of an application, not that of a client"
     : undefined;

@@ -51,6 +51,11 @@ const remedies: readonly (readonly [word: RegExp, remedy: string])[] = [
     /incoming_webhook\.disabled\./,
     "enable incoming webhooks in Mattermost's System Console",
   ],
+  // Newer versions of Mattermost answer with this whatever the reason.
+  [
+    /incoming_webhook\.general\./,
+    "copy the webhook's whole URL again, and check that its channel exists and that Mattermost's System Console enables incoming webhooks",
+  ],
 ];
 
 export function slackRemedy(refusal: Refusal): string | undefined {

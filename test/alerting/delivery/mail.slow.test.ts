@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { hostname } from "node:os";
 import { test, type TestContext } from "node:test";
 import { createAuthority } from "../../../lab/certificates.ts";
 import {
@@ -214,6 +215,15 @@ test("each refusal of Postfix or Exim has its own remedy", async (t) => {
       "550 5.1.1 <a@localhost>: Recipient address rejected: User unknown",
       /check "to"/,
     ],
+    [
+      "554 5.7.1 <node1>: Client host rejected: Access denied",
+      /refuses this host:/,
+    ],
+    [
+      "504 5.5.2 <node1>: Helo command rejected: need fully-qualified hostname",
+      /refuses this host's name/,
+    ],
+    ["550 5.7.1 192.0.2.1 is on a block list", /refuses this host:/],
     ["530 5.7.0 Authentication required", /add USER:PASSWORD@/],
   ] as const;
   await using server = await startMailServer({
@@ -270,4 +280,22 @@ test("a server that never greets is given up, and its connection closed", async 
     /no answer within 2 s: port 465 needs smtps:\/\//,
   );
   await (closed ?? assert.fail());
+});
+
+test("the client greets with the host's name, and ends with QUIT", async (t) => {
+  await using server = await startMailServer();
+  let said = "";
+  const relay = createServer((client) => {
+    const upstream = connect(server.port, "127.0.0.1");
+    for (const socket of [client, upstream])
+      socket.on("error", () => undefined);
+    client.on("data", (chunk) => (said += String(chunk)));
+    client.pipe(upstream).pipe(client);
+  });
+  await once(relay.listen(0, "127.0.0.1"), "listening");
+  t.after(() => relay.close());
+  const { port } = relay.address() as AddressInfo;
+  await send(t, { url: `smtp://127.0.0.1:${port}?to=root` });
+  await until("it has said QUIT", () => said.endsWith("QUIT\r\n"));
+  assert.equal(said.split("\r\n")[0], `EHLO ${hostname()}`);
 });

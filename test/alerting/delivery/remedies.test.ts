@@ -40,6 +40,11 @@ const answers: Readonly<Record<WebService, readonly Row[]>> = {
   ],
   gotify: [
     [401, { errorCode: 401, errorDescription: "" }, /token of an application/],
+    [
+      400,
+      { errorCode: 400, errorDescription: "appid is required" },
+      /token of an application/,
+    ],
   ],
   slack: [
     [404, "no_service", /unknown or was removed/],
@@ -48,6 +53,7 @@ const answers: Readonly<Record<WebService, readonly Row[]>> = {
     [404, "channel_not_found", /no longer exists/],
     [403, "action_prohibited", /is restricted/],
     [400, { id: "web.incoming_webhook.invalid.app_error" }, /unknown or was/],
+    [400, { id: "web.incoming_webhook.general.app_error" }, /whole URL again/],
     [400, { code: 220004 }, /remove \/slack/],
   ],
   discord: [
