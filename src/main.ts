@@ -12,6 +12,7 @@ import {
 import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
+import { isSystemLog, priorityPrefix } from "./runtime/system-log.ts";
 import { errorText, printable } from "./text.ts";
 
 const EXIT_FAILURE = 1;
@@ -131,7 +132,8 @@ async function runCommand<Name extends CommandName>(
 }
 
 function reportError(error: unknown): number {
-  stderr.print(`votequorum-exporter: ${describeError(error)}`);
+  const prefix = isSystemLog(2, process.env) ? priorityPrefix.ERROR : "";
+  stderr.print(`${prefix}votequorum-exporter: ${describeError(error)}`);
   return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILURE;
 }
 

@@ -3,6 +3,7 @@ import { pino } from "pino";
 import type { ServerConfig } from "../config/flags/server-flags.ts";
 import { type Change, changeLines } from "../state/quorum/change.ts";
 import { printable } from "../text.ts";
+import { isSystemLog, priorityPrefix } from "./system-log.ts";
 
 /** As in pino: `log.info({ address }, "Listening")` */
 export type Log = Pick<pino.Logger, "debug" | "info" | "warn" | "error">;
@@ -11,6 +12,10 @@ export interface LogOutput {
   readonly log: Log;
   /** Waits until all lines are written, but at most 200 ms. */
   readonly flush: () => Promise<void>;
+}
+
+interface LogFields extends Readonly<Record<string, unknown>> {
+  readonly level: keyof typeof priorityPrefix;
 }
 
 /** Buffer for a stuck standard error. Further lines are dropped and counted. */
@@ -26,6 +31,7 @@ export function createLog(
     sync: false,
     maxLength: MAX_WAITING_BYTES,
   });
+  const hasPriorities = isSystemLog(fd, process.env);
   let isWritten = true;
   let dropped = 0;
   output.on("drop", () => (dropped += 1));
@@ -49,9 +55,10 @@ export function createLog(
     {
       write(line: string) {
         isWritten = false;
-        output.write(
-          `${printable(logFormat === "json" ? line.trimEnd() : logfmt(line))}\n`,
-        );
+        const fields = JSON.parse(line) as LogFields;
+        const prefix = hasPriorities ? priorityPrefix[fields.level] : "";
+        const text = logFormat === "json" ? line.trimEnd() : logfmt(fields);
+        output.write(`${prefix}${printable(text)}\n`);
       },
     },
   );
@@ -67,11 +74,7 @@ export function createLog(
 }
 
 /** The format of Prometheus and its exporters: `time=… level=INFO msg=Listening address=:10064` */
-function logfmt(line: string): string {
-  const { time, level, msg, ...fields } = JSON.parse(line) as Record<
-    string,
-    unknown
-  >;
+function logfmt({ time, level, msg, ...fields }: LogFields): string {
   return Object.entries({ time, level, msg, ...fields })
     .map(([key, value]) => `${key}=${logfmtValue(value)}`)
     .join(" ");
