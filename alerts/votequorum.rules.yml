@@ -573,3 +573,37 @@ groups:
           summary: An exporter cannot write its journal.
           description: "The exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} cannot write its journal. Counters and firing alerts would not survive a restart."
           runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md
+
+      - alert: VotequorumConfigInvalid
+        expr: |
+          min by (cluster_name, node_name) (
+            votequorum_exporter_config_last_reload_successful == 0
+            or votequorum_exporter_web_config_last_reload_successful == 0
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: An exporter cannot load its configuration.
+          description: "A configuration file of the exporter on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+
+      # It warns two weeks ahead. A certificate that lives only for days is renewed with a third of its lifetime left, so
+      # for such a one it waits until a quarter is left.
+      - alert: VotequorumCertificateExpiring
+        expr: |
+          min by (cluster_name, node_name, certificate) (
+            (votequorum_exporter_certificate_not_after_timestamp_seconds - time())
+            < clamp_max(
+              (
+                votequorum_exporter_certificate_not_after_timestamp_seconds
+                - votequorum_exporter_certificate_not_before_timestamp_seconds
+              ) / 4,
+              14 * 86400
+            )
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A certificate of an exporter needs to be renewed.
+          description: "The {{ $labels.certificate }} on node {{ $labels.node_name }} of cluster {{ $labels.cluster_name }} expires within two weeks, or has expired."
+          runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md

@@ -425,7 +425,7 @@ components:
               - severity
               - message
               - nextSteps
-          description: What this node has noticed about the cluster
+          description: What this node has noticed about the cluster and its exporters
         receivers:
           type: array
           items:
@@ -460,6 +460,27 @@ components:
               - sent
               - failed
           description: Everything that this node notifies
+        certificates:
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              notBefore:
+                type: string
+                format: date-time
+              notAfter:
+                type: string
+                format: date-time
+            required:
+              - name
+              - notBefore
+              - notAfter
+          description: Those that the configuration files name
+        watchesPeers:
+          type: boolean
+          description: Whether it sends a message if the exporter of the next member stops answering
         messages:
           type: array
           items:

@@ -53,3 +53,13 @@ export function hasFinding(
 ): boolean {
   return findings.some((finding) => hasCode(finding, code));
 }
+
+/** An invalid configuration is both a finding and a problem, because programs may read either field. */
+export function problemsBesideFindings({
+  problems,
+  findings,
+}: StatusDocument): readonly string[] {
+  return problems.filter(
+    (problem) => !findings.some(({ message }) => message === problem),
+  );
+}

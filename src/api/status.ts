@@ -243,11 +243,29 @@ export const statusSchema = v.looseObject({
   ),
   findings: v.exactOptional(
     described(
-      "What this node has noticed about the cluster",
+      "What this node has noticed about the cluster and its exporters",
       v.array(findingSchema),
     ),
   ),
   receivers: v.exactOptional(
     described("Everything that this node notifies", v.array(receiverSchema)),
+  ),
+  certificates: v.exactOptional(
+    described(
+      "Those that the configuration files name",
+      v.array(
+        v.looseObject({
+          name: v.string(),
+          notBefore: timestamp,
+          notAfter: timestamp,
+        }),
+      ),
+    ),
+  ),
+  watchesPeers: v.exactOptional(
+    described(
+      "Whether it sends a message if the exporter of the next member stops answering",
+      v.boolean(),
+    ),
   ),
 });

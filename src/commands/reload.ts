@@ -1,23 +1,14 @@
 // `reload`: what `systemctl reload` runs. Unlike SIGHUP, it waits for the result.
-import * as v from "valibot";
 import { flagTable } from "../config/flags/flag-table.ts";
-import { ask, controlTarget } from "../peers/ask.ts";
 import { failureText } from "../peers/failure.ts";
 import type { Command } from "../runtime/command.ts";
 import { printable } from "../text.ts";
-
-/** The server of the exporter closes a silent connection after 10 s. */
-const TIMEOUT_MS = 9_000;
+import { requestReload } from "./service-config.ts";
 
 export const command: Command<"reload"> = {
   flags: flagTable.reload,
   async run(_line, { env, print }) {
-    const { value, failure } = await ask(controlTarget(env), {
-      method: "POST",
-      path: "/-/reload",
-      schema: v.object({ error: v.optional(v.string()) }),
-      timeoutMs: TIMEOUT_MS,
-    });
+    const { value, failure } = await requestReload(env);
     if (failure) {
       print(`Cannot query the exporter: ${printable(failureText(failure))}`);
       return 1;
@@ -27,6 +18,10 @@ export const command: Command<"reload"> = {
       return 1;
     }
     print("The configuration is reloaded");
+    const { receivers, warnings } = value;
+    if (receivers?.length === 0) print("Warning: this node has no receivers");
+    for (const line of receivers ?? []) print(printable(line));
+    for (const warning of warnings) print(`Warning: ${printable(warning)}`);
     return 0;
   },
 };

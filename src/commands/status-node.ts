@@ -1,4 +1,5 @@
 // What `status` prints below its first line: the cluster as one node sees it.
+import { problemsBesideFindings } from "../api/health.ts";
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
 import { bullets, type Row, table } from "./help/layout.ts";
@@ -6,9 +7,12 @@ import { findingText } from "../state/health/finding.ts";
 import { dateText } from "../text.ts";
 
 export function nodeDetails(status: StatusDocument): readonly string[] {
-  const { quorum, findings, problems } = status;
+  const { quorum, findings } = status;
   return [
-    ...bullets([...findings.map(findingText), ...problems]),
+    ...bullets([
+      ...findings.map(findingText),
+      ...problemsBesideFindings(status),
+    ]),
     "",
     ...table(factRows(status)),
     ...(quorum === null ? [] : ["", ...table(nodeRows(status, quorum))]),

@@ -1,10 +1,11 @@
 // The configuration of the exporter: its flags, and the files with receivers.
-import { realpath, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { lstat, realpath, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { codeOf } from "../text.ts";
 import {
   readAlertmanagerFile,
   type ReceiversConfig,
+  type ReceiversFile,
   type ReceiversSource,
 } from "./receivers/alertmanager-config.ts";
 import { type Environment, readCommandLine } from "./flags/command-line.ts";
@@ -12,14 +13,16 @@ import { distinct } from "./receivers/endpoint-config.ts";
 import { type FlagsOf, flagTable } from "./flags/flag-table.ts";
 import { readServerFlags, type ServerConfig } from "./flags/server-flags.ts";
 import { formatListenAddress } from "./flags/listen-address.ts";
-import { externalLabelWarnings } from "./receivers/relabel-config.ts";
-import { webhookMisfit } from "./receivers/services.ts";
+import type { ReadOptions } from "./files/yaml.ts";
+import { receiverWarnings } from "./receivers/warnings.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
   /** Ends with a slash. */
   readonly externalUrl: string | undefined;
   /** Those that were read. */
-  readonly receiverFiles: readonly string[];
+  readonly receiverFiles: readonly ReceiversFile[];
+  /** The file that `--config.file` names, if it does not exist. */
+  readonly missingFile: string | undefined;
   readonly pollIntervalMs: number;
   /** How long a poll may take. */
   readonly timeoutMs: number;
@@ -36,16 +39,44 @@ export async function readExporterFlags(
   argv: readonly string[],
   env: Environment,
   defaultFile?: string,
+  options: ReadOptions = {},
+): Promise<Config> {
+  const { flags } = readCommandLine(argv, flagTable.exporter);
+  const chosen = flags["config.file"];
+  if (chosen !== undefined && (await isMissing(chosen))) {
+    const config = await readWithMainFile(argv, env, undefined, options);
+    const warning = `--config.file: ${chosen} does not exist, so it adds no receivers`;
+    return {
+      ...config,
+      missingFile: chosen,
+      warnings: [...config.warnings, warning],
+    };
+  }
+  const path = chosen ?? (await unlessUnused(defaultFile, flags));
+  const main =
+    path === undefined
+      ? undefined
+      : await readAlertmanagerFile(path, env, options);
+  return readWithMainFile(argv, env, main, options);
+}
+
+/** @param main stands for the file of `--config.file` */
+export async function readWithMainFile(
+  argv: readonly string[],
+  env: Environment,
+  main: ReceiversFile | undefined,
+  options: ReadOptions = {},
 ): Promise<Config> {
   const line = readCommandLine(argv, flagTable.exporter);
   const { flags } = line;
   const server = readServerFlags(line, env);
-  const main = await mainFile(flags, defaultFile);
-  const receiverFiles = [...main.paths, ...flags["alertmanager.config.file"]];
-  const files = await Promise.all(
-    receiverFiles.map((path) => readAlertmanagerFile(path, env)),
+  const further = await Promise.all(
+    flags["alertmanager.config.file"].map((path) =>
+      readAlertmanagerFile(path, env, options),
+    ),
   );
-  const receivers = merged([receiversOfFlags(flags), ...files]);
+  const receiverFiles = main === undefined ? further : [main, ...further];
+  const receivers = merged([receiversOfFlags(flags), ...receiverFiles]);
   return {
     ...server,
     externalUrl: flags["web.external-url"],
@@ -54,42 +85,36 @@ export async function readExporterFlags(
     collectCmap: !flags["no-collector.cmap"],
     journalPath: flags["journal.path"] ?? defaultJournalPath(env),
     receiverFiles,
+    missingFile: undefined,
     ...receivers,
-    warnings: [
-      ...server.warnings,
-      ...main.warnings,
-      ...misfits(receivers),
-      ...externalLabelWarnings(receivers.externalLabels),
-    ],
+    warnings: [...server.warnings, ...receiverWarnings(receivers)],
   };
 }
 
-/** The file of `--config.file`, if there is one to read. */
-async function mainFile(
+/** The default file, if there is one to read. */
+async function unlessUnused(
+  path: string | undefined,
   flags: FlagsOf<"exporter">,
-  defaultFile: string | undefined,
-): Promise<{ paths: readonly string[]; warnings: readonly string[] }> {
-  const none = { paths: [], warnings: [] };
-  const chosen = flags["config.file"];
-  const path = chosen ?? defaultFile;
-  if (path === undefined) return none;
-  if (await isMissing(path)) {
-    if (chosen === undefined) return none;
-    const warning = `--config.file: ${path} does not exist, so it adds no receivers`;
-    return { paths: [], warnings: [warning] };
-  }
+): Promise<string | undefined> {
+  if (path === undefined || (await isDeleted(path))) return undefined;
   // An installation from before there was a default can have a file of that name, even as its web configuration.
   const named = [
     flags["web.config.file"] ?? [],
     flags["alertmanager.config.file"],
   ].flat();
-  if (chosen === undefined && (await isAmong(path, named))) return none;
-  return { paths: [path], warnings: [] };
+  return (await isAmong(path, named)) ? undefined : path;
+}
+
+/** A dangling link on its path may lead into a file system that is mounted later, so such a file is not deleted. */
+async function isDeleted(path: string): Promise<boolean> {
+  if (!(await isMissing(path, lstat))) return false;
+  const folder = dirname(path);
+  return !(await isMissing(folder)) || isDeleted(folder);
 }
 
 /** A file in a folder that cannot be entered is not missing: reading it reports that. */
-function isMissing(path: string): Promise<boolean> {
-  return stat(path).then(
+function isMissing(path: string, look = stat): Promise<boolean> {
+  return look(path).then(
     () => false,
     (error: unknown) => codeOf(error) === "ENOENT",
   );
@@ -133,11 +158,16 @@ function merged(sources: readonly ReceiversSource[]): ReceiversConfig {
   };
 }
 
-function misfits({ webhooks }: ReceiversConfig): readonly string[] {
-  return webhooks.flatMap(({ name, url }) => {
-    const misfit = webhookMisfit(url);
-    return misfit === undefined ? [] : [`Webhook ${name}: ${misfit}`];
-  });
+/** One line for each receiver, without secrets. */
+export function receiverLines(config: ReceiversConfig): readonly string[] {
+  return [
+    ...config.alertmanagers.map(({ name }) => `Alertmanager: ${name}`),
+    ...config.notifiers.map(
+      ({ name, service }) => `Notify: ${name} (${service})`,
+    ),
+    ...config.webhooks.map(({ name }) => `Webhook: ${name}`),
+    ...config.heartbeats.map(({ name }) => `Heartbeat: ${name}`),
+  ];
 }
 
 /** What is in force, without secrets. For the log. */
@@ -146,6 +176,7 @@ export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
     ...config,
     // Each has its own line.
     warnings: undefined,
+    receiverFiles: config.receiverFiles.map(({ path }) => path),
     listen: config.listen.map(formatListenAddress),
     alertmanagers: config.alertmanagers.map(({ url }) => url),
     notifiers: config.notifiers.map(({ name }) => name),
@@ -165,7 +196,7 @@ export function defaultConfigFile({
 }
 
 /** In the folder that systemd creates for `StateDirectory=`. */
-function defaultJournalPath({ STATE_DIRECTORY }: Environment): string {
+export function defaultJournalPath({ STATE_DIRECTORY }: Environment): string {
   const [folder = ""] = STATE_DIRECTORY?.split(":") ?? [];
   return join(folder || "/var/lib/votequorum-exporter", "journal.jsonl");
 }

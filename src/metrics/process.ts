@@ -44,6 +44,28 @@ export const exporter: Section = {
       help: "1 if the configuration file was loaded at the last attempt, 0 if it was invalid.",
       read: ({ sources }) => sources.isConfigLoaded(),
     },
+    votequorum_exporter_web_config_last_reload_successful: {
+      help: "1 if the web configuration was loaded at the last attempt, 0 if it was invalid. Absent without one.",
+      read: ({ sources }) => sources.isWebConfigLoaded(),
+    },
+    votequorum_exporter_certificate_not_before_timestamp_seconds: {
+      help: "When a certificate in the exporter's configuration became valid.",
+      labelNames: ["certificate"],
+      read: ({ sources }) =>
+        sources.certificates().map(({ name, notBeforeMs }) => ({
+          labels: { certificate: name },
+          value: notBeforeMs / 1_000,
+        })),
+    },
+    votequorum_exporter_certificate_not_after_timestamp_seconds: {
+      help: "When a certificate in the exporter's configuration expires.",
+      labelNames: ["certificate"],
+      read: ({ sources }) =>
+        sources.certificates().map(({ name, notAfterMs }) => ({
+          labels: { certificate: name },
+          value: notAfterMs / 1_000,
+        })),
+    },
     votequorum_exporter_build_info: {
       help: "A metric with the constant value 1, labeled by version and revision.",
       read: ({ sources }) => [{ labels: { ...sources.build }, value: 1 }],

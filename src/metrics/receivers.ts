@@ -8,7 +8,7 @@ export const receivers: Section = {
     "`kind` is `alertmanager`, `notify`, `webhook` or `heartbeat`. `votequorum_receiver_healthy` is absent until something was sent to the receiver or a request failed.",
   metrics: {
     votequorum_receiver_healthy: {
-      help: "1 if the last request to a receiver succeeded, 0 if it failed.",
+      help: "1 if the last request to a receiver succeeded, 0 if it failed or the receiver's name cannot be resolved.",
       ...perReceiver(({ error, sent }) => {
         const isUntested = error === null && sent === 0;
         return isUntested ? undefined : error === null;

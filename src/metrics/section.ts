@@ -6,6 +6,7 @@ import type { Instant } from "../instant.ts";
 import type { Counters } from "../state/quorum/counters.ts";
 import type { Current } from "../state/quorum/current.ts";
 import type { State } from "../state/quorum/state.ts";
+import type { Certificate } from "../state/health/exporter-findings.ts";
 import type { Store } from "../state/store.ts";
 
 export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
@@ -17,6 +18,9 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly missed: () => number;
   /** Whether the last attempt to load the configuration succeeded. */
   readonly isConfigLoaded: () => boolean;
+  /** The same for the web configuration. undefined without one. */
+  readonly isWebConfigLoaded: () => boolean | undefined;
+  readonly certificates: () => readonly Certificate[];
   readonly build: { readonly version: string; readonly revision: string };
 }
 

@@ -22,15 +22,16 @@ export async function prepareConnection(
   { lookup, secureContexts }: Network,
   url: URL,
   { proxy, tls }: HttpClient,
-): Promise<void> {
+): Promise<{ readonly hasAddress: boolean }> {
   // A proxy resolves the name of the receiver itself.
   const host = hostOf(proxy ? new URL(proxy.origin) : url);
   // smtp:// switches to TLS if the server offers it.
   const mayUseTls = url.protocol !== "http:";
-  await Promise.allSettled([
-    ...(isIP(host) ? [] : [lookup(host)]),
+  const [addresses] = await Promise.allSettled([
+    isIP(host) ? Promise.resolve([host]) : lookup(host),
     ...(mayUseTls ? [secureContexts.get(tls), import("node:https")] : []),
   ]);
+  return { hasAddress: addresses.status === "fulfilled" };
 }
 
 /** If the disk has been stuck since the start, this rejects at the deadline of the request, and names the disk. */

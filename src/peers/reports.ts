@@ -1,4 +1,5 @@
-// The only question that exporters ask each other: which messages have been delivered. Peers are found as by the commands.
+// What exporters ask each other: which messages have been delivered, and whether they can page. Peers are found as by the
+// commands.
 import * as v from "valibot";
 import { type Report, reportsSchema } from "../api/messages.ts";
 import { namedNodes } from "../api/node-names.ts";
@@ -14,7 +15,7 @@ import { createClient } from "../net/client.ts";
 import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
 import { type Answer, ask } from "./ask.ts";
-import { type Asker, type Identified, queryPeer } from "./peers.ts";
+import { type Asker, type Identified, queryPeer, reachPeer } from "./peers.ts";
 import { inRounds } from "./rounds.ts";
 import type { Target } from "./target.ts";
 
@@ -38,6 +39,10 @@ interface Reported extends Identified {
 export interface PeerReports {
   /** Never rejects. A node that cannot be queried, or runs an older version, has no reports. */
   readonly ask: (nodeId: number) => Promise<readonly Report[]>;
+  /** Rejects with the reason if the node cannot be queried. */
+  readonly askStatus: (nodeId: number) => Promise<StatusDocument>;
+  /** The last valid one. */
+  readonly clientFile: () => ClientFile | undefined;
   /** Does ahead of an incident what would make the first question, or the first answer, slow. */
   readonly prepare: () => void;
 }
@@ -71,11 +76,14 @@ export function peerReports({
     }
   });
 
+  async function readAsker(): Promise<Asker> {
+    await reloadFile();
+    if (file === undefined) throw new Error(whyNoFile);
+    return askerOf(status(), file, network);
+  }
+
   const askInRound = inRounds(() => {
-    const asker = reloadFile().then(() => {
-      if (file === undefined) throw new Error(whyNoFile);
-      return askerOf(status(), file, network);
-    });
+    const asker = readAsker();
     return async (nodeId) => reportsOf(await asker, nodeId);
   });
 
@@ -105,6 +113,14 @@ export function peerReports({
 
   return {
     ask: askOrLog,
+    async askStatus(nodeId) {
+      // The reason becomes part of the status, which may be readable without a login, so it names no file.
+      const asker = await readAsker().catch(() => {
+        throw new Error("this node cannot load its client file");
+      });
+      return statusOf(asker, nodeId);
+    },
+    clientFile: () => file,
     prepare() {
       void reloadFile();
       setTimeout(askItself, WARM_UP_AFTER_MS).unref();
@@ -121,6 +137,14 @@ async function reportsOf(
   const { value, failure } = await queryPeer(asker, node, askReports);
   if (failure) throw new Error(failure.reason);
   return value.reports;
+}
+
+async function statusOf(asker: Asker, nodeId: number): Promise<StatusDocument> {
+  const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
+  if (node === undefined) throw new Error("it is not in the node list");
+  const { value, failure } = await reachPeer(asker, node);
+  if (failure) throw new Error(failure.reason);
+  return value.status;
 }
 
 async function askReports(target: Target): Promise<Answer<Reported>> {

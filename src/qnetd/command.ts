@@ -1,9 +1,15 @@
 // `qnetd`: the exporter beside corosync-qnetd, the server of quorum devices. `qnetd forget` tells it to forget a cluster.
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
 import type { Command, CommandDeps } from "../runtime/command.ts";
-import type { CommandLine } from "../config/flags/command-line.ts";
+import { qnetdUnit } from "../config/flags/environment-file.ts";
+import type { ReadOptions } from "../config/files/yaml.ts";
+import {
+  type CommandLine,
+  readCommandLine,
+} from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
 import { type FlagsOf, flagTable } from "../config/flags/flag-table.ts";
 import {
@@ -52,11 +58,33 @@ export const command: Command<"qnetd"> = {
         start(config, addon, log),
       );
     }
-    if (config.webConfigFile) await readWebConfig(config.webConfigFile);
-    deps.print("The flags and files are valid");
+    const isOnlyFlag = isDeepStrictEqual(
+      line.flags,
+      readCommandLine(["--config.check"], flagTable.qnetd).flags,
+    );
+    if (isOnlyFlag) return checkService(deps);
+    await checkFiles(config, deps);
     return 0;
   },
 };
+
+/** What the service would load at its next start. Returns the exit code. */
+async function checkService(deps: CommandDeps): Promise<number> {
+  const { checkAsUnit } = await import("../service/as-unit.ts");
+  return checkAsUnit(qnetdUnit, deps.env, ({ argv, env, read }) => {
+    const line = readCommandLine(["--config.check", ...argv], flagTable.qnetd);
+    return checkFiles(readServerFlags(line, env), deps, { read });
+  });
+}
+
+async function checkFiles(
+  { webConfigFile }: ServerConfig,
+  { print }: CommandDeps,
+  options: ReadOptions = {},
+): Promise<void> {
+  if (webConfigFile) await readWebConfig(webConfigFile, options);
+  print("The flags and files are valid");
+}
 
 function readFlags(
   line: CommandLine<FlagsOf<"qnetd">>,
@@ -121,6 +149,12 @@ function routes(device: Device, telemetryPath: string): AddRoutes {
     });
     addRunbooks(app);
     if (!isControl) return;
+    app.get("/-/status", (_request, response) => {
+      response.json({
+        up: device.clusters() !== undefined,
+        summary: device.summary(),
+      });
+    });
     app.post("/-/forget/:name", (request, response) => {
       response.json({ error: device.forget(request.params.name) });
     });

@@ -5,17 +5,13 @@ import { dirname } from "node:path";
 import { now } from "../runtime/clock.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
 import type { CommandDeps } from "../runtime/command.ts";
-import {
-  type Config,
-  defaultConfigFile,
-  readExporterFlags,
-  settingsOf,
-} from "../config/config.ts";
+import { readExporterFlags, settingsOf } from "../config/config.ts";
 import { readCommandLine } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
-import { UsageError } from "../config/usage-error.ts";
+import { readWebConfig } from "../config/web/web-config.ts";
 import { loadAddon } from "../corosync/addon.ts";
 import { checkFlags, checkService } from "./config-check.ts";
+import { createConfigSource } from "./config-source.ts";
 import { startExporter } from "./exporter.ts";
 import { openJournal } from "../journal/journal.ts";
 import { runService } from "./lifecycle.ts";
@@ -37,21 +33,14 @@ async function runExporter(
   argv: readonly string[],
   { env, addonDirectory, build }: CommandDeps,
 ): Promise<number> {
-  const readConfig = () => readExporterFlags(argv, env, defaultConfigFile(env));
-  let config: Config;
-  let configError: string | undefined;
-  try {
-    config = await readConfig();
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    // A mistake in the default file can lie there until the next reboot or upgrade, when nobody watches, and must not
-    // leave the node unmonitored. If the mistake is elsewhere, this rejects as well.
-    config = await readExporterFlags(argv, env);
-    configError = error.message;
-  }
+  const configSource = createConfigSource(argv, env);
+  const { config, refusal: configRefusal } = await configSource.start();
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
+    // The unit repeats a start that fails, and such a start must not send or record anything.
+    if (config.webConfigFile !== undefined)
+      await readWebConfig(config.webConfigFile);
     const journal = openJournal(
       { path: config.journalPath },
       { log, now, lock: addon.flock },
@@ -66,8 +55,8 @@ async function runExporter(
       controlSocket: existsSync(dirname(controlSocket))
         ? controlSocket
         : undefined,
-      readConfig,
-      configError,
+      configSource,
+      configRefusal,
       journal,
       log,
       now,

@@ -6,6 +6,8 @@ import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import { type Server, startServer } from "./http/server.ts";
 import { addTestAlert } from "./http/test-alert.ts";
 import { addReload } from "./http/reload.ts";
+import { trackCertificates } from "./certificates.ts";
+import type { ConfigRefusal, ConfigSource } from "./config-source.ts";
 import { startPreparation } from "./preparation.ts";
 import { createReloader, type Reloader } from "./reload.ts";
 import { statusDocument, whyUnknown } from "./status-document.ts";
@@ -19,10 +21,15 @@ import { rememberNames, type SavedNames } from "../net/names.ts";
 import { createNetwork } from "../net/network.ts";
 import type { PeerReports } from "../peers/reports.ts";
 import type { AskPeer } from "../alerting/delivery/turns.ts";
-import { createPager } from "../alerting/delivery/pager.ts";
+import { createPager, type Pager } from "../alerting/delivery/pager.ts";
 import type { SavedPager } from "../alerting/delivery/saved.ts";
 import type { Instant } from "../instant.ts";
 import { current } from "../state/quorum/current.ts";
+import {
+  certificateFindings,
+  configFindings,
+} from "../state/health/exporter-findings.ts";
+import { meaningOf, worstFirst } from "../state/health/table.ts";
 import { summary } from "../state/health/explain.ts";
 import {
   initialState,
@@ -51,9 +58,9 @@ export interface ExporterDeps {
   /** Path of a Unix socket for root and this user. */
   readonly controlSocket: string | undefined;
   /** For a reload. Default: nothing changes. */
-  readonly readConfig?: () => Promise<Config>;
-  /** Why the configuration file was left out, if it was. */
-  readonly configError?: string | undefined;
+  readonly configSource?: Pick<ConfigSource, "read" | "keep">;
+  /** Set if the configuration file could not be used as it is. */
+  readonly configRefusal?: ConfigRefusal | undefined;
   readonly journal: Journal;
   readonly log: Log;
   readonly now: () => Instant;
@@ -88,7 +95,7 @@ export async function startExporter(
   let isStopping = false;
   /** undefined until it listens on all addresses. */
   let server: Server | undefined = undefined;
-  const pager = createPager(config, {
+  const pager: Pager = createPager(config, {
     log,
     now,
     network,
@@ -103,22 +110,44 @@ export async function startExporter(
     },
     askPeer:
       deps.askPeer ?? ((nodeId) => peers?.ask(nodeId) ?? Promise.resolve([])),
+    askStatus: (nodeId) =>
+      peers?.askStatus(nodeId) ?? Promise.reject(new Error("no peers")),
+    whyUnreachable: (target) => preparation.whyUnreachable(target),
+    setupFindings: () => [
+      ...configFindings([
+        ...reloader.problems(),
+        ...(server?.configProblems() ?? []),
+      ]),
+      ...certificateFindings(certificates(), now().realtimeMs),
+    ],
   });
+  const certificates = trackCertificates(() => ({
+    server: server?.tls()?.options,
+    clients: [
+      ...pager.targets().map(({ name, client }) => ({ name, tls: client.tls })),
+      { name: "other nodes", tls: peers?.clientFile()?.client.tls ?? {} },
+    ],
+  }));
   const preparation = startPreparation({
     network,
     reloadTargets: pager.reloadTargets,
     preparePeers: () => peers?.prepare(),
   });
-  const reloader = createReloader(deps.configError, {
-    read: deps.readConfig ?? (() => Promise.resolve(config)),
-    async apply(next) {
-      await loadPeersFor(next);
-      if (isStopping) return;
-      pager.reconfigure(next);
-      preparation.renew();
+  const reloader = createReloader(
+    { config, refusal: deps.configRefusal },
+    {
+      read: () => Promise.resolve(config),
+      keep: () => Promise.resolve(),
+      ...deps.configSource,
+      async apply(next) {
+        await loadPeersFor(next);
+        if (isStopping) return;
+        pager.reconfigure(next);
+        preparation.renew();
+      },
+      log,
     },
-    log,
-  });
+  );
   const metrics = createMetrics({
     ...store,
     now,
@@ -127,6 +156,11 @@ export async function startExporter(
     receivers: pager.receivers,
     missed: pager.missed,
     isConfigLoaded: reloader.isLoaded,
+    isWebConfigLoaded: () =>
+      config.webConfigFile === undefined
+        ? undefined
+        : (server?.configProblems() ?? []).length === 0,
+    certificates,
     build,
   });
 
@@ -176,16 +210,18 @@ export async function startExporter(
     {
       addRoutes(app, options) {
         addTestAlert(app, options, pager.test);
-        addReload(app, options, reloader.reload);
+        addReload(app, options, reloader);
         addRoutes(app, options, routeDeps);
       },
       log,
     },
   );
+  reloader.start();
 
   /** Only where it is needed, because it takes memory. */
-  async function loadPeersFor({ notifiers }: Config): Promise<void> {
-    if (deps.askPeer !== undefined || notifiers.length === 0) return;
+  async function loadPeersFor({ notifiers, webhooks }: Config): Promise<void> {
+    if (deps.askPeer !== undefined || notifiers.length + webhooks.length === 0)
+      return;
     const { peerReports } = await import("../peers/reports.ts");
     peers ??= peerReports({ status, network, log });
   }
@@ -199,6 +235,9 @@ export async function startExporter(
         history: journal.history(),
         alertmanagers: pager.alertmanagers(),
         receivers: pager.receivers(),
+        exporterFindings: pager.findings(),
+        certificates: certificates(),
+        watchesPeers: pager.watchesPeers(),
         listeners: server?.listeners() ?? [],
         problems: [
           ...reloader.problems(),
@@ -225,7 +264,13 @@ export async function startExporter(
     summary(): string {
       const state = store.state();
       const quorum = current(state, now());
-      return quorum === undefined ? whyUnknown(state) : summary(quorum);
+      const headlines = worstFirst(pager.findings()).map(
+        (each) => meaningOf(each).headline,
+      );
+      return [
+        quorum === undefined ? whyUnknown(state) : summary(quorum),
+        ...new Set(headlines),
+      ].join("; ");
     },
     reload: reloader.reload,
     async close(): Promise<void> {
@@ -235,7 +280,7 @@ export async function startExporter(
       await corosync.close();
       await pager.close();
       saveNow();
-      await Promise.all([journal.close(), server.close()]);
+      await Promise.all([journal.close(), server.close(), reloader.close()]);
     },
   };
 }

@@ -5,10 +5,16 @@ import { type Network, prepareConnection } from "../net/network.ts";
 
 /** The manual names this interval. */
 const INTERVAL_MS = 5 * 60_000;
+/** One lookup can fail because the network is not up yet. */
+const FAILURES_IN_A_ROW = 2;
+const NO_ADDRESS =
+  "the host name cannot be resolved: check the host in the URL or of the proxy, and this node's name servers";
 
 export interface Preparation {
   /** Call when the receivers have changed. Waits for nothing. */
   readonly renew: () => void;
+  /** Why the next message to this receiver is bound to fail, if that is known without sending one. */
+  readonly whyUnreachable: (target: Target) => string | undefined;
   readonly close: () => void;
 }
 
@@ -24,15 +30,35 @@ export function startPreparation({
   reloadTargets,
   preparePeers,
 }: PreparationDeps): Preparation {
+  /** How often in a row no address was found, by URL. */
+  let failures: ReadonlyMap<string, number> = new Map();
+
+  async function prepareOne({
+    url,
+    client,
+  }: Target): Promise<readonly [string, number]> {
+    const { hasAddress } = await prepareConnection(
+      network,
+      new URL(url),
+      client,
+    );
+    return [url, hasAddress ? 0 : (failures.get(url) ?? 0) + 1];
+  }
+
   async function prepare(): Promise<void> {
     network.secureContexts.refresh();
     preparePeers();
-    for (const { url, client } of await reloadTargets())
-      void prepareConnection(network, new URL(url), client);
+    const targets = await reloadTargets();
+    failures = new Map(await Promise.all(targets.map(prepareOne)));
   }
 
   const renew = () => void prepare();
   const timer = setInterval(renew, INTERVAL_MS);
   renew();
-  return { renew, close: () => clearInterval(timer) };
+  return {
+    renew,
+    whyUnreachable: ({ url }) =>
+      (failures.get(url) ?? 0) >= FAILURES_IN_A_ROW ? NO_ADDRESS : undefined,
+    close: () => clearInterval(timer),
+  };
 }

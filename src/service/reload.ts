@@ -1,70 +1,177 @@
-// Reads the configuration files again and applies them. An invalid one changes nothing.
-import { type Config, settingsOf } from "../config/config.ts";
+// Reads the configuration files again and applies them. An invalid one changes nothing, and is tried again until it is valid.
+import { isDeepStrictEqual } from "node:util";
+import type { ConfigReport } from "../api/config.ts";
+import { type Config, receiverLines, settingsOf } from "../config/config.ts";
+import { allReceivers } from "../config/receivers/alertmanager-config.ts";
+import { UsageError } from "../config/usage-error.ts";
+import { inBackground, waitAtMost } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
+import type {
+  ConfigRefusal,
+  ConfigSource,
+  StartConfig,
+} from "./config-source.ts";
+import { isEmpty } from "./last-valid-config.ts";
+
+const RETRY_MS = 15_000;
+/** Secrets are renewed without a reload, and the copy for the next start has to follow them. */
+const RENEW_COPY_MS = 3_600_000;
+const CLOSE_TIMEOUT_MS = 500;
 
 export interface Reloader {
-  /** Resolves with the reason if the configuration was refused. Never rejects. */
-  readonly reload: () => Promise<string | undefined>;
+  /** Call once the service runs, so that a second instance, which cannot listen, leaves the copy of the first alone. */
+  readonly start: () => void;
+  /** Never rejects. */
+  readonly reload: () => Promise<ConfigReport>;
+  /** Reads the files without applying them. Never rejects. */
+  readonly check: () => Promise<ConfigReport>;
   /** Whether the last attempt succeeded, be it the start. */
   readonly isLoaded: () => boolean;
   /** Messages for operators. They lack the reason, because the status may be readable without a login. */
   readonly problems: () => readonly string[];
+  /** Resolves when the copy is written, unless the disk is stuck. */
+  readonly close: () => Promise<void>;
 }
 
-export interface ReloaderDeps {
-  readonly read: () => Promise<Config>;
+export interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
   readonly apply: (config: Config) => Promise<void>;
   readonly log: Log;
 }
 
+const effects: Readonly<Record<ConfigRefusal["inForce"], string>> = {
+  "last valid file": "the last valid one is still used",
+  "valid parts": "some or all of its receivers are not notified",
+};
+
 const ADVICE =
-  'Run "votequorum-exporter --config.check", correct the file, and reload.';
+  'Run "votequorum-exporter doctor" as root on that node to see the mistake.';
 
-/** @param startError why the exporter has started without its configuration file, if it has */
 export function createReloader(
-  startError: string | undefined,
-  { read, apply, log }: ReloaderDeps,
+  first: StartConfig,
+  { read, keep, apply, log }: ReloaderDeps,
 ): Reloader {
-  let problem: string | undefined;
-  let hasFile = startError === undefined;
-  let latest: Promise<string | undefined> = Promise.resolve(undefined);
-  let isWaiting = false;
+  let { config, refusal } = first;
+  let isRequested = false;
+  let timer: NodeJS.Timeout | undefined;
+  let isClosed = false;
+  // One read at a time, so that they do not pile up on a stuck disk. Writing the copy holds back no reload.
+  const reading = inBackground(readAgain);
+  const copying = inBackground(() =>
+    keep(config).catch((error: unknown) => {
+      log.warn(
+        { error: errorText(error) },
+        "Cannot update the copy of the configuration beside the journal, which a start with an invalid file would use",
+      );
+    }),
+  );
 
-  function refuse(reason: string): void {
-    const effect = hasFile
-      ? "the previous one is still used"
-      : "its receivers are not notified";
-    log.error(`The configuration is invalid, so ${effect}: ${reason}`);
-    problem = `The configuration is invalid, so ${effect}. ${ADVICE}`;
+  async function readAgain(): Promise<void> {
+    const wasRequested = isRequested;
+    isRequested = false;
+    if (wasRequested || refusal !== undefined) await load({ wasRequested });
+    else await renewCopy();
+    schedule();
   }
 
-  async function load(): Promise<string | undefined> {
-    isWaiting = false;
+  async function load({
+    wasRequested,
+  }: {
+    readonly wasRequested: boolean;
+  }): Promise<void> {
     try {
-      const config = await read();
-      await apply(config);
+      const next = await read();
+      if (!wasRequested) assertNoFileEmptied(config, next);
+      await apply(next);
+      config = next;
+      refusal = undefined;
       for (const warning of config.warnings) log.warn(warning);
       log.info(settingsOf(config), "Configuration reloaded");
-      problem = undefined;
-      hasFile = true;
-      return undefined;
+      copying.start();
     } catch (error) {
-      refuse(errorText(error));
-      return errorText(error);
+      const reason = errorText(error);
+      const isNews = wasRequested || reason !== refusal?.reason;
+      refusal = { reason, inForce: refusal?.inForce ?? "last valid file" };
+      if (isNews) logRefusal(refusal);
     }
   }
 
-  if (startError !== undefined) refuse(startError);
+  async function renewCopy(): Promise<void> {
+    const next = await read().catch(() => config);
+    if (!isEdited(config, next)) config = next;
+    copying.start();
+  }
+
+  function schedule(): void {
+    clearTimeout(timer);
+    if (!isClosed)
+      timer = setTimeout(reading.start, refusal ? RETRY_MS : RENEW_COPY_MS);
+  }
+
+  function logRefusal({ reason, inForce }: ConfigRefusal): void {
+    log.error(
+      `The configuration is invalid, so ${effects[inForce]}: ${reason}`,
+    );
+  }
+
+  function report(): ConfigReport {
+    return {
+      needsReload: false,
+      receivers: receiverLines(config),
+      warnings: config.warnings,
+      timeoutMs: Math.max(
+        0,
+        ...allReceivers(config).map(({ client }) => client.timeoutMs),
+      ),
+    };
+  }
+
+  if (refusal !== undefined) logRefusal(refusal);
   return {
-    reload() {
-      // A read that is under way may have missed the change, so another one follows it. Further requests share that one,
-      // and do not pile up on a stuck disk.
-      if (!isWaiting) latest = latest.then(load);
-      isWaiting = true;
-      return latest;
+    start() {
+      if (refusal === undefined) copying.start();
+      schedule();
     },
-    isLoaded: () => problem === undefined,
-    problems: () => (problem === undefined ? [] : [problem]),
+    async reload() {
+      isRequested = true;
+      reading.start();
+      await reading.ended();
+      return { ...report(), error: refusal?.reason };
+    },
+    check: () =>
+      read().then(
+        (next) => ({ ...report(), needsReload: isEdited(config, next) }),
+        (error: unknown) => ({ ...report(), error: errorText(error) }),
+      ),
+    isLoaded: () => refusal === undefined,
+    problems: () =>
+      refusal
+        ? [
+            `The configuration is invalid, so ${effects[refusal.inForce]}. ${ADVICE}`,
+          ]
+        : [],
+    close() {
+      isClosed = true;
+      clearTimeout(timer);
+      return waitAtMost(CLOSE_TIMEOUT_MS, copying.ended());
+    },
   };
+}
+
+/** Whoever repairs a file may move it away or empty it first, so only a reload that somebody asks for applies that. */
+function assertNoFileEmptied(before: Config, after: Config): void {
+  const filled = ({ receiverFiles }: Config) =>
+    receiverFiles.filter((file) => !isEmpty(file)).map(({ path }) => path);
+  const emptied = filled(before).find((path) => !filled(after).includes(path));
+  if (emptied !== undefined)
+    throw new UsageError(
+      `${emptied} is empty or missing now; reload to remove its receivers`,
+    );
+}
+
+/** The files that they name do not count, because those take effect without a reload. */
+function isEdited(before: Config, after: Config): boolean {
+  const contents = ({ receiverFiles }: Config) =>
+    receiverFiles.map(({ path, files }) => files.get(path));
+  return !isDeepStrictEqual(contents(before), contents(after));
 }

@@ -27,6 +27,8 @@ import {
   type Absence,
   isStopped,
 } from "../state/health/redundancy-findings.ts";
+import type { Certificate } from "../state/health/exporter-findings.ts";
+import { worstFirst } from "../state/health/table.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
 import { type Flag, flagBits, hasFlag } from "../state/quorum/flags.ts";
 import { identity, nodeName } from "../state/quorum/names.ts";
@@ -54,6 +56,10 @@ export interface StatusSources {
   readonly hostname: string;
   readonly listeners: readonly StatusListener[];
   readonly receivers: readonly ReceiverStatus[];
+  /** The findings about exporters, as opposed to the cluster. */
+  readonly exporterFindings: readonly Finding[];
+  readonly certificates: readonly Certificate[];
+  readonly watchesPeers: boolean;
 }
 
 export function statusDocument(
@@ -92,8 +98,16 @@ export function statusDocument(
     hostname: sources.hostname,
     listeners: sources.listeners,
     eventKinds: changeKinds,
-    findings: found,
+    findings: worstFirst([...found, ...sources.exporterFindings]),
     receivers: sources.receivers,
+    certificates: sources.certificates.map(
+      ({ name, notBeforeMs, notAfterMs }) => ({
+        name,
+        notBefore: new Date(notBeforeMs).toISOString(),
+        notAfter: new Date(notAfterMs).toISOString(),
+      }),
+    ),
+    watchesPeers: sources.watchesPeers,
   };
 }
 

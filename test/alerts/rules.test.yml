@@ -720,3 +720,83 @@ tests:
               summary: A cluster is scraped too rarely for its alerts to work.
               description: "The nodes of cluster rare are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
+
+  - name: n1 has an invalid file with receivers, n2 an invalid web configuration, and n3 had a typo for 5 minutes
+    interval: 15s
+    input_series:
+      - series: 'votequorum_exporter_config_last_reload_successful{cluster_name="c",node_name="n1"}'
+        values: "0x60"
+      - series: 'votequorum_exporter_config_last_reload_successful{cluster_name="c",node_name="n2"}'
+        values: "1x60"
+      - series: 'votequorum_exporter_web_config_last_reload_successful{cluster_name="c",node_name="n2"}'
+        values: "0x60"
+      - series: 'votequorum_exporter_config_last_reload_successful{cluster_name="c",node_name="n3"}'
+        values: "0x20 1x40"
+    alert_rule_test:
+      - { eval_time: 9m, alertname: VotequorumConfigInvalid, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: VotequorumConfigInvalid
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n1
+            exp_annotations:
+              summary: An exporter cannot load its configuration.
+              description: "A configuration file of the exporter on node n1 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n2
+            exp_annotations:
+              summary: An exporter cannot load its configuration.
+              description: "A configuration file of the exporter on node n2 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
+
+  - name: certificates for a year have 13 and 15 days left on n1 and n2, and ones for 6 days have 1 and 2 left on n3 and n4
+    interval: 15s
+    input_series:
+      - series: 'votequorum_exporter_certificate_not_before_timestamp_seconds{cluster_name="c",node_name="n1",certificate="server certificate"}'
+        values: "-30412800x60"
+      - series: 'votequorum_exporter_certificate_not_after_timestamp_seconds{cluster_name="c",node_name="n1",certificate="server certificate"}'
+        values: "1123200x60"
+      - series: 'votequorum_exporter_certificate_not_before_timestamp_seconds{cluster_name="c",node_name="n2",certificate="server certificate"}'
+        values: "-30240000x60"
+      - series: 'votequorum_exporter_certificate_not_after_timestamp_seconds{cluster_name="c",node_name="n2",certificate="server certificate"}'
+        values: "1296000x60"
+      - series: 'votequorum_exporter_certificate_not_before_timestamp_seconds{cluster_name="c",node_name="n3",certificate="server certificate"}'
+        values: "-432000x60"
+      - series: 'votequorum_exporter_certificate_not_after_timestamp_seconds{cluster_name="c",node_name="n3",certificate="server certificate"}'
+        values: "86400x60"
+      - series: 'votequorum_exporter_certificate_not_before_timestamp_seconds{cluster_name="c",node_name="n4",certificate="server certificate"}'
+        values: "-345600x60"
+      - series: 'votequorum_exporter_certificate_not_after_timestamp_seconds{cluster_name="c",node_name="n4",certificate="server certificate"}'
+        values: "172800x60"
+    alert_rule_test:
+      - {
+          eval_time: 9m,
+          alertname: VotequorumCertificateExpiring,
+          exp_alerts: [],
+        }
+      - eval_time: 12m
+        alertname: VotequorumCertificateExpiring
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n1
+              certificate: server certificate
+            exp_annotations:
+              summary: A certificate of an exporter needs to be renewed.
+              description: "The server certificate on node n1 of cluster c expires within two weeks, or has expired."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md
+          - exp_labels:
+              severity: warning
+              cluster_name: c
+              node_name: n3
+              certificate: server certificate
+            exp_annotations:
+              summary: A certificate of an exporter needs to be renewed.
+              description: "The server certificate on node n3 of cluster c expires within two weeks, or has expired."
+              runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumCertificateExpiring.md

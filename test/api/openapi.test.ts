@@ -105,6 +105,9 @@ test("a status that was built from events is as documented", () => {
     history: [],
     alertmanagers: [],
     receivers: [],
+    exporterFindings: [],
+    certificates: [],
+    watchesPeers: false,
     listeners: [],
     problems: [],
   };

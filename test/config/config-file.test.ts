@@ -76,5 +76,74 @@ test("a file of the default name that a flag names keeps its meaning, and is rea
   const path = join(folderOf(t, { "config.yml": SHIPPED }), "config.yml");
   const flag = `--alertmanager.config.file=${path}`;
   const { receiverFiles } = await readExporterFlags([flag], {}, path);
-  assert.deepEqual(receiverFiles, [path]);
+  assert.deepEqual(
+    receiverFiles.map((file) => file.path),
+    [path],
+  );
 });
+
+test("a dangling link to the default file, or to its folder, is an error and not a missing file", async (t) => {
+  const folder = folderOf(t);
+  symlinkSync("unmounted/config.yml", join(folder, "config.yml"));
+  symlinkSync("unmounted", join(folder, "linked"));
+  await assert.rejects(read(folder), /Cannot read .*ENOENT/);
+  await assert.rejects(read(join(folder, "linked")), /Cannot read .*ENOENT/);
+  assert.deepEqual(namesOf(await read(join(folder, "no/such/folder"))), []);
+});
+
+test("an example that is uncommented without its key is refused at the line of that key", async (t) => {
+  const text = SHIPPED.replace(/^#(?=.*hc-ping)/m, "");
+  const line = SHIPPED.split("\n").indexOf("#heartbeats:") + 1;
+  await assert.rejects(
+    read(folderOf(t, { "config.yml": text })),
+    new RegExp(`config.yml:${line}: expected this key without its #`),
+  );
+});
+
+test("ntfy:// is refused with the prefix that was meant", async (t) => {
+  await assert.rejects(
+    read(folderOf(t), "--notify.url=ntfy://host/topic"),
+    /expected ntfy\+https:/,
+  );
+});
+
+test("a timeout of a minute is honoured", async (t) => {
+  const text = "webhooks: [{ url: 'http://slow', timeout: 60s }]";
+  const { webhooks } = await read(folderOf(t, { "config.yml": text }));
+  assert.equal(webhooks[0]?.client.timeoutMs, 60_000);
+});
+
+const relabelled = (...rules: readonly string[]) =>
+  `alerting: { alertmanagers: [{ url: "http://am" }], alert_relabel_configs: [{ ${rules.join(" }, { ")} }] }\n`;
+const KEEP_PROD = "action: keep, source_labels: [env], regex: prod";
+
+for (const [title, text, warning] of [
+  [
+    "the manual's placeholder in a URL gets a warning",
+    "notify: [{ url: 'https://ntfy.sh/YOUR-TOPIC' }]",
+    /placeholder YOUR-TOPIC/,
+  ],
+  [
+    "rules that drop every page get a warning",
+    relabelled(KEEP_PROD),
+    /drops every alert/,
+  ],
+  [
+    "rules that keep pages by an external label get no warning",
+    `${relabelled(KEEP_PROD)}external_labels: { env: prod }`,
+    /^$/,
+  ],
+  [
+    "rules that keep pages by the name of the cluster get no warning",
+    relabelled(
+      "source_labels: [cluster_name], regex: shop, target_label: env, replacement: prod",
+      KEEP_PROD,
+    ),
+    /^$/,
+  ],
+] as const) {
+  test(title, async (t) => {
+    const { warnings } = await read(folderOf(t, { "config.yml": text }));
+    assert.match(warnings.join(), warning);
+  });
+}

@@ -33,6 +33,7 @@ test("the defaults are port 10064, a journal in /var/lib and no Alertmanager", a
     heartbeats: [],
     externalUrl: undefined,
     receiverFiles: [],
+    missingFile: undefined,
     warnings: [],
     externalLabels: {},
     logLevel: "info",

@@ -87,7 +87,7 @@ test("entries of one file with one URL and different keys both count, and replac
       Object.values(client.headers).join(),
     ]),
     [
-      ["http://push", undefined, "ann"],
+      ["http://push", 1, "ann"],
       ["http://push (2)", 2, "bob"],
     ],
   );

@@ -25,6 +25,18 @@ const refusals: readonly (readonly [rule: string, reason: RegExp])[] = [
   ["action: labelmap, replacement: a-$1", /"a-\$1" is not accepted/],
   ["action: labeldrop, regex: node_name", /keep the label node_name/],
   ["action: labelkeep, regex: .+_name", /keep the label alertname/],
+  [
+    "target_label: cluster_name, replacement: ''",
+    /keep the label cluster_name/,
+  ],
+  [
+    "source_labels: [severity], regex: critical, target_label: node_name, replacement: ''",
+    /keep the label node_name/,
+  ],
+  [
+    "source_labels: [severity], regex: critical, target_label: alertname, replacement: Page",
+    /keep the label alertname/,
+  ],
   ["target_label: peer_name, replacement: a", /keep the label peer_name/],
   [`action: keep, regex: '(${"a".repeat(3_000)}){1000}'`, /smaller counts/],
   [`action: keep, regex: '${"a{1000}".repeat(500)}'`, /smaller counts/],
@@ -52,6 +64,15 @@ test("a label that tells alerts apart may be renamed", async (t) => {
     "action: labeldrop, regex: node_name",
   ]);
   assert.deepEqual(relabel({ node_name: "a" }, rules), { host: "a" });
+});
+
+test("a cluster may get a fixed name", async (t) => {
+  const rules = await readRules(t, [
+    "target_label: cluster_name, replacement: berlin",
+  ]);
+  assert.deepEqual(relabel({ cluster_name: "pve" }, rules), {
+    cluster_name: "berlin",
+  });
 });
 
 test("an expression on which a backtracking engine never ends is harmless", async (t) => {

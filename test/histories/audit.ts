@@ -155,6 +155,7 @@ function factsOf(
     exporter: exporter.service.pid,
     isExporterKilled: false,
     isUnplugged: false,
+    hasReceivers: true,
     isDiskFull: false,
     isClockWrong: false,
   };

@@ -7,8 +7,10 @@ const HANDOVER_MS = 15_000;
 /** The same while its corosync does not answer: a minute to confirm its alert, and the time until the next poll. */
 const BLIND_HANDOVER_MS = 60_000 + HANDOVER_MS;
 
-/** The fourth attempt comes after 3 minutes, and the fifth a quarter of an hour later. */
+/** The fourth attempt comes after 3 minutes, and the fifth at least 10 minutes later. */
 const PROMPT_ATTEMPTS = 4;
+/** Ten minutes, and the time for which nodes take turns. */
+const PAGE_REPEATS_WITHIN_MS = 605_000;
 const LONGEST_RETRY_AFTER_MS = 120_000;
 /** A request to a receiver that has hung ends this much later, and the next one waits for it. */
 const REQUEST_TIMEOUT_MS = 10_000;
@@ -35,14 +37,20 @@ export function hasExpired(
   );
 }
 
-/** What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly, and then no more. */
+/** What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly. Only a page goes on. */
 export function isRepeatedSlowly(
   { lost }: Told,
   isMeant: (word: Word) => boolean,
   ms: number,
 ): boolean {
   const attempts = lost.filter((word) => word.ms <= ms && isMeant(word));
-  return attempts.length >= PROMPT_ATTEMPTS;
+  const last = attempts.at(-1);
+  const isOverdue =
+    last !== undefined &&
+    last.isOpen &&
+    last.isCritical &&
+    ms - last.ms > PAGE_REPEATS_WITHIN_MS;
+  return attempts.length >= PROMPT_ATTEMPTS && !isOverdue;
 }
 
 /** A node honours `Retry-After`, and lets a request for the same message end before it makes the next. */

@@ -24,13 +24,18 @@ const failures = [
   "stop qnetd",
 ] as const;
 const plannedWork = ["stop corosync", "reboot"] as const;
-/** The cluster does not notice these. */
+/**
+ * The cluster does not notice these. A `reload` happens at both ends of the fault. With a `broken file` the exporter is
+ * restarted, and has no receivers until the fault ends, as if it had no copy of the last valid file either.
+ */
 const hostFaults = [
   "stop exporter",
   "kill exporter",
   "clock ahead",
   "clock behind",
   "disk full",
+  "reload",
+  "broken file",
 ] as const;
 /** A receiver that `swallows` acts on requests without answering them. One that `restarts` refuses them meanwhile. */
 export const outages = [

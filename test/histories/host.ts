@@ -1,4 +1,5 @@
 // A simulated host: its clock, its disk, and an exporter with the real store, pager and saved state.
+import type { ReceiversConfig } from "../../src/config/receivers/alertmanager-config.ts";
 import type { Instant } from "../../src/instant.ts";
 import {
   parseSavedState,
@@ -19,6 +20,7 @@ export interface HostCircumstances {
   readonly exporter: "running" | "stopped" | "killed";
   readonly clockOffsetMs: number;
   readonly isDiskFull: boolean;
+  readonly configFile: "valid" | "edited" | "broken";
 }
 
 export interface Exporter {
@@ -38,8 +40,17 @@ export interface HostDeps {
   readonly clock: Clock;
   readonly connect: () => Client;
   readonly send: Send;
-  readonly createPager: (deps: PagerDeps) => Pager;
+  readonly config: ReceiversConfig;
+  readonly createPager: (config: ReceiversConfig, deps: PagerDeps) => Pager;
 }
+
+const noReceivers: ReceiversConfig = {
+  alertmanagers: [],
+  webhooks: [],
+  heartbeats: [],
+  notifiers: [],
+  externalLabels: {},
+};
 
 /** Polls are left out while nothing happens, and a corosync that does not answer is an event. */
 const FRESH_FOR_MS = 86_400_000;
@@ -48,6 +59,7 @@ export function simulateHost({
   clock,
   connect,
   send,
+  config,
   createPager,
 }: HostDeps): Host {
   let circumstances: HostCircumstances | undefined;
@@ -80,7 +92,8 @@ export function simulateHost({
         bootId: String(bootedMs),
       }),
     );
-    const pager = createPager({
+    const isBroken = circumstances?.configFile === "broken";
+    const pager = createPager(isBroken ? noReceivers : config, {
       ...realDeps,
       now,
       onChange: write,
@@ -116,7 +129,10 @@ export function simulateHost({
       write();
       if (next.exporter !== "running") end(next.exporter === "stopped");
       if (next.isOn && circumstances?.isOn !== true) bootedMs = clock.nowMs();
+      const hasFileChanged = next.configFile !== circumstances?.configFile;
+      if (hasFileChanged && next.configFile === "broken") end(true);
       circumstances = next;
+      if (hasFileChanged) exporter?.pager.reconfigure(structuredClone(config));
       if (next.exporter === "running" && exporter === undefined) start();
     },
     tell: (news) => exporter?.store.apply(exporter.client(news, now())),

@@ -45,6 +45,8 @@ const SAME_OUTAGE_WITHIN_MS = 13_000;
 const SETTLES_MS = 20_000;
 /** A first attempt and five repetitions. */
 const MAX_COPIES = 6;
+/** A page that the receiver does not confirm goes on at this pace. */
+const PAGE_REPEATS_MS = 10 * MINUTE;
 
 type Rule = (recording: Recording, receiver: Told) => readonly string[];
 
@@ -352,10 +354,22 @@ function falsePages(recording: Recording, receiver: Told): readonly string[] {
 }
 
 /** Counts what one exporter says again and again while nothing changes on the nodes. */
-function floods(recording: Recording, { words }: Told): readonly string[] {
+function floods(
+  recording: Recording,
+  { name, words }: Told,
+): readonly string[] {
   const copies = new Map<string, number>();
-  return words.flatMap(({ id, isOpen, sender, ms }) => {
+  const lastMs = new Map<string, number>();
+  return words.flatMap((word) => {
+    const { id, isOpen, sender, ms } = word;
     const key = [id, isOpen, sender, unchangedSinceMs(recording, ms)].join();
+    const previousMs = lastMs.get(key) ?? ms;
+    lastMs.set(key, ms);
+    const wasUnconfirmed = during(recording, previousMs, previousMs).some(
+      ({ failing }) => failing.includes(name),
+    );
+    if (isPage(word) && wasUnconfirmed && ms - previousMs >= PAGE_REPEATS_MS)
+      return [];
     copies.set(key, (copies.get(key) ?? 0) + 1);
     return copies.get(key) === MAX_COPIES + 1
       ? `node${sender} has sent ${id} ${MAX_COPIES + 1} times ${at(ms)}`
@@ -376,8 +390,11 @@ function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
     !hasFailure &&
     failing.length === 0 &&
     nodes.every(
-      ({ corosync, exporter, isClockWrong }) =>
-        corosync === "works" && exporter !== undefined && !isClockWrong,
+      ({ corosync, exporter, hasReceivers, isClockWrong }) =>
+        corosync === "works" &&
+        hasReceivers &&
+        exporter !== undefined &&
+        !isClockWrong,
     )
   );
 }

@@ -18,7 +18,10 @@ export function canTell(
   { name }: Told,
 ): boolean {
   return (
-    node.exporter !== undefined && !node.isUnplugged && !failing.includes(name)
+    node.exporter !== undefined &&
+    node.hasReceivers &&
+    !node.isUnplugged &&
+    !failing.includes(name)
   );
 }
 

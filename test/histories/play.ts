@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { alertmanagerFromUrl } from "../../src/config/receivers/alertmanager-config.ts";
 import { webhookUrl } from "../../src/config/receivers/webhook-config.ts";
-import { createPager } from "../../src/alerting/delivery/pager.ts";
 import { startClock } from "./clock.ts";
 import type { History } from "./history.ts";
 import {
@@ -32,7 +31,7 @@ const config = {
 
 const webhookAndAlertmanager: Setup = ({ clock }) => ({
   receivers: [simulateWebhook(clock), simulateAlertmanager(clock)],
-  createPager: (_nodeId, deps) => createPager(config, deps),
+  config,
 });
 
 /** Replaces `setTimeout`, so only one history at a time can be played. */

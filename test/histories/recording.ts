@@ -21,6 +21,8 @@ export interface NodeFacts {
   readonly isExporterKilled: boolean;
   /** Whether it reaches no receiver. */
   readonly isUnplugged: boolean;
+  /** False while its configuration file is broken. */
+  readonly hasReceivers: boolean;
   readonly isDiskFull: boolean;
   readonly isClockWrong: boolean;
 }

@@ -50,6 +50,10 @@ const exporters: Effects<HostCircumstances["exporter"]> = [
   ["kill exporter", "killed"],
   ["stop exporter", "stopped"],
 ];
+const configFiles: Effects<HostCircumstances["configFile"]> = [
+  ["broken file", "broken"],
+  ["reload", "edited"],
+];
 const clockOffsets: Effects<number> = [
   ["clock ahead", CLOCK_STEP_MS],
   ["clock behind", -CLOCK_STEP_MS],
@@ -84,5 +88,6 @@ export function onHost(kinds: readonly FaultKind[]): HostCircumstances {
     exporter: effectOf(kinds, exporters) ?? "running",
     clockOffsetMs: effectOf(kinds, clockOffsets) ?? 0,
     isDiskFull: kinds.includes("disk full"),
+    configFile: effectOf(kinds, configFiles) ?? "valid",
   };
 }

@@ -1,7 +1,7 @@
 // Plays the steps of `npm run incidents` in the simulated world, with a webhook, a heartbeat and an Alertmanager.
 import assert from "node:assert/strict";
 import type { Notification } from "../../lab/monitoring.ts";
-import { createPager, type Pager } from "../../src/alerting/delivery/pager.ts";
+import type { Pager } from "../../src/alerting/delivery/pager.ts";
 import { alertmanagerFromUrl } from "../../src/config/receivers/alertmanager-config.ts";
 import { webhookUrl } from "../../src/config/receivers/webhook-config.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
@@ -27,7 +27,7 @@ export interface ScriptedCluster extends Disposable {
   /** How the webhook answers until the step "receiver up". */
   readonly answerWith: (response: Partial<HttpResponse>) => void;
   readonly pager: (nodeId: number) => Pager;
-  /** Also knows `receiver hangs`, `fill NODE` for its disk, and `remove NODE` from the configuration. */
+  /** Also knows `receiver hangs`, `fill NODE` for its disk, `break NODE` and `mend NODE` for its file, and `remove NODE` from the configuration. */
   readonly play: (...steps: readonly string[]) => Promise<void>;
 }
 
@@ -55,6 +55,8 @@ const nodeSteps: Readonly<Record<string, Step>> = {
   restart: { begins: "kill exporter", ends: ["kill exporter"] },
   block: { begins: "hang in sync" },
   unblock: { ends: ["hang in sync"] },
+  break: { begins: "broken file" },
+  mend: { ends: ["broken file"] },
   fill: { begins: "disk full" },
 };
 
@@ -97,6 +99,8 @@ export async function startScriptedCluster({
   const attempts: number[] = [];
   const heartbeats: number[] = [];
   const alertmanagerPosts: Posted[] = [];
+  /** By node ID. The requests of an exporter that has ended go nowhere. */
+  const latestProcesses = new Map<number, symbol>();
   let faults: readonly { kind: FaultKind; targets: readonly [number] }[] = [];
   let response: Partial<HttpResponse> = {};
   let exporterOf: Surroundings["exporterOf"];
@@ -109,15 +113,17 @@ export async function startScriptedCluster({
         { name: "heartbeat", answer: () => ({}) },
         simulateAlertmanager(clock),
       ],
-      createPager: (nodeId, deps) => {
-        const pager: Pager = createPager(config, {
-          ...deps,
+      config,
+      depsOf: (nodeId, deps) => {
+        const process = Symbol();
+        latestProcesses.set(nodeId, process);
+        return {
           createClient: (source) => (request) => {
-            if (exporterOf(nodeId)?.pager === pager) note(request);
+            if (exporterOf(nodeId) && latestProcesses.get(nodeId) === process)
+              note(request);
             return deps.createClient(source, deps.network)(request);
           },
-        });
-        return pager;
+        };
       },
     };
   });

@@ -1,7 +1,12 @@
 // Connects the simulated ring, hosts and receivers, and records what holds at each moment.
 import assert from "node:assert/strict";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
-import type { Pager, PagerDeps } from "../../src/alerting/delivery/pager.ts";
+import {
+  createPager,
+  type PagerDeps,
+} from "../../src/alerting/delivery/pager.ts";
+import type { PeerStatus } from "../../src/alerting/delivery/peer-watch.ts";
+import type { ReceiversConfig } from "../../src/config/receivers/alertmanager-config.ts";
 import { simulateClient } from "./client.ts";
 import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";
@@ -21,10 +26,12 @@ export interface Surroundings {
   readonly canReach: (from: number, to: number) => boolean;
 }
 
-/** The receivers, and a pager that sends to them. */
+/** The receivers, and what the pagers need to send to them. */
 export type Setup = (surroundings: Surroundings) => {
   readonly receivers: readonly SimulatedReceiver[];
-  readonly createPager: (nodeId: number, deps: PagerDeps) => Pager;
+  readonly config: ReceiversConfig;
+  /** Replaces dependencies of one pager. */
+  readonly depsOf?: (nodeId: number, deps: PagerDeps) => Partial<PagerDeps>;
 };
 
 export interface World {
@@ -41,7 +48,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     hosts[nodeId - 1]?.tell(news);
     record();
   });
-  const { receivers, createPager } = setup({
+  const { receivers, config, depsOf } = setup({
     clock,
     exporterOf,
     isUnplugged,
@@ -54,7 +61,17 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       clock,
       connect: () => simulateClient(layout, node),
       send: (request) => send(request, node.nodeId),
-      createPager: (deps) => createPager(node.nodeId, deps),
+      config,
+      createPager(inForce, ofHost) {
+        const deps: PagerDeps = {
+          ...ofHost,
+          askStatus: (peerId) => askStatus(node.nodeId, peerId),
+        };
+        return createPager(inForce, {
+          ...deps,
+          ...depsOf?.(node.nodeId, deps),
+        });
+      },
     }),
   );
   let isRecordDue = false;
@@ -69,6 +86,18 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
 
   function isUnplugged(nodeId: number): boolean {
     return faultsOf(nodeId).includes("unplug");
+  }
+
+  function askStatus(from: number, to: number): Promise<PeerStatus> {
+    const pager = exporterOf(to)?.pager;
+    if (pager === undefined || isUnplugged(from) || isUnplugged(to))
+      return Promise.reject(new Error("connection refused"));
+    return Promise.resolve({
+      up: isRunning(ring.nodes[to - 1] ?? assert.fail()),
+      findings: pager.findings(),
+      receivers: pager.receivers(),
+      watchesPeers: pager.watchesPeers(),
+    });
   }
 
   function outageOf(receiver: SimulatedReceiver): Outage | undefined {
@@ -97,6 +126,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       exporter: exporterOf(node.nodeId)?.pid,
       isExporterKilled: kinds.includes("kill exporter"),
       isUnplugged: kinds.includes("unplug"),
+      hasReceivers: !kinds.includes("broken file"),
       isDiskFull,
       isClockWrong: clockOffsetMs !== 0,
     };

@@ -18,6 +18,8 @@ export function metricsOf(
     receivers: () => [],
     missed: () => 0,
     isConfigLoaded: () => true,
+    isWebConfigLoaded: () => undefined,
+    certificates: () => [],
     build: { version: "1.2.3", revision: "abc" },
     ...sources,
   });

@@ -10,6 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import express from "express";
+import { createAuthority } from "../../lab/certificates.ts";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import { startMailServer } from "../../lab/smtp.ts";
@@ -22,6 +23,7 @@ const CONFIG = "/etc/votequorum-exporter/config.yml";
 /** The last release without a default configuration file. */
 const RELEASE = "1b4f3fc";
 const RELEASE_FOLDER = `build/releases/${RELEASE}`;
+const FOLDER = "/etc/votequorum-exporter";
 const FLAGS = "/etc/default/votequorum-exporter";
 
 let cluster: Cluster;
@@ -172,6 +174,118 @@ test("a file that the service cannot read fails the reload, the check and doctor
   assert.equal(await mainPid(), pid);
 });
 
+test("after a typo and a restart the receiver still works, and the status line, the log and the commands say what is wrong", async () => {
+  await debian.run(`
+    cp ${CONFIG} /run/valid
+    echo 'notify: [{ url: "smtp://localhost?to=root" }]' >>${CONFIG}
+    systemctl restart votequorum-exporter`);
+  await showsQuorum();
+  const typo = /config.yml:\d+:\s+expected\s+each\s+key\s+once/;
+  const said = await debian.run("votequorum-exporter test-alert");
+  assert.match(said, typo);
+  assert.match(said, /^ok +notify .* accepted/m);
+  assert.match(
+    await debian.run("journalctl -u votequorum-exporter -p warning"),
+    typo,
+  );
+  assert.match(await failing("votequorum-exporter doctor"), typo);
+  assert.match(
+    await failing("votequorum-exporter status --cluster"),
+    /On node1: The configuration is invalid/,
+  );
+  const statusLine = () =>
+    debian.run("systemctl show --property=StatusText votequorum-exporter");
+  assert.match(await statusLine(), /configuration is invalid/);
+  await debian.run(`
+    if grep /phone /var/lib/votequorum-exporter/journal.jsonl; then exit 1; fi
+    cat /run/valid >${CONFIG}`);
+  await until(
+    "it has loaded the file by itself",
+    async () => !(await statusLine()).includes("invalid"),
+  );
+});
+
+test("doctor warns of an edit that was not reloaded, and reload lists the receivers", async () => {
+  const said = await debian.run(
+    `echo '# edited' >>${CONFIG}; votequorum-exporter doctor`,
+  );
+  assert.match(said, /^WARN +The configuration file was changed/m);
+  assert.equal(
+    await debian.run("votequorum-exporter reload"),
+    `The configuration is reloaded\nNotify: ${url} (gotify)\n`,
+  );
+});
+
+test("for a file in a home folder, the check, the reload and doctor all name the sandbox", async () => {
+  await debian.run(`
+    install -d -m 755 /home/ann
+    echo ${url} | install -m 644 /dev/stdin /home/ann/url
+    echo 'webhooks: [{ url_file: /home/ann/url }]' >>${CONFIG}`);
+  for (const command of ["--config.check", "reload", "doctor"]) {
+    const said = await failing(`votequorum-exporter ${command}`);
+    assert.match(said, /sandbox of the service hides \/home/);
+    assert.doesNotMatch(said, /are valid/);
+  }
+  await debian.run(
+    `cat /run/valid >${CONFIG}; systemctl reload votequorum-exporter`,
+  );
+});
+
+/** Without a check of the certificate. */
+function getWithTls(port: number): Promise<string> {
+  return debian.run(
+    `wget --no-check-certificate -qO - https://localhost:${port}/metrics`,
+  );
+}
+
+test("a start without its certificate opens no port, and is repeated until the file is there", async () => {
+  const { cert, key } = await (
+    await createAuthority()
+  ).issue("node1", ["DNS:localhost"]);
+  await debian.run(`
+    echo 'tls_server_config: { cert_file: /run/late.pem, key_file: node.key }' >${FOLDER}/web.yml
+    echo '${key}' >${FOLDER}/node.key
+    chgrp votequorum-exporter ${FOLDER}/*
+    chmod 640 ${FOLDER}/*
+    cp ${FLAGS} /run/flags
+    echo 'ARGS="--web.config.file=${FOLDER}/web.yml"' >${FLAGS}`);
+  await failing("systemctl restart votequorum-exporter");
+  assert.match(
+    await failing("bash -c ': </dev/tcp/localhost/10064'"),
+    /refused/,
+  );
+  await debian.run(`echo '${cert}' | install -m 644 /dev/stdin /run/late.pem`);
+  assert.match(
+    await until("it serves TLS", () => getWithTls(10064)),
+    /^votequorum_exporter_certificate_not_after_timestamp_seconds\{.*server certificate/m,
+  );
+  await debian.run(`
+    mv /run/flags ${FLAGS}
+    systemctl restart votequorum-exporter`);
+});
+
+test("the exporter of the quorum device takes the same web configuration, and doctor checks it where that is all that runs", async () => {
+  await debian.run(`
+    echo 'ARGS="--web.config.file=${FOLDER}/web.yml"' >${FLAGS}-qnetd
+    systemctl restart votequorum-exporter-qnetd
+    systemctl disable --now votequorum-exporter`);
+  assert.match(await getWithTls(10065), /^corosync_qnetd_up/m);
+  // corosync-qnetd itself does not run here.
+  assert.match(
+    await failing("votequorum-exporter doctor"),
+    /^ok The exporter of the quorum device answers \S+ \S+ FAIL (?!.*FAIL).*qnetd.* ok The flags and files of the service are valid $/,
+  );
+  await debian.run(`chmod 600 ${FOLDER}/node.key`);
+  assert.match(
+    await failing("votequorum-exporter qnetd --config.check"),
+    /permission denied for user coroqnetd/,
+  );
+  await debian.run(`
+    chmod 640 ${FOLDER}/node.key
+    rm ${FLAGS}-qnetd
+    systemctl enable --now votequorum-exporter`);
+});
+
 test("--config.check alone checks the files that ARGS names", async () => {
   await debian.run(`
     echo 'notify: x' >/run/broken.yml
@@ -286,11 +400,18 @@ test("restarts back off while the service keeps failing, and a restart by hand e
   await showsQuorum();
 });
 
-test("purge removes all files, the user and its access to corosync", async () => {
+test("purge removes its files, the user, and its access to corosync and to keys", async () => {
   await debian.run("systemctl restart corosync");
   await showsQuorum();
   await debian.run("apt-get purge -y votequorum-exporter");
+  // The next system user gets the same numbers.
+  assert.equal(
+    await debian.run(`stat --format=%U:%G ${FOLDER}/node.key`),
+    "root:root\n",
+  );
   const left = await debian.run(`
+    rm ${FOLDER}/node.key ${FOLDER}/web.yml
+    rmdir ${FOLDER}
     rm /etc/apt/*/votequorum-exporter.*
     # This may be a copy of a host that has built the image.
     find /etc /run /usr /var -regex '/var/lib/\\(containers\\|containerd\\|docker\\)' -prune \\

@@ -33,3 +33,27 @@ test("files are read and names resolved at the start and every 5 minutes, even w
   assert.equal(refresh.mock.callCount(), 2);
   assert.equal(preparePeers.mock.callCount(), 2);
 });
+
+test("a receiver counts as unreachable once its name has failed twice in a row, until it resolves again", async () => {
+  let isKnown = false;
+  const target = { name: "a", url: "http://a.test", client: defaultClient };
+  const { renew, whyUnreachable, close } = startPreparation({
+    network: createNetwork(() =>
+      isKnown
+        ? Promise.resolve(["192.0.2.1"])
+        : Promise.reject(new Error("no such name")),
+    ),
+    reloadTargets: () => Promise.resolve([target]),
+    preparePeers: () => undefined,
+  });
+  close();
+  await settled();
+  assert.equal(whyUnreachable(target), undefined);
+  renew();
+  await settled();
+  assert.match(whyUnreachable(target) ?? "", /cannot be resolved/);
+  isKnown = true;
+  renew();
+  await settled();
+  assert.equal(whyUnreachable(target), undefined);
+});

@@ -142,10 +142,14 @@ export function startAlertmanager(
   const pending = () => (isPending(undropped()) ? 1 : 0);
 
   return {
+    target: endpoint.target,
     adopt(next) {
-      const isSame = endpoint.adopt(next);
-      if (isSame) relabelRules = next.relabelRules ?? [];
-      return isSame;
+      endpoint.adopt(next);
+      relabelRules = next.relabelRules ?? [];
+    },
+    remove() {
+      recorded = new Map();
+      dispatcher.cancel();
     },
     saved: api.saved,
     restore: api.restore,

@@ -43,6 +43,8 @@ export interface Dispatcher {
   readonly wake: () => void;
   /** Makes one last attempt without waiting, because the host may be going down for good. */
   readonly close: () => Promise<void>;
+  /** Starts no further request. */
+  readonly cancel: () => void;
 }
 
 /** The attempts for one key, as long as something is due for it. */
@@ -54,7 +56,7 @@ interface Delivery {
 
 export function startDispatcher<Item extends Due, Result extends Outcome>(
   integration: Integration<Item, Result>,
-  endpoint: Pick<Endpoint, "waitMs" | "forgetError">,
+  endpoint: Pick<Endpoint, "waitMs" | "forgetError" | "target">,
   nowMs: () => number,
 ): Dispatcher {
   const { isWorking = () => true, longestRetryMs = LONGEST_RETRY_MS } =
@@ -85,7 +87,15 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     }
   }
 
-  function deliveryOf({ key, version, groupWaitMs = 0 }: Item): Delivery {
+  /** A request with a corrected URL or token need not wait because the wrong one was rejected. */
+  function versionOf({ version }: Item): unknown {
+    const { url, client } = endpoint.target();
+    return { version, url, client };
+  }
+
+  function deliveryOf(item: Item): Delivery {
+    const { key, groupWaitMs = 0 } = item;
+    const version = versionOf(item);
     const known = deliveries.get(key);
     if (known && isDeepStrictEqual(known.version, version)) return known;
     const failures = known?.failures ?? 0;
@@ -106,18 +116,19 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
 
   function start(item: Item): void {
     const wasWorking = isWorking();
+    const version = versionOf(item);
     const request = integration.send(item).then((result) => {
       inFlight.delete(request);
       if (result.reason !== undefined)
         hasFailedInOutage = !wasWorking && mayPass(result);
       integration.record(item, result);
-      backOff(item, result);
+      backOff({ key: item.key, version }, result);
       wake();
     });
     inFlight.set(request, item);
   }
 
-  function backOff({ key, version }: Item, { kind }: Outcome): void {
+  function backOff({ key, version }: Due, { kind }: Outcome): void {
     const delivery = deliveries.get(key);
     // The outcome of an attempt that has been overtaken says nothing about the newer version.
     if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;
@@ -137,12 +148,17 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     });
   }
 
+  function cancel(): void {
+    isClosed = true;
+    clearTimeout(timer);
+  }
+
   return {
     wake,
+    cancel,
     async close() {
       const items = isClosed ? [] : integration.due();
-      isClosed = true;
-      clearTimeout(timer);
+      cancel();
       for (const item of items)
         if (isNext(item) && holdMs(item) <= 0) start(item);
       await Promise.all(inFlight.keys());

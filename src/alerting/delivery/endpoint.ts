@@ -47,8 +47,12 @@ export type Outcome =
 export interface Endpoint<To extends Target = Target> {
   /** Identifies the current URL without revealing it. The same on every node. */
   readonly id: () => string;
-  /** Takes new settings and returns true, if they are those of the same destination. */
-  readonly adopt: (config: EndpointConfig<To>) => boolean;
+  /** Which of these IDs from a journal stands for this receiver. */
+  readonly savedId: (ids: readonly string[]) => string;
+  /** The settings in force. */
+  readonly target: () => To;
+  /** Takes new settings for the same URL. */
+  readonly adopt: (config: EndpointConfig<To>) => void;
   /** Reads the files of the receiver again, so that a renewed secret needs no restart. */
   readonly reload: () => Promise<To>;
   /** Rejects unless the receiver accepts it. */
@@ -98,6 +102,14 @@ export function connectEndpoint<To extends Target>(
     target = next;
   }
 
+  /** Receivers that share a URL differ in their headers, whereas their order can change with any reload. */
+  function id(): string {
+    const { url, client } = target;
+    return config.copy === undefined
+      ? idOf(url)
+      : `${idOf(url)} ${digestOf(JSON.stringify(client.headers))}`;
+  }
+
   async function reload(): Promise<To> {
     if (config.reload !== undefined) await readFiles();
     return target;
@@ -126,12 +138,18 @@ export function connectEndpoint<To extends Target>(
   }
 
   return {
-    id: () => idOf(target.url, config.copy),
+    id,
+    savedId(ids) {
+      // Versions before 0.5.0 numbered the receivers that share a URL, from the second on.
+      const { copy = 1 } = config;
+      const first = idOf(target.url);
+      if (ids.includes(id()) || !ids.includes(`${first} 2`)) return id();
+      return copy === 1 ? first : `${first} ${copy}`;
+    },
+    target: () => target,
     adopt(next) {
-      if (next.url !== target.url || next.copy !== config.copy) return false;
       config = next;
       use(next);
-      return true;
     },
     reload,
     async request(request, objection) {
@@ -180,10 +198,12 @@ export function assertFlawless({ reason }: Outcome): void {
   if (reason !== undefined) throw new Error(reason);
 }
 
-/** The digest is too short to reveal the secret part of the URL. */
-function idOf(url: string, copy: number | undefined): string {
+function idOf(url: string): string {
   const { protocol, host } = new URL(url);
-  const digest = createHash("sha256").update(url).digest("hex");
-  const id = `${protocol}//${host} ${digest.slice(0, 4)}`;
-  return copy === undefined ? id : `${id} ${copy}`;
+  return `${protocol}//${host} ${digestOf(url)}`;
+}
+
+/** The digest is too short to reveal the secret. */
+function digestOf(secret: string): string {
+  return createHash("sha256").update(secret).digest("hex").slice(0, 4);
 }

@@ -1,4 +1,4 @@
-// A dead man's switch: requests a URL once a minute, as long as the cluster works on this node.
+// A dead man's switch: requests a URL once a minute, as long as the cluster works on this node and the node can page.
 import type { EndpointConfig } from "../../config/receivers/endpoint-config.ts";
 import { outages } from "../../state/health/outages.ts";
 import { meaningOf } from "../../state/health/table.ts";
@@ -18,6 +18,8 @@ export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
 export interface HeartbeatDeps extends ReceiverDeps {
   /** undefined while corosync does not answer. */
   readonly quorum: () => Current | undefined;
+  /** Whether no other receiver can be told any more that this node cannot page. */
+  readonly isMute: () => boolean;
 }
 
 export function startHeartbeat(
@@ -32,8 +34,7 @@ export function startHeartbeat(
     {
       due() {
         // A timer does not wait for the next update, so the cluster is checked when the time has come.
-        const isDue =
-          nowMs() < nextMs || reasonForSilence(deps.quorum()) === undefined;
+        const isDue = nowMs() < nextMs || reasonForSilence(deps) === undefined;
         return isDue
           ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }]
           : [];
@@ -59,13 +60,15 @@ export function startHeartbeat(
   }
 
   return {
+    target: endpoint.target,
     adopt: endpoint.adopt,
+    remove: dispatcher.cancel,
     update: dispatcher.wake,
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: hasFailed ? 1 : 0 }),
     async test() {
       // Even a test must not claim that the cluster works.
-      const reason = reasonForSilence(deps.quorum());
+      const reason = reasonForSilence(deps);
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
       assertFlawless(await ping());
     },
@@ -85,7 +88,9 @@ function objection({ text }: HttpResponse): string | undefined {
   }
 }
 
-function reasonForSilence(quorum: Current | undefined): string | undefined {
+function reasonForSilence(deps: HeartbeatDeps): string | undefined {
+  if (deps.isMute()) return "all other receivers keep failing";
+  const quorum = deps.quorum();
   if (quorum === undefined) return "corosync does not answer";
   const [outage] = outages(quorum);
   if (outage !== undefined)

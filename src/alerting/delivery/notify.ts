@@ -20,6 +20,12 @@ import { restoreLog, type SavedLog, saveLog } from "../messages/saved.ts";
 import type { View } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type Due, startDispatcher } from "./dispatcher.ts";
+import type { Endpoint } from "./endpoint.ts";
+import {
+  addFailure,
+  type FailureStreak,
+  hasReceiverRecovered,
+} from "./failure-streak.ts";
 import {
   connectTransport,
   type SendOptions,
@@ -37,12 +43,13 @@ const MAX_DEFERRALS = 240;
 export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
   /** Identifies it in the journal and to peers. */
   readonly id: () => string;
+  readonly savedId: Endpoint["savedId"];
   /** Call after each evaluation of the rules. */
   readonly update: (view: View, warnings: readonly Warning[]) => void;
   readonly report: () => Report;
   readonly saved: () => SavedLog;
-  /** Call before the first `update`, with whatever the journal holds. */
-  readonly restore: (saved: unknown) => void;
+  /** Call before the first `update`. */
+  readonly restore: (saved: SavedLog | undefined) => void;
 }
 
 export interface NotifyDeps extends ReceiverDeps {
@@ -85,6 +92,7 @@ export function startNotifyReceiver(
   let log = emptyLog;
   let view: View | undefined;
   let warnings: readonly Warning[] = [];
+  let streak: FailureStreak | undefined;
   let isClosed = false;
 
   const turns = createTurns({
@@ -173,6 +181,10 @@ export function startNotifyReceiver(
     const sending = report?.sending ?? [];
     answers.set(nodeId, { askedAtMs, problems: theirs.problems, sending });
     log = mergeLog(log, theirs, nowMs());
+    if (streak !== undefined && hasReceiverRecovered(streak, theirs.sent)) {
+      streak = undefined;
+      endpoint.forgetError();
+    }
     return sending;
   }
 
@@ -183,7 +195,12 @@ export function startNotifyReceiver(
   ): Promise<SendOutcome> {
     const message = dueNow(topic);
     if (message === undefined) return { kind: "accepted" };
+    const startedMs = nowMs();
     const outcome = await post(message, { onSent });
+    streak =
+      outcome.kind === "accepted"
+        ? undefined
+        : addFailure(streak, outcome, startedMs);
     switch (outcome.kind) {
       case "accepted":
         log = recordDelivered(log, message.entries, nowMs());
@@ -213,7 +230,8 @@ export function startNotifyReceiver(
   }
 
   function defer(topic: Topic, deferral: Deferral): void {
-    if (deferral.recipients.length > 0 && deferral.count <= MAX_DEFERRALS)
+    const isGivenUp = topic !== "outage" && deferral.count > MAX_DEFERRALS;
+    if (deferral.recipients.length > 0 && !isGivenUp)
       deferrals.set(topic, deferral);
     else deferrals.delete(topic);
   }
@@ -228,7 +246,14 @@ export function startNotifyReceiver(
 
   return {
     id: endpoint.id,
+    savedId: endpoint.savedId,
+    target: endpoint.target,
     adopt: endpoint.adopt,
+    remove() {
+      // Without a view nothing is due, not even for a message that is waiting for its turn.
+      view = undefined;
+      dispatcher.cancel();
+    },
     update(latestView, latestWarnings) {
       const problemsBefore = log.problems.length;
       view = latestView;
@@ -247,7 +272,7 @@ export function startNotifyReceiver(
     }),
     saved: () => saveLog(log, now()),
     restore(saved) {
-      log = restoreLog(saved, endpoint.id(), now());
+      log = restoreLog(saved, now());
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),

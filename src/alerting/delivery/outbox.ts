@@ -109,7 +109,7 @@ export function isWorking(alerts: readonly Alert[]): boolean {
   );
 }
 
-function announcementOf(
+export function announcementOf(
   alert: Alert,
   { announced }: Outbox,
 ): Outbox["announced"][number] | undefined {

@@ -10,36 +10,43 @@ import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
 import type { TestResult } from "../../api/test-alert.ts";
 import type { ReceiversConfig } from "../../config/receivers/alertmanager-config.ts";
 import type { Target } from "../../config/receivers/endpoint-config.ts";
-import type { SavedMessages } from "../messages/saved.ts";
 import { viewOf } from "../messages/view.ts";
-import { followWarnings, noWarnings } from "../messages/warnings.ts";
+import {
+  type Concern,
+  followWarnings,
+  noWarnings,
+} from "../messages/warnings.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { current } from "../../state/quorum/current.ts";
-import type { Severity } from "../../state/health/finding.ts";
+import { receiverFindings } from "../../state/health/exporter-findings.ts";
+import type { Finding, Severity } from "../../state/health/finding.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { errorText } from "../../text.ts";
-import { type Alertmanager, startAlertmanager } from "./alertmanager.ts";
-import { type Heartbeat, startHeartbeat } from "./heartbeat.ts";
+import type { NotifyDeps } from "./notify.ts";
+import { type AskStatus, createPeerWatch } from "./peer-watch.ts";
 import {
-  type NotifyDeps,
-  type NotifyReceiver,
-  startNotifyReceiver,
-} from "./notify.ts";
-import { emptyOutbox } from "./outbox.ts";
-import type { ConfiguredReceiver, Receiver, ReceiverDeps } from "./receiver.ts";
-import {
-  type RestoreOptions,
-  restorePager,
-  savedForAlertmanager,
-  type SavedPager,
-} from "./saved.ts";
-import { startWebhook, type Webhook } from "./webhook.ts";
+  configureReceivers,
+  noReceivers,
+  receiversOf,
+  recordsOf,
+  restoreReceivers,
+} from "./receiver-set.ts";
+import type { Receiver, ReceiverDeps } from "./receiver.ts";
+import { addEnds } from "./records.ts";
+import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
+import { createStandIn } from "./stand-in.ts";
 
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
   /** It may throw. */
   readonly explainer: Explainer;
+  /** Without it, no peer ever answers. */
+  readonly askStatus?: AskStatus;
+  /** What is wrong with the configuration and the certificates of this exporter. */
+  readonly setupFindings?: () => readonly Finding[];
+  /** Most receivers get no request for months, so this stands in for the error of one. */
+  readonly whyUnreachable?: (target: Target) => string | undefined;
 }
 
 export interface Pager {
@@ -50,7 +57,7 @@ export interface Pager {
   /** Reads the files of all receivers again. Neither rejects, nor waits for a stuck disk. */
   readonly reloadTargets: () => Promise<readonly Target[]>;
   /** The state for the journal, as plain JSON. */
-  readonly saved: () => SavedPager & SavedMessages;
+  readonly saved: () => SavedPager;
   /** Call before the first `update`, with whatever the journal holds. */
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
@@ -58,6 +65,12 @@ export interface Pager {
   readonly reports: () => readonly Report[];
   /** Of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
+  /** The settings of all receivers, with the secrets and certificates that were read last. */
+  readonly targets: () => readonly Target[];
+  /** What may keep this node, or a member that it watches, from paging. */
+  readonly findings: () => readonly Finding[];
+  /** Whether this node would notice that the exporter of the next member is gone, and could say so. */
+  readonly watchesPeers: () => boolean;
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
   /** Sends a test alert, which resolves by itself, to every receiver. */
@@ -67,6 +80,8 @@ export interface Pager {
 }
 
 const CLOSE_TIMEOUT_MS = 2_000;
+/** By then a quiet message has been tried on every receiver, and a restart of one is over. */
+const MUTE_AFTER_MS = 1_200_000;
 const NO_NAMES =
   "not sent, because corosync has not reported the names of cluster and node yet";
 
@@ -74,7 +89,9 @@ export function createPager(
   firstConfig: ReceiversConfig,
   deps: PagerDeps,
 ): Pager {
-  const { now, onChange } = deps;
+  const { now, onChange, setupFindings = () => [] } = deps;
+  const { askStatus = () => Promise.reject(new Error("no peers")) } = deps;
+  const nowMs = () => now().monotonicMs;
   let externalLabels: Labels = {};
   let evaluation = noAlerts;
   let warnings = noWarnings;
@@ -91,35 +108,45 @@ export function createPager(
   });
 
   const quorum = () => latestState && current(latestState, now());
-  let alertmanagers: readonly Alertmanager[] = [];
-  let webhooks: readonly Webhook[] = [];
-  let notifyReceivers: readonly NotifyReceiver[] = [];
-  let heartbeats: readonly Heartbeat[] = [];
-  const receivers = () => [
-    ...alertmanagers,
-    ...webhooks,
-    ...notifyReceivers,
-    ...heartbeats,
-  ];
+  let running = noReceivers;
+  const receivers = () => receiversOf(running);
+  const statuses = () =>
+    receivers().map((each): ReceiverStatus => {
+      const status = each.status();
+      return {
+        ...status,
+        error: status.error ?? deps.whyUnreachable?.(each.target()) ?? null,
+      };
+    });
+  /** Since when every receiver that pages has had an error. */
+  let failingSinceMs: number | undefined;
+  const peerWatch = createPeerWatch({ askStatus, nowMs });
+  const reachesPeers = () => peerWatch.answeringIds().length > 0;
+  const standIn = createStandIn({
+    askStatus,
+    nowMs,
+    reachesPeers,
+    onNeeded: evaluateAgain,
+  });
 
   function configure(config: ReceiversConfig): void {
     ({ externalLabels } = config);
-    alertmanagers = reconcile(alertmanagers, config.alertmanagers, (each) =>
-      startAlertmanager(each, { ...deps, onAccepted }),
-    );
-    webhooks = reconcile(webhooks, config.webhooks, (each) =>
-      startWebhook(each, deps),
-    );
-    notifyReceivers = reconcile(notifyReceivers, config.notifiers, (each) =>
-      startNotifyReceiver(each, deps),
-    );
-    heartbeats = reconcile(heartbeats, config.heartbeats, (each) =>
-      startHeartbeat(each, { ...deps, quorum }),
-    );
+    running = configureReceivers(running, config, {
+      ...deps,
+      onAccepted,
+      quorum,
+      isMute,
+    });
+  }
+
+  function evaluateAgain(): void {
+    if (latestState !== undefined) update([], latestState);
   }
 
   function update(changes: readonly Change[], state: State): void {
     latestState = state;
+    const { alertmanagers, webhooks, notifiers, heartbeats, unlisted } =
+      running;
     const before = evaluation;
     const updated = evaluate(before, {
       changes,
@@ -129,19 +156,26 @@ export function createPager(
       externalLabels,
       exporterUrl: deps.generatorUrl(),
       hasAlertmanagers: alertmanagers.length > 0,
+      isStandIn: standIn.isNeeded(),
     });
     ({ evaluation } = updated);
     const { alerts, routes } = evaluation;
     const hasChanged = alerts !== before.alerts || routes !== before.routes;
     if (hasChanged) updateAlertmanagers();
     for (const each of webhooks) each.update(alerts, routes, updated.resolved);
-    if (notifyReceivers.length > 0) updateMessages(changes, state);
+    running = {
+      ...running,
+      unlisted: addEnds(unlisted, updated.resolved, evaluation),
+    };
+    if (notifiers.length > 0) updateMessages(changes, state);
+    // With only Alertmanagers, Prometheus notices a dead exporter.
+    if (webhooks.length + notifiers.length > 0) watchPeers(state);
     for (const each of heartbeats) each.update();
     if (hasChanged) onChange();
   }
 
   function updateAlertmanagers(): void {
-    for (const each of alertmanagers)
+    for (const each of running.alertmanagers)
       each.update(evaluation.alerts, evaluation.routes);
   }
 
@@ -155,8 +189,31 @@ export function createPager(
       externalLabels,
     });
     if (view === undefined) return;
-    warnings = followWarnings(warnings, state, view.quorum, now());
-    for (const each of notifyReceivers) each.update(view, warnings.present);
+    warnings = followWarnings(warnings, state, view.quorum, now(), concerns);
+    for (const each of running.notifiers) each.update(view, warnings.present);
+  }
+
+  function watchPeers({ infos, known }: State): void {
+    const ownId = infos[0]?.nodeId;
+    peerWatch.update(ownId, quorum());
+    if (running.webhooks.length > 0)
+      standIn.update(evaluation, ownId, known.members ?? []);
+  }
+
+  function concerns(): readonly Concern[] {
+    const own = [...setupFindings(), ...receiverFindings(statuses())];
+    return [...own.map((finding) => ({ finding })), ...peerWatch.concerns()];
+  }
+
+  /** An error is current only while something is pending, because otherwise nothing is tried. */
+  function isMute(): boolean {
+    const paging = statuses().filter(({ kind }) => kind !== "heartbeat");
+    const isFailing = paging.every(({ error }) => error !== null);
+    failingSinceMs = isFailing ? (failingSinceMs ?? nowMs()) : undefined;
+    return (
+      nowMs() - (failingSinceMs ?? Infinity) >= MUTE_AFTER_MS &&
+      paging.some(({ pending }) => pending > 0)
+    );
   }
 
   function onAccepted(key: string, labels: Labels): void {
@@ -191,38 +248,32 @@ export function createPager(
     reconfigure(config) {
       configure(config);
       if (latestState === undefined) return;
-      update([], latestState);
+      evaluateAgain();
       updateAlertmanagers();
     },
     reloadTargets: () => Promise.all(receivers().map((each) => each.reload())),
     saved: () => ({
       ...saveEvaluation(evaluation),
-      webhooks: Object.fromEntries(
-        webhooks.map(({ id, saved }) => [id(), saved()]),
-      ),
-      ...(alertmanagers.length > 0 && {
-        alertmanagers: Object.fromEntries(
-          alertmanagers.map(({ details, saved }) => [details().url, saved()]),
-        ),
-      }),
-      ...(notifyReceivers.length > 0 && {
-        messages: Object.fromEntries(
-          notifyReceivers.map(({ id, saved }) => [id(), saved()]),
-        ),
-      }),
+      ...recordsOf(running),
+      answeringPeerIds: peerWatch.answeringIds(),
     }),
     restore(saved, options) {
       const restored = restorePager(saved, options, now());
       evaluation = restored.evaluation;
-      for (const each of webhooks)
-        each.restore(restored.outboxes.get(each.id()) ?? emptyOutbox);
-      for (const each of alertmanagers)
-        each.restore(savedForAlertmanager(saved, each.details().url));
-      for (const each of notifyReceivers) each.restore(saved);
+      running = restoreReceivers(running, restored.records);
+      peerWatch.restore(restored.answeringPeerIds);
     },
-    reports: () => notifyReceivers.map((each) => each.report()),
-    alertmanagers: () => alertmanagers.map((each) => each.details()),
-    receivers: () => receivers().map((each) => each.status()),
+    reports: () => running.notifiers.map((each) => each.report()),
+    alertmanagers: () => running.alertmanagers.map((each) => each.details()),
+    receivers: statuses,
+    targets: () => receivers().map((each) => each.target()),
+    findings: () =>
+      concerns().flatMap(({ finding, peerName }) =>
+        peerName === undefined ? finding : [],
+      ),
+    watchesPeers: () =>
+      reachesPeers() &&
+      statuses().some(({ kind, error }) => kind === "notify" && error === null),
     missed: () => evaluation.missed,
     test: (severity) =>
       Promise.all(receivers().map((each) => test(each, severity))),
@@ -233,17 +284,4 @@ export function createPager(
       ]);
     },
   };
-}
-
-/** The receivers for these settings, in their order. Closes the running ones that are left over. */
-function reconcile<Config, Kind extends ConfiguredReceiver<Config>>(
-  running: readonly Kind[],
-  configs: readonly Config[],
-  start: (config: Config) => Kind,
-): readonly Kind[] {
-  const next = configs.map(
-    (config) => running.find((each) => each.adopt(config)) ?? start(config),
-  );
-  for (const each of running) if (!next.includes(each)) void each.close();
-  return next;
 }

@@ -21,8 +21,12 @@ export interface Receiver {
 }
 
 export interface ConfiguredReceiver<Config> extends Receiver {
-  /** Takes new settings and returns true, if they are those of the same destination. */
-  readonly adopt: (config: Config) => boolean;
+  /** The settings in force. */
+  readonly target: () => Target;
+  /** Takes new settings for the same URL. */
+  readonly adopt: (config: Config) => void;
+  /** Unlike `close`, it makes no last attempt. */
+  readonly remove: () => void;
 }
 
 export interface ReceiverDeps {

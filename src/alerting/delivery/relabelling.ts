@@ -1,6 +1,5 @@
 // The labels under which one Alertmanager knows the alerts of this node. The rest of the program knows only the node's
 // own labels.
-import * as v from "valibot";
 import { relabel, type RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels } from "../rules/alert.ts";
 
@@ -20,14 +19,8 @@ export interface Relabelling {
   /** Call when the alert is no longer open in Alertmanager. */
   readonly unpin: (own: Labels) => void;
   readonly saved: () => OpenLabels;
-  /** @param saved whatever the journal holds */
-  readonly restore: (saved: unknown) => void;
+  readonly restore: (saved: OpenLabels) => void;
 }
-
-const openLabelsSchema = v.fallback(
-  v.record(v.string(), v.record(v.string(), v.string())),
-  {},
-);
 
 /** @param rules those in force, which a reload can replace */
 export function createRelabelling(
@@ -59,7 +52,7 @@ export function createRelabelling(
     unpin: (own) => void pinned.delete(subjectOf(own)),
     saved: () => Object.fromEntries(pinned),
     restore(saved) {
-      pinned = new Map(Object.entries(v.parse(openLabelsSchema, saved)));
+      pinned = new Map(Object.entries(saved));
     },
   };
 }

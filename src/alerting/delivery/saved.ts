@@ -1,17 +1,17 @@
 // The alerts and the state of their delivery in the journal.
 import * as v from "valibot";
+import { count } from "../../api/schema.ts";
+import { savedLogSchema } from "../messages/saved.ts";
 import { keyOf } from "../rules/alert.ts";
 import type { Evaluation } from "../rules/evaluation.ts";
 import { restoreEvaluation, type SavedEvaluation } from "../rules/saved.ts";
 import type { Instant } from "../../instant.ts";
 import { type Outbox, outboxSchema } from "./outbox.ts";
-import type { OpenLabels } from "./relabelling.ts";
+import type { ById, ReceiverRecords } from "./records.ts";
 
-export interface SavedPager extends SavedEvaluation {
-  /** By `id` of the webhook. */
-  readonly webhooks: Readonly<Record<string, Outbox>>;
-  /** By URL. */
-  readonly alertmanagers?: Readonly<Record<string, OpenLabels>>;
+export interface SavedPager extends SavedEvaluation, ReceiverRecords {
+  /** The nodes whose exporters have answered this one. */
+  readonly answeringPeerIds: readonly number[];
 }
 
 export interface RestoreOptions {
@@ -21,45 +21,58 @@ export interface RestoreOptions {
 
 export interface Restored {
   readonly evaluation: Evaluation;
-  readonly outboxes: ReadonlyMap<string, Outbox>;
+  readonly records: ReceiverRecords;
+  readonly answeringPeerIds: readonly number[];
 }
 
-const webhooksSchema = v.fallback(
+const byIdSchema = v.fallback(v.record(v.string(), v.unknown()), {});
+const openLabelsSchema = v.record(v.string(), v.record(v.string(), v.string()));
+
+const partsSchema = v.fallback(
   v.object({
-    webhooks: v.record(
-      v.string(),
-      v.fallback(outboxSchema, { announced: [], attempted: [], resolved: [] }),
-    ),
+    webhooks: byIdSchema,
+    alertmanagers: byIdSchema,
+    messages: byIdSchema,
+    answeringPeerIds: v.fallback(v.array(count), []),
   }),
-  { webhooks: {} },
+  { webhooks: {}, alertmanagers: {}, messages: {}, answeringPeerIds: [] },
 );
-
-const alertmanagersSchema = v.fallback(
-  v.object({ alertmanagers: v.record(v.string(), v.unknown()) }),
-  { alertmanagers: {} },
-);
-
-/** What the journal holds for one Alertmanager, if anything. */
-export function savedForAlertmanager(saved: unknown, url: string): unknown {
-  return v.parse(alertmanagersSchema, saved).alertmanagers[url];
-}
 
 export function restorePager(
   saved: unknown,
   { isStale }: RestoreOptions,
   now: Instant,
 ): Restored {
-  const { webhooks } = v.parse(webhooksSchema, saved);
-  const restored = {
+  const parts = v.parse(partsSchema, saved);
+  const restored: Restored = {
     evaluation: restoreEvaluation(saved, now),
-    outboxes: new Map<string, Outbox>(Object.entries(webhooks)),
+    records: {
+      webhooks: undamaged(outboxSchema, parts.webhooks),
+      alertmanagers: undamaged(openLabelsSchema, parts.alertmanagers),
+      messages: undamaged(savedLogSchema, parts.messages),
+    },
+    answeringPeerIds: parts.answeringPeerIds,
   };
   return isStale ? onlyDelivered(restored) : restored;
 }
 
+/** A damaged record can repeat a message or lose an all-clear, but not invent one. */
+function undamaged<Value>(
+  schema: v.GenericSchema<unknown, Value>,
+  records: ById<unknown>,
+): ById<Value> {
+  return Object.fromEntries(
+    Object.entries(records).flatMap(([id, record]) => {
+      const parsed = v.safeParse(schema, record);
+      return parsed.success ? [[id, parsed.output]] : [];
+    }),
+  );
+}
+
 /** In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves. */
-function onlyDelivered({ evaluation, outboxes }: Restored): Restored {
-  const sentKeys = [...outboxes.values()].flatMap(
+function onlyDelivered(restored: Restored): Restored {
+  const { evaluation, records } = restored;
+  const sentKeys = Object.values(records.webhooks).flatMap(
     ({ announced, attempted }) => [
       ...announced.map(({ key }) => key),
       ...attempted,
@@ -69,9 +82,13 @@ function onlyDelivered({ evaluation, outboxes }: Restored): Restored {
     (alert) =>
       alert.acceptedLabels !== undefined || sentKeys.includes(keyOf(alert)),
   );
+  const outboxes = Object.entries(records.webhooks).map(
+    ([id, outbox]) => [id, doubt(outbox)] as const,
+  );
   return {
+    ...restored,
     evaluation: { ...evaluation, alerts },
-    outboxes: new Map([...outboxes].map(([id, outbox]) => [id, doubt(outbox)])),
+    records: { ...records, webhooks: Object.fromEntries(outboxes) },
   };
 }
 

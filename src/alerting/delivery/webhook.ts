@@ -4,13 +4,19 @@ import {
   addDoubt,
   type DeliveryDoubt,
   nextRepeatMs,
+  type Urgency,
 } from "../rules/repeats.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
 import { webhookMisfit } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
 import { type Due, startDispatcher } from "./dispatcher.ts";
-import { assertFlawless, connectEndpoint, type Outcome } from "./endpoint.ts";
+import {
+  assertFlawless,
+  connectEndpoint,
+  type Endpoint,
+  type Outcome,
+} from "./endpoint.ts";
 import {
   dueMessages,
   emptyOutbox,
@@ -36,6 +42,7 @@ const TEST_MS = 30_000;
 export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
   /** Identifies it in the journal, wherever it is listed. */
   readonly id: () => string;
+  readonly savedId: Endpoint["savedId"];
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (
     alerts: readonly Alert[],
@@ -99,7 +106,7 @@ export function startWebhook(
         message,
         isFiring: endsAtMs === undefined,
         groupWaitMs: WAIT_FOR_DETAILS_MS,
-        notBeforeMs: nextRepeatMs(doubtOf(key, version)),
+        notBeforeMs: nextRepeatMs(doubtOf(key, version), urgencyOf(message)),
       };
     });
   }
@@ -113,7 +120,7 @@ export function startWebhook(
     if (kind === "failed" || kind === "rejected") return;
     const doubt =
       kind === "unconfirmed"
-        ? addDoubt(doubtOf(key, version), now().monotonicMs)
+        ? addDoubt(doubtOf(key, version), urgencyOf(message), now().monotonicMs)
         : undefined;
     if (doubt === undefined) {
       doubts.delete(key);
@@ -163,11 +170,13 @@ export function startWebhook(
 
   return {
     id: endpoint.id,
+    savedId: endpoint.savedId,
+    target: endpoint.target,
     adopt(next) {
-      const isSame = endpoint.adopt(next);
-      if (isSame) ({ sendResolved } = next);
-      return isSame;
+      endpoint.adopt(next);
+      ({ sendResolved } = next);
     },
+    remove: dispatcher.cancel,
     update(latestAlerts, latestRoutes, resolved) {
       alerts = latestAlerts;
       routes = latestRoutes;
@@ -181,7 +190,7 @@ export function startWebhook(
     // If this process is killed during a test, the next one resolves it.
     saved: () => [...tests.values()].reduce(enqueue, outbox),
     restore(saved) {
-      outbox = saved;
+      outbox = sendResolved ? saved : { ...saved, resolved: [] };
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),
@@ -198,5 +207,11 @@ export function startWebhook(
       for (const [timer, message] of tests) endTest(timer, message);
       return dispatcher.close();
     },
+  };
+}
+
+function urgencyOf({ labels, endsAtMs }: Notification): Urgency {
+  return {
+    isUrgent: endsAtMs === undefined && labels["severity"] === "critical",
   };
 }

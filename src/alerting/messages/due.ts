@@ -18,7 +18,7 @@ import {
   warningText,
 } from "./text.ts";
 import { isWell, type View } from "./view.ts";
-import type { Warning } from "./warnings.ts";
+import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
 
 export interface MessageInput {
   readonly view: View;
@@ -42,7 +42,6 @@ export interface DueMessage {
 
 /** Nodes notice a dead switch one after the other. Those that were too late for the first message share the second. */
 const GROUP_INTERVAL_MS = 10_000;
-const WARN_AFTER_MS = 600_000;
 
 /** An outage stops the services of a node. A fault leaves the cluster working. */
 const topicOf: Readonly<Record<ProblemKind, Topic>> = {
@@ -165,12 +164,11 @@ function allClear(input: MessageInput): DueMessage | undefined {
 function warning(input: MessageInput): DueMessage | undefined {
   const { view, warnings, log, nowMs } = input;
   if (warnings.length === 0 || !view.isWorking) return undefined;
-  // Late tokens and dead links come with most incidents, so their time counts from the last news of an incident.
+  if ((fault(input) ?? allClear(input)) !== undefined) return undefined;
+  // Late tokens, dead links and failed requests come with most incidents, so their time counts from the last news of an incident.
   const lastNewsMs = Math.max(
     ...log.problems.map(({ phaseSinceMs }) => phaseSinceMs),
-    ...log.sent.flatMap(({ topic, atMs }) =>
-      topic === "all-clear" ? atMs : [],
-    ),
+    ...log.sent.flatMap(({ topic, atMs }) => (topic === "warning" ? [] : atMs)),
   );
   const first = warnings.find(
     ({ subject, sinceMs }) =>
@@ -178,9 +176,8 @@ function warning(input: MessageInput): DueMessage | undefined {
       nowMs - Math.max(sinceMs, lastNewsMs) >= WARN_AFTER_MS,
   );
   if (first === undefined) return undefined;
-  const findings = warnings.map(({ finding }) => finding);
   return {
-    text: warningText(first.finding, findings, view),
+    text: warningText(first, warnings, view),
     priority: "quiet",
     notBeforeMs: repeatMs("warning", [first], log),
     entries: entriesOf("warning", warnings, input),
@@ -202,7 +199,9 @@ type Subjects = readonly { readonly subject: string }[];
 function repeatMs(topic: Topic, news: Subjects, log: MessageLog): number {
   return Math.min(
     ...news.map(({ subject }) =>
-      nextRepeatMs(entryOf(log.unconfirmed, subject, topic)),
+      nextRepeatMs(entryOf(log.unconfirmed, subject, topic), {
+        isUrgent: topic === "outage",
+      }),
     ),
   );
 }

@@ -66,7 +66,11 @@ export function recordUnconfirmed(
 ): MessageLog {
   return entries.reduce((result, entry) => {
     const { subject, topic } = entry;
-    const doubt = addDoubt(entryOf(log.unconfirmed, subject, topic), nowMs);
+    const doubt = addDoubt(
+      entryOf(log.unconfirmed, subject, topic),
+      { isUrgent: topic === "outage" },
+      nowMs,
+    );
     return doubt === undefined
       ? recordDelivered(result, [entry], nowMs)
       : mergeLog(

@@ -5,11 +5,13 @@ import {
   problemKinds,
 } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
-import { type Finding, findingText } from "../../state/health/finding.ts";
+import { findingText } from "../../state/health/finding.ts";
 import { meaningOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
+import { repeatedFailures } from "../rules/text.ts";
 import type { View } from "./view.ts";
+import type { Warning } from "./warnings.ts";
 
 export interface Text {
   readonly title: string;
@@ -122,12 +124,15 @@ export function allClearText(
 }
 
 export function warningText(
-  first: Finding,
-  findings: readonly Finding[],
+  first: Warning,
+  warnings: readonly Warning[],
   view: View,
 ): Text {
-  return textOf(view, meaningOf(first).headline, [
-    ...findings.map((each) => `On ${view.self.name}: ${findingText(each)}`),
+  return textOf(view, meaningOf(first.finding).headline, [
+    ...warnings.map(
+      ({ finding, peerName = view.self.name }) =>
+        `On ${peerName}: ${findingText(finding)}`,
+    ),
     `The cluster has quorum. ${DOCTOR}`,
   ]);
 }
@@ -178,7 +183,10 @@ function details(
 ): readonly string[] {
   const { self, quorum } = view;
   if (quorum === undefined || kind === "not-answering")
-    return [`corosync does not answer on ${self.name}, which may be fenced.`];
+    return [
+      `corosync does not answer on ${self.name}, which may be fenced.`,
+      ...repeatedFailures(view.corosyncFailures),
+    ];
   const votes = `${quorum.totalVotes} of ${quorum.expectedVotes} votes`;
   const absent = missingNames(view);
   const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];

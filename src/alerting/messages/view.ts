@@ -7,6 +7,7 @@ import {
   type Labels,
 } from "../rules/alert.ts";
 import type { Availability } from "../rules/availability.ts";
+import { keepsFailing } from "../rules/corosync-failures.ts";
 import type { Departures } from "../rules/departures.ts";
 import { CALM_MS } from "../rules/flapping.ts";
 import { lacksQdevice } from "../rules/qdevice.ts";
@@ -51,6 +52,8 @@ export interface View {
   readonly absent: readonly string[];
   /** The subjects of the nodes that are away after a clean stop, and of this node if it has just found that it had one. */
   readonly stopped: readonly string[];
+  /** How often corosync has crashed or hung in a row. */
+  readonly corosyncFailures?: number;
   readonly symptoms: readonly Symptom[];
 }
 
@@ -99,6 +102,7 @@ export function viewOf(sources: Sources): View | undefined {
     isSteady:
       availability.condition === "gone" &&
       now.monotonicMs - departures.joinedAtMs >= CALM_MS,
+    corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
     absent: [...missing, ...(lacksQdevice(state) ? [QDEVICE] : [])].map(
       ({ subject }) => subject,
@@ -185,7 +189,9 @@ function outageOf(
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
   if (quorum === undefined) {
     const answeredAt = state.polledAt ?? availability.downSince ?? now;
-    const isSilent = now.monotonicMs - answeredAt.monotonicMs >= SILENT_MS;
+    const isSilent =
+      now.monotonicMs - answeredAt.monotonicMs >= SILENT_MS ||
+      keepsFailing(availability.failures);
     return isSilent ? firing(since(answeredAt), "not-answering", [self]) : [];
   }
   if (!quorum.quorate) {

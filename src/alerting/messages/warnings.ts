@@ -1,4 +1,4 @@
-// How long each early warning of the health table has lasted.
+// How long each finding has lasted that is worth a quiet message: early warnings, and those about exporters.
 import { findings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { meaningOf, worstFirst } from "../../state/health/table.ts";
@@ -6,6 +6,7 @@ import type { Instant } from "../../instant.ts";
 import type { Current } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 
+export const WARN_AFTER_MS = 600_000;
 /** Judging all links is too much work for each event, and a warning waits 10 minutes anyway. */
 const CHECK_INTERVAL_MS = 5_000;
 
@@ -13,8 +14,13 @@ export interface Warning {
   /** By code, because each end of a link describes the same fault in other words. */
   readonly subject: string;
   readonly finding: Finding;
+  /** The node that has this finding, unless it is this one. */
+  readonly peerName?: string;
   readonly sinceMs: number;
 }
+
+/** Unless it says otherwise, a finding counts from when it is first seen, and its code is its subject. */
+export type Concern = Pick<Warning, "finding"> & Partial<Warning>;
 
 /** Times are on the monotonic clock. */
 export interface Warnings {
@@ -30,16 +36,20 @@ export function followWarnings(
   state: State,
   quorum: Current | undefined,
   now: Instant,
+  aboutExporters: () => readonly Concern[] = () => [],
 ): Warnings {
   const nowMs = now.monotonicMs;
   if (quorum?.quorate !== true) return noWarnings;
   if (nowMs - before.checkedAtMs < CHECK_INTERVAL_MS) return before;
-  const present = worstFirst(findings(state, quorum, now))
+  const aboutRing = worstFirst(findings(state, quorum, now))
     .filter((finding) => meaningOf(finding).effect === "degraded")
-    .map((finding) => {
-      const subject = `warning/${finding.code}`;
-      const known = before.present.find((each) => each.subject === subject);
-      return { subject, finding, sinceMs: known?.sinceMs ?? nowMs };
-    });
+    .map((finding): Concern => ({ finding }));
+  const present = [...aboutRing, ...aboutExporters()].map((concern) => {
+    const { subject = `warning/${concern.finding.code}`, peerName } = concern;
+    const known = before.present.find(
+      (each) => each.subject === subject && each.peerName === peerName,
+    );
+    return { subject, sinceMs: known?.sinceMs ?? nowMs, ...concern };
+  });
   return { present, checkedAtMs: nowMs };
 }

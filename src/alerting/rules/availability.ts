@@ -5,6 +5,13 @@ import type { Instant } from "../../instant.ts";
 import type { Current } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { type Condition, hasLasted } from "./alert.ts";
+import {
+  type CorosyncFailures,
+  followFailures,
+  hasFailed,
+  keepsFailing,
+  noFailures,
+} from "./corosync-failures.ts";
 
 /** Every node starts without quorum, and after a power failure some boot later than others. */
 const LASTING_MS = 120_000;
@@ -13,10 +20,11 @@ export interface Availability {
   readonly isWorking: boolean;
   /** Since when this process has seen an outage without interruption. A clean stop of corosync is none. */
   readonly downSince: Instant | undefined;
-  /** Whether that outage has lasted for longer than a start explains. */
+  /** Whether that outage has lasted for longer than a start explains, or corosync has failed once more in a row. */
   readonly isLasting: boolean;
   /** What becomes of an incident whose own cause is gone: it ends only without any sign of the next failure. */
   readonly condition: Exclude<Condition, "present">;
+  readonly failures: CorosyncFailures;
 }
 
 export const unknownAvailability: Availability = {
@@ -24,6 +32,7 @@ export const unknownAvailability: Availability = {
   downSince: undefined,
   isLasting: false,
   condition: "unknown",
+  failures: noFailures,
 };
 
 export function followAvailability(
@@ -32,25 +41,26 @@ export function followAvailability(
   quorum: Current | undefined,
   now: Instant,
 ): Availability {
+  const failures = followFailures(before.failures, state, now);
   if (quorum ? outages(quorum).length > 0 : hasFailed(state)) {
     const { downSince = now } = before;
-    const isLasting = hasLasted({ since: downSince }, LASTING_MS, now);
-    return { isWorking: false, downSince, isLasting, condition: "unclear" };
+    const isLasting =
+      hasLasted({ since: downSince }, LASTING_MS, now) ||
+      keepsFailing(failures);
+    return {
+      isWorking: false,
+      downSince,
+      isLasting,
+      condition: "unclear",
+      failures,
+    };
   }
   if (quorum !== undefined) {
     const condition = mayBeFailing(quorum) ? "unclear" : "gone";
-    return { ...unknownAvailability, isWorking: true, condition };
+    return { ...unknownAvailability, isWorking: true, condition, failures };
   }
   // A clean stop is planned work and ends the outage. Reconnecting to a corosync that keeps crashing does not.
   return state.connection.kind === "disconnected"
-    ? unknownAvailability
-    : { ...before, isWorking: false, condition: "unknown" };
-}
-
-/** Whether corosync has crashed or hangs. */
-export function hasFailed({ connection }: State): boolean {
-  return (
-    connection.kind === "timeout" ||
-    (connection.kind === "disconnected" && connection.hasPidFile === true)
-  );
+    ? { ...unknownAvailability, failures }
+    : { ...before, isWorking: false, condition: "unknown", failures };
 }

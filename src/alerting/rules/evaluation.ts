@@ -38,7 +38,10 @@ export interface Evaluation {
   readonly availability: Availability;
 }
 
-export interface Update extends Omit<Facts, "quorum"> {
+export interface Update
+  extends
+    Omit<Facts, "quorum" | "corosyncFailures">,
+    Pick<RuleInput, "isStandIn"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
 }
@@ -74,6 +77,7 @@ export function evaluate(before: Evaluation, update: Update): Updated {
   const input = {
     quorum,
     availability,
+    corosyncFailures: availability.failures.inARow,
     vanished,
     alerts: before.alerts,
     alertsByKey: new Map(before.alerts.map((alert) => [keyOf(alert), alert])),
@@ -165,11 +169,12 @@ function begin(
   known: Alert,
   beganAt: Instant,
   { forMs, details, isEvent }: Observation,
-  { state, now }: RuleInput,
+  { state, now, availability }: RuleInput,
 ): Alert {
   const isSameIncident = isOpen(known) && isEvent !== true;
   const earlier = hasJustEnded(known, now) ? (known.incidentsInARow ?? 0) : 0;
-  const opened = { ...idleAlert(known, now), incidentsInARow: earlier + 1 };
+  const incidentsInARow = Math.max(earlier + 1, availability.failures.inARow);
+  const opened = { ...idleAlert(known, now), incidentsInARow };
   return {
     ...(isOpen(known) ? known : opened),
     phase: {

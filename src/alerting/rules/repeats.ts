@@ -3,6 +3,13 @@
 
 /** A connection that broke once costs a second. Then they slow down, and docs/webhooks.md states how. */
 const DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
+/** With the default timeout of 9 s, an attempt starts every 10 minutes. */
+const LONGEST_URGENT_DELAY_MS = 591_000;
+
+/** An urgent message is never given up, because it is due only for as long as it is true. */
+export interface Urgency {
+  readonly isUrgent: boolean;
+}
 
 export interface DeliveryDoubt {
   /** How many attempts were not confirmed. */
@@ -11,16 +18,25 @@ export interface DeliveryDoubt {
   readonly atMs: number;
 }
 
-export function nextRepeatMs(doubt: DeliveryDoubt | undefined): number {
+export function nextRepeatMs(
+  doubt: DeliveryDoubt | undefined,
+  { isUrgent }: Urgency,
+): number {
   if (doubt === undefined) return -Infinity;
-  return doubt.atMs + (DELAYS_MS[doubt.attempts - 1] ?? 0);
+  const delayMs = DELAYS_MS[doubt.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
+  return (
+    doubt.atMs +
+    (isUrgent ? Math.min(delayMs, LONGEST_URGENT_DELAY_MS) : delayMs)
+  );
 }
 
 /** Adds an unconfirmed attempt. Returns undefined after the last one: then the message counts as delivered. */
 export function addDoubt(
   doubt: DeliveryDoubt | undefined,
+  { isUrgent }: Urgency,
   nowMs: number,
 ): DeliveryDoubt | undefined {
   const attempts = (doubt?.attempts ?? 0) + 1;
-  return attempts > DELAYS_MS.length ? undefined : { attempts, atMs: nowMs };
+  const isGivenUp = !isUrgent && attempts > DELAYS_MS.length;
+  return isGivenUp ? undefined : { attempts, atMs: nowMs };
 }

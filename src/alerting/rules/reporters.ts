@@ -3,7 +3,7 @@
 // does not grow with the cluster, and one dead exporter does not silence it.
 import type { State } from "../../state/quorum/state.ts";
 import type { Peer } from "./alert.ts";
-import { hasFailed } from "./availability.ts";
+import { hasFailed } from "./corosync-failures.ts";
 
 const REPORTERS = 2;
 

@@ -8,13 +8,10 @@ import {
   isWorthTelling,
   keyOf,
 } from "./alert.ts";
-import { hasFailed } from "./availability.ts";
+import { EXIT_MS, hasFailed } from "./corosync-failures.ts";
 import { haveReportersVanished, isReporter } from "./reporters.ts";
 import { alertOf, isReset, type RuleInput } from "./rules.ts";
 import { isPage } from "./text.ts";
-
-/** While corosync exits cleanly, it looks as if it had crashed. */
-const EXIT_MS = 10_000;
 
 export interface AlertRoute {
   /** False where Prometheus' rules already report the incident to Alertmanager. */
@@ -110,14 +107,14 @@ function isBlocked({ state, quorum, now }: RuleInput): boolean {
 function isElected(
   { name, phase }: Alert,
   hasBegun: boolean,
-  { state, now }: RuleInput,
+  { state, now, isStandIn = false }: RuleInput,
 ): boolean {
   // No other node knows of a reset.
   if (name === "CorosyncNodeReset") return hasBegun;
   // A page is resolved when its sender works again, so the nodes that stay behind have to take over as reporters.
-  const needsReporter =
-    hasBegun || (isPage(name) && isWorthTelling(phase, now));
-  return needsReporter && isReporter(state);
+  if (isPage(name) && isWorthTelling(phase, now))
+    return isStandIn || isReporter(state);
+  return hasBegun && isReporter(state);
 }
 
 function coverOf(

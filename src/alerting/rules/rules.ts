@@ -35,6 +35,8 @@ export interface RuleInput extends Facts {
   /** Nodes that have just left without a clean stop. */
   readonly vanished: readonly Peer[];
   readonly availability: Availability;
+  /** Whether this node sends pages to webhooks in place of the members with lower IDs, whose exporters do not. */
+  readonly isStandIn?: boolean;
   /** As of the previous evaluation. */
   readonly alerts: readonly Alert[];
   readonly alertsByKey: ReadonlyMap<string, Alert>;

@@ -20,7 +20,8 @@ import {
   type Labels,
 } from "./alert.ts";
 import type { Explainer } from "./explainer.ts";
-import { hasFailed } from "./availability.ts";
+import { hasFailed } from "./corosync-failures.ts";
+import { isFlapping } from "./flapping.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 
 /** What the text of an alert is derived from. */
@@ -34,6 +35,8 @@ export interface Facts {
   readonly externalLabels: Labels;
   /** Of the status page, with a slash at its end. "" if it has none. */
   readonly exporterUrl?: string;
+  /** How often corosync has crashed or hung in a row. */
+  readonly corosyncFailures?: number;
 }
 
 interface Wording {
@@ -146,6 +149,15 @@ export function testText(
   };
 }
 
+/** One sentence if corosync is flapping, and otherwise none. */
+export function repeatedFailures(inARow = 0): readonly string[] {
+  return isFlapping(inARow)
+    ? [
+        `corosync keeps failing: it has crashed or hung ${inARow} times in a row.`,
+      ]
+    : [];
+}
+
 function labelsOf(
   { name, peers }: Alert,
   { state, externalLabels }: Facts,
@@ -178,12 +190,15 @@ function listNodes(names: readonly string[], { config }: State): string {
 function describeLoss(
   { phase, beganAt }: Alert,
   { self }: Names,
-  { state, quorum, now, explainer }: Facts,
+  { state, quorum, now, explainer, corosyncFailures }: Facts,
 ): string {
   if (hasFailed(state)) {
     const failure =
       state.connection.kind === "timeout" ? "does not answer" : "has crashed";
-    return `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`;
+    return [
+      `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`,
+      ...repeatedFailures(corosyncFailures),
+    ].join(" ");
   }
   if (quorum === undefined) {
     return `${self} lost quorum, and now corosync does not answer.`;

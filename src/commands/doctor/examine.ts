@@ -4,6 +4,8 @@ import type { NodeStatus } from "../cluster/compare.ts";
 import { failureText } from "../../peers/failure.ts";
 import type { Found } from "../../peers/find-exporter.ts";
 import { askNodes } from "../../peers/peers.ts";
+import { nodeUnit } from "../../config/flags/environment-file.ts";
+import { askConfig } from "../service-config.ts";
 import { checkBonds } from "./bonds.ts";
 import { type Check, failed, passed } from "./check.ts";
 import {
@@ -12,10 +14,16 @@ import {
   checkSharedMemory,
 } from "./corosync.ts";
 import { checkDesign } from "./design.ts";
-import { checkExporter, checkQuorum, checkReceivers } from "./exporter.ts";
+import {
+  checkCertificates,
+  checkExporter,
+  checkQuorum,
+  checkReceivers,
+} from "./exporter.ts";
 import type { Host } from "./host.ts";
 import { checkOtherNetwork } from "./other-network.ts";
 import { checkPeers } from "./peers.ts";
+import { checkQnetd, isOnlyQnetdHost } from "./qnetd.ts";
 import { checkRingAddresses } from "./ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
 import { checkWatchdogs } from "./watchdogs.ts";
@@ -26,6 +34,8 @@ export async function examine(
   host: Host | undefined,
   addonDirectory: string,
 ): Promise<readonly Check[]> {
+  if (host && !exporter?.status.up && (await isOnlyQnetdHost(host)))
+    return checkQnetd(host);
   if (exporter === undefined) {
     const unanswered = failures.map((failure) =>
       failed("exporter", `No exporter answers at ${failureText(failure)}`),
@@ -47,6 +57,7 @@ export async function examine(
     ...checkPeers(status, nodes),
     ...(host ? await checkOtherNetwork(host, exporter, nodes) : []),
     ...checkReceivers(status),
+    ...checkCertificates(status),
     ...checkDesign(status),
   ];
 }
@@ -56,6 +67,7 @@ async function checkHost(
   status: StatusDocument | undefined,
   nodes: readonly NodeStatus[],
 ): Promise<readonly Check[]> {
+  const configReport = status && (await askConfig(host.env));
   const checks = await Promise.all([
     checkRingAddresses(host, status, nodes),
     checkSharedMemory(host),
@@ -66,7 +78,7 @@ async function checkHost(
           checkBonds(host, status),
         ]
       : [checkCorosyncStart(host, nodes)]),
-    checkServiceFiles(host),
+    checkServiceFiles(host, nodeUnit, configReport),
   ]);
   return checks.flat();
 }

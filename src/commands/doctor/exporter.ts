@@ -7,8 +7,15 @@ import type {
 } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { findingsNotRuledOut } from "../cluster/findings.ts";
-import { findingText } from "../../state/health/finding.ts";
-import { type Effect, meaningOf } from "../../state/health/table.ts";
+import { type Finding, findingText } from "../../state/health/finding.ts";
+import {
+  type Effect,
+  hasCode,
+  isAboutExporter,
+  meaningOf,
+} from "../../state/health/table.ts";
+import { isDueForRenewal } from "../../state/health/exporter-findings.ts";
+import { durationText } from "../../text.ts";
 import { type Check, failed, type Outcome, passed, warning } from "./check.ts";
 
 const outcomes: Readonly<Record<Effect, Outcome>> = {
@@ -16,6 +23,7 @@ const outcomes: Readonly<Record<Effect, Outcome>> = {
   fault: "failed",
   risk: "warning",
   degraded: "warning",
+  unmonitored: "warning",
   none: "warning",
 };
 
@@ -34,12 +42,14 @@ export function checkQuorum(
           "quorum",
           `The cluster is not working on this node: ${summary}. To see what happened, run "votequorum-exporter why".`,
         ),
-    ...findingsNotRuledOut(status, nodes).map((finding) => ({
-      code: finding.code,
-      // During an outage, any finding may be its cause.
-      outcome: works ? outcomes[meaningOf(finding).effect] : "failed",
-      text: findingText(finding),
-    })),
+    ...findingsNotRuledOut(status, nodes)
+      .filter((each) => !isAboutExporter(each))
+      .map((finding) => ({
+        code: finding.code,
+        // During an outage, any finding may be its cause.
+        outcome: works ? outcomes[meaningOf(finding).effect] : "failed",
+        text: findingText(finding),
+      })),
   ];
 }
 
@@ -49,8 +59,19 @@ export function checkExporter({
   config,
   counters,
   problems,
+  findings,
+  receivers,
 }: StatusDocument): readonly Check[] {
-  const checks = problems.map((text) => failed("exporter", text));
+  const hasOwnCheck = (finding: Finding) =>
+    problems.includes(finding.message) ||
+    (hasCode(finding, "receiver-failing") &&
+      receivers.some(({ error }) => error !== null));
+  const checks = [
+    ...problems.map((text) => failed("exporter", text)),
+    ...findings
+      .filter((each) => isAboutExporter(each) && !hasOwnCheck(each))
+      .map((each) => warning(each.code, findingText(each))),
+  ];
   if (up && config === null) {
     checks.push(
       failed(
@@ -78,9 +99,30 @@ export function checkExporter({
   return checks;
 }
 
+/** A certificate that is due for renewal is a finding instead. */
+export function checkCertificates({
+  certificates = [],
+  time,
+}: StatusDocument): readonly Check[] {
+  return certificates
+    .map(({ name, notBefore, notAfter }) => ({
+      name,
+      notBeforeMs: Date.parse(notBefore),
+      notAfterMs: Date.parse(notAfter),
+    }))
+    .filter((certificate) => !isDueForRenewal(certificate, Date.parse(time)))
+    .map(({ name, notAfterMs }) =>
+      passed(
+        "certificate",
+        `The ${name} expires in ${durationText(notAfterMs - Date.parse(time))}`,
+      ),
+    );
+}
+
 export function checkReceivers({
   alertmanagers,
   receivers,
+  findings,
 }: StatusDocument): readonly Check[] {
   // `alertmanagers` also has their clocks.
   const others = receivers.filter(({ kind }) => kind !== "alertmanager");
@@ -89,6 +131,7 @@ export function checkReceivers({
     ...others.map(checkReceiver),
   ];
   if (
+    !findings.some((each) => hasCode(each, "config-invalid")) &&
     alertmanagers.length === 0 &&
     others.every(({ kind }) => kind === "heartbeat")
   ) {

@@ -9,6 +9,8 @@ import {
   viewsOf,
 } from "../cluster/compare.ts";
 import { explainFailures, type FailureCode } from "../../peers/failure.ts";
+import { findingNotes } from "../cluster/findings.ts";
+import { isAboutExporter } from "../../state/health/table.ts";
 import { listNames } from "../../text.ts";
 import type { NodeAnswer } from "../../peers/peers.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
@@ -38,8 +40,16 @@ export function checkPeers(
     differentMembers(views) ?? [],
     compareSettings(nodes),
   ].flat();
+  const aboutExporters = peers.flatMap(({ name, status }) =>
+    (status?.findings ?? [])
+      .filter(isAboutExporter)
+      .map((finding) => ({ ...finding, name })),
+  );
   return [
     ...checkConnections(peers),
+    ...findingNotes(aboutExporters).map((text) =>
+      warning("peer-exporter", text),
+    ),
     ...explainMissingViews(peers).map((text) => warning("peer-corosync", text)),
     ...(split ? [failed(split.code, conclusionText(split))] : []),
     ...differences.map((difference) =>

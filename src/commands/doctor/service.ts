@@ -1,10 +1,13 @@
 // The exporter as a service of this host.
+import type { ConfigReport } from "../../api/config.ts";
 import {
-  ENVIRONMENT_FILES,
+  nodeUnit,
   SERVICE,
+  type Unit,
 } from "../../config/flags/environment-file.ts";
 import { loadAddon } from "../../corosync/addon.ts";
 import { explainFailure, loadFailure } from "../../corosync/errors.ts";
+import { cannotLoad, NOT_RELOADED } from "../service-config.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
 
@@ -14,29 +17,43 @@ export async function checkServiceStart(
   addonDirectory: string,
 ): Promise<readonly Check[]> {
   return [
-    ...(await checkUnit(host)),
+    ...(await checkUnit(host, nodeUnit)),
     ...checkLibrary(addonDirectory),
     await checkAccess(host),
   ];
 }
 
-/** What a running exporter does not notice. */
-export async function checkServiceFiles(host: Host): Promise<readonly Check[]> {
+/** What a running exporter does not notice. @param report what the running service says about its files */
+export async function checkServiceFiles(
+  host: Host,
+  unit = nodeUnit,
+  report?: ConfigReport,
+): Promise<readonly Check[]> {
   const checks = await Promise.all([
-    checkDisk(host),
-    ...ENVIRONMENT_FILES.map((path) => checkFlagFile(host, path)),
-    checkConfiguration(host),
+    checkDisk(host, unit),
+    ...unit.environmentFiles.map((path) => checkFlagFile(host, path)),
+    // The service knows best what it can read, so a check from outside must not contradict it.
+    report?.error === undefined
+      ? checkConfiguration(host, unit)
+      : [failed("config", cannotLoad(report.error))],
   ]);
-  return checks.flat();
+  const warnings = [
+    ...(report?.needsReload ? [NOT_RELOADED] : []),
+    ...(report?.warnings ?? []),
+  ];
+  return [...checks.flat(), ...warnings.map((text) => warning("config", text))];
 }
 
-async function checkUnit(host: Host): Promise<readonly Check[]> {
-  const unit = await host.run("systemctl", [
+export async function checkUnit(
+  host: Host,
+  unit: Unit,
+): Promise<readonly Check[]> {
+  const shown = await host.run("systemctl", [
     "show",
     "--property=LoadState,ActiveState,ExecMainStatus",
-    SERVICE,
+    unit.name,
   ]);
-  if (unit.state !== "succeeded") {
+  if (shown.state !== "succeeded") {
     return [
       passed(
         "service",
@@ -45,30 +62,39 @@ async function checkUnit(host: Host): Promise<readonly Check[]> {
     ];
   }
   const property = (name: string) =>
-    new RegExp(`^${name}=(.*)$`, "m").exec(unit.output)?.[1] ?? "unknown";
+    new RegExp(`^${name}=(.*)$`, "m").exec(shown.output)?.[1] ?? "unknown";
   if (property("LoadState") === "not-found") {
     return [
-      failed("service", `There is no service ${SERVICE}: install the package.`),
+      failed(
+        "service",
+        `There is no service ${unit.name}: install the package.`,
+      ),
     ];
   }
   const state = property("ActiveState");
-  const advice = unitAdvice(state, property("ExecMainStatus"));
+  const advice = unitAdvice(unit, state, property("ExecMainStatus"));
   const log = await host.run("journalctl", [
-    `_SYSTEMD_UNIT=${SERVICE}.service`,
+    `_SYSTEMD_UNIT=${unit.name}.service`,
+    // While the unit waits to start it again, the last line is that of the script that waits.
+    `--identifier=${SERVICE}`,
     "--lines=1",
     "--output=cat",
   ]);
   const lastLine =
     log.state === "succeeded" && log.output !== ""
-      ? ` Last line of "journalctl -eu ${SERVICE}": ${log.output}`
+      ? ` Last line of "journalctl -eu ${unit.name}": ${log.output}`
       : "";
   return [failed("service", `The service is ${state}: ${advice}.${lastLine}`)];
 }
 
-function unitAdvice(state: string, exitCode: string): string {
+function unitAdvice(
+  { name, environmentFiles }: Unit,
+  state: string,
+  exitCode: string,
+): string {
   if (exitCode === "2")
-    return `invalid flag or file, see ${ENVIRONMENT_FILES.join(" or ")}`;
-  if (state === "inactive") return `run "systemctl enable --now ${SERVICE}"`;
+    return `invalid flag or file, see ${environmentFiles.join(" or ")}`;
+  if (state === "inactive") return `run "systemctl enable --now ${name}"`;
   return state === "active"
     ? "run this command as root, or check the log"
     : "check its log";
@@ -116,8 +142,11 @@ async function checkAccess(host: Host): Promise<Check> {
   );
 }
 
-async function checkDisk(host: Host): Promise<readonly Check[]> {
-  const folder = host.env["STATE_DIRECTORY"] ?? `/var/lib/${SERVICE}`;
+async function checkDisk(
+  host: Host,
+  { name }: Unit,
+): Promise<readonly Check[]> {
+  const folder = host.env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   if ((await host.freeBytes(folder)) !== 0) return [];
   return [
     failed("disk", `The disk of ${folder} is full: events cannot be saved.`),
@@ -125,23 +154,21 @@ async function checkDisk(host: Host): Promise<readonly Check[]> {
 }
 
 /** In another process, because the check takes on the user of the service. Other users cannot read its files. */
-async function checkConfiguration(host: Host): Promise<readonly Check[]> {
-  const files = await Promise.all(ENVIRONMENT_FILES.map(host.read));
+async function checkConfiguration(
+  host: Host,
+  { command, environmentFiles }: Unit,
+): Promise<readonly Check[]> {
+  const files = await Promise.all(environmentFiles.map(host.read));
   if (files.every(({ state }) => state === "missing")) return [];
   const user = await host.run("id", ["-u"]);
   if (user.state !== "succeeded" || user.output !== "0") return [];
-  const result = await host.run(SERVICE, ["--config.check"]);
+  const result = await host.run(SERVICE, [...command, "--config.check"]);
   switch (result.state) {
     case "succeeded":
       return [passed("config", "The flags and files of the service are valid")];
     case "failed": {
       const reason = result.error.replace(`${SERVICE}: `, "");
-      return [
-        failed(
-          "config",
-          `The service cannot load its configuration: ${reason}`,
-        ),
-      ];
+      return [failed("config", cannotLoad(reason))];
     }
     case "not-run":
       return [

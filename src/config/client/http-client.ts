@@ -54,10 +54,12 @@ export const defaultClient: HttpClient = {
   tls: {},
   proxy: undefined,
   followRedirects: true,
-  // Resolving the name can take 8 s if two of three name servers are down. Shorter than the 10 s after which the server of
-  // the exporter aborts `test-alert`.
+  // Resolving the name can take 8 s if two of three name servers are down.
   timeoutMs: 9_000,
 };
+
+/** A request that hangs holds back the next attempt, and an urgent message has to be repeated within 10 minutes. */
+export const MAX_TIMEOUT_MS = 600_000;
 
 /** Also reads the files that it names. */
 export async function readHttpClient(
@@ -76,7 +78,7 @@ export async function readHttpClient(
     tls: await readTls(map.tls_config),
     proxy: readProxy(map.proxy_url),
     followRedirects: isOn(map.follow_redirects, defaults.followRedirects),
-    timeoutMs: Math.min(timeoutMs, defaultClient.timeoutMs),
+    timeoutMs: Math.min(timeoutMs, MAX_TIMEOUT_MS),
   };
 }
 

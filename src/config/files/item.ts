@@ -3,7 +3,7 @@
 import { dirname, resolve } from "node:path";
 import { nearest } from "../flags/command-line.ts";
 import { parseDuration } from "../duration.ts";
-import { decode, readBytes, readFailure } from "./read.ts";
+import { decode, readFailure, type ReadFile } from "./read.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** A value and its place. Functions below accept undefined for a missing key. */
@@ -11,6 +11,8 @@ export interface Item {
   readonly path: string;
   /** The file itself, and those that it names, as they were read. */
   readonly files: Map<string, Buffer>;
+  /** Reads the files that it names. */
+  readonly read: ReadFile;
   readonly line: number;
   /** The last known key on the way to it. Other keys can be secrets. */
   readonly name: string;
@@ -152,7 +154,7 @@ export async function contentOf(
   if (item === undefined || name === "") return undefined;
   const path = resolve(dirname(item.path), name);
   try {
-    const bytes = await readBytes(path);
+    const bytes = await item.read(path);
     item.files.set(path, bytes);
     // A full disk can truncate a file.
     if (bytes.length > 0) return bytes;

@@ -3,9 +3,12 @@ import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { codeOf, errorText } from "../../text.ts";
 import { whyDenied } from "./permissions.ts";
+import { whyHiddenHere } from "./sandbox.ts";
 
 /** Enough for the certificate authorities of a whole system. */
 const MAX_KIB = 1_024;
+
+export type ReadFile = (path: string, maxKib?: number) => Promise<Buffer>;
 
 export async function readBytes(
   path: string,
@@ -14,6 +17,8 @@ export async function readBytes(
   // `end` is included, so one more byte is read if there is one.
   const stream = createReadStream(path, { end: maxKib * 1_024 });
   const bytes = await buffer(stream).catch(async (error: unknown) => {
+    const hidden = await whyHiddenHere(path);
+    if (hidden !== undefined) throw new Error(hidden);
     throw codeOf(error) === "EACCES" ? new Error(await whyDenied(path)) : error;
   });
   if (bytes.length <= maxKib * 1_024) return bytes;

@@ -1,7 +1,7 @@
 // YAML files. A value stays text as it was written, and the caller decides what it means: `00123` can be a user, and
 // `True` a password.
 import type { ErrorCode, Node, Pair } from "yaml";
-import { decode, readBytes, readFailure } from "./read.ts";
+import { decode, readBytes, readFailure, type ReadFile } from "./read.ts";
 import { entriesOf, type Item, listOf, refusal, textOf } from "./item.ts";
 import { loadOnce } from "./load-once.ts";
 import { UsageError } from "../usage-error.ts";
@@ -33,13 +33,30 @@ function expectedSyntax(code: ErrorCode): string {
   return remedies[code] ?? `valid YAML (${reason})`;
 }
 
+export interface ReadOptions {
+  /** Default: from the disk. */
+  readonly read?: ReadFile;
+  /** Whether to leave out the parts that have a mistake, instead of refusing the whole file. */
+  readonly skipsMistakes?: boolean;
+}
+
 /** Rejects with a `UsageError`. */
-export async function readYaml(path: string): Promise<Item> {
+export async function readYaml(
+  path: string,
+  { read = readBytes, skipsMistakes = false }: ReadOptions = {},
+): Promise<Item> {
   const files = new Map<string, Buffer>();
-  const start: Item = { path, files, line: 1, name: "", value: undefined };
+  const start: Item = {
+    path,
+    files,
+    read,
+    line: 1,
+    name: "",
+    value: undefined,
+  };
   let text: string;
   try {
-    const bytes = await readBytes(path, MAX_KIB);
+    const bytes = await read(path, MAX_KIB);
     files.set(path, bytes);
     text = decode(bytes);
   } catch (error) {
@@ -79,7 +96,8 @@ export async function readYaml(path: string): Promise<Item> {
       const name = textOf(key);
       const item = { ...itemOf(pair.value), line: key.line };
       const earlier = map.get(name);
-      if (earlier !== undefined)
+      if (skipsMistakes && earlier?.value !== undefined) continue;
+      if (!skipsMistakes && earlier !== undefined)
         throw refusal(
           key,
           `each key once, but line ${earlier.line} has it too`,
@@ -104,6 +122,12 @@ export async function readYaml(path: string): Promise<Item> {
   const items = documents.map(({ errors, warnings, contents }) => {
     const [problem] = [...errors, ...warnings];
     if (problem === undefined) return itemOf(contents);
+    const keyOffset = offsetOfCommentedKey(text);
+    if (keyOffset !== undefined)
+      throw refusal(
+        at(keyOffset),
+        "this key without its #, because an entry below it is in use",
+      );
     const place = at(problem.pos[0]);
     if (text.split("\n")[place.line - 1]?.startsWith("```"))
       throw refusal(place, "YAML without the ``` lines around it");
@@ -113,4 +137,14 @@ export async function readYaml(path: string): Promise<Item> {
   const [first, second] = items.filter(({ value }) => value !== undefined);
   if (second !== undefined) throw refusal(second, "only one YAML document");
   return first ?? start;
+}
+
+/**
+ * If an example of the shipped file is uncommented without its key, the file begins with a list, and the parser objects
+ * only to the next key.
+ */
+function offsetOfCommentedKey(text: string): number | undefined {
+  const first = /^ *[^#\s]/m.exec(text);
+  if (!first?.[0].endsWith(" -")) return undefined;
+  return [...text.slice(0, first.index).matchAll(/^#\w+: *$/gm)].at(-1)?.index;
 }

@@ -3,11 +3,26 @@
 
 export const SERVICE = "votequorum-exporter";
 
-/** In the order of the unit: a later one overrides variables of an earlier one. */
-export const ENVIRONMENT_FILES = [
-  `/etc/default/${SERVICE}`,
-  `/etc/sysconfig/${SERVICE}`,
-];
+export interface Unit {
+  readonly name: string;
+  /** What comes before the flags on its command line. */
+  readonly command: readonly string[];
+  readonly user: string;
+  /** In the order of the unit: a later one overrides variables of an earlier one. */
+  readonly environmentFiles: readonly string[];
+}
+
+export const nodeUnit = unitOf(SERVICE, [], SERVICE);
+export const qnetdUnit = unitOf(`${SERVICE}-qnetd`, ["qnetd"], "coroqnetd");
+
+function unitOf(name: string, command: readonly string[], user: string): Unit {
+  return {
+    name,
+    command,
+    user,
+    environmentFiles: [`/etc/default/${name}`, `/etc/sysconfig/${name}`],
+  };
+}
 
 const QUOTED = /[ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)")/gs;
 

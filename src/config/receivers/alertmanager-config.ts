@@ -30,8 +30,8 @@ import {
   readWebhook,
   type WebhookConfig,
 } from "./webhook-config.ts";
-import { Mistake } from "../usage-error.ts";
-import { readYaml } from "../files/yaml.ts";
+import { Mistake, UsageError } from "../usage-error.ts";
+import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
 /** Whom a node notifies. */
 export interface ReceiversConfig {
@@ -47,6 +47,12 @@ export interface ReceiversConfig {
 export interface ReceiversSource extends ReceiversConfig {
   /** For the Alertmanagers of all sources, before their own rules. */
   readonly relabelRules?: readonly RelabelRule[];
+}
+
+export interface ReceiversFile extends ReceiversSource {
+  readonly path: string;
+  /** The content of the file, and of the secrets and certificates that it names, by path. */
+  readonly files: ReadonlyMap<string, Buffer>;
 }
 
 /** Its URL has no credentials, and is also its name: `http://10.0.0.9:9093/prefix`. */
@@ -87,6 +93,16 @@ export function normalUrl(text: string): string | undefined {
   return origin + pathname.replace(/\/+$/, "");
 }
 
+const sections = [
+  "notify",
+  "alertmanagers",
+  "webhooks",
+  "heartbeats",
+  "external_labels",
+  "alerting",
+  "global",
+] as const;
+
 /** Sections of prometheus.yml that only Prometheus needs. */
 const ignoredKeys = [
   "rule_files",
@@ -104,42 +120,78 @@ const ignoredKeys = [
 export async function readAlertmanagerFile(
   path: string,
   env: Environment,
-): Promise<ReceiversSource> {
-  const map = keysOf(
-    await readYaml(path),
-    [
-      "notify",
-      "alertmanagers",
-      "webhooks",
-      "heartbeats",
-      "external_labels",
-      "alerting",
-      "global",
-    ],
-    ignoredKeys,
+  options: ReadOptions = {},
+): Promise<ReceiversFile> {
+  const { skipsMistakes = false } = options;
+
+  /** Resolves with undefined for a part that is skipped. */
+  async function part<Value>(
+    read: () => Value | Promise<Value>,
+  ): Promise<Value | undefined> {
+    try {
+      return await read();
+    } catch (error) {
+      if (skipsMistakes && error instanceof UsageError) return undefined;
+      throw error;
+    }
+  }
+
+  async function entries<Entry>(
+    list: Item | undefined,
+    read: (item: Item) => Promise<Entry>,
+  ): Promise<readonly Entry[]> {
+    const items = (await part(() => listOf(list))) ?? [];
+    const all = await Promise.all(items.map((item) => part(() => read(item))));
+    return all.filter((entry) => entry !== undefined);
+  }
+
+  const root = await readYaml(path, options);
+  const unknownKeys = [
+    ...entriesOf(skipsMistakes ? root : undefined).keys(),
+  ].filter((key) => !sections.some((section) => section === key));
+  const map = keysOf(root, sections, [...ignoredKeys, ...unknownKeys]);
+  const alerting = await part(() =>
+    keysOf(map.alerting, ["alertmanagers", "alert_relabel_configs"]),
   );
-  const alerting = keysOf(map.alerting, [
-    "alertmanagers",
-    "alert_relabel_configs",
-  ]);
-  const items = [map.alertmanagers, alerting.alertmanagers].flatMap(listOf);
-  // Each Prometheus release adds keys here, so only a misspelt `external_labels` is refused.
-  const global = entriesOf(map.global);
+  return {
+    path,
+    alertmanagers: [
+      ...(await entries(map.alertmanagers, readAlertmanager)),
+      ...(await entries(alerting?.alertmanagers, readAlertmanager)),
+    ].flat(),
+    notifiers: await entries(map.notify, readNotifier),
+    webhooks: await entries(map.webhooks, readWebhook),
+    heartbeats: await entries(map.heartbeats, readHeartbeat),
+    externalLabels: {
+      ...(await part(() => readGlobalLabels(map.global, env))),
+      ...(await part(() => readLabels(map.external_labels, env))),
+    },
+    relabelRules:
+      (await part(() => readRelabelRules(alerting?.alert_relabel_configs))) ??
+      [],
+    // Receivers read their secrets again later, which must not change what was found valid.
+    files: new Map(root.files),
+  };
+}
+
+export function allReceivers(
+  config: ReceiversConfig,
+): readonly EndpointConfig[] {
+  const { alertmanagers, notifiers, webhooks, heartbeats } = config;
+  return [...alertmanagers, ...notifiers, ...webhooks, ...heartbeats];
+}
+
+/** Each Prometheus release adds keys to `global`, so only a misspelt `external_labels` is refused. */
+function readGlobalLabels(
+  item: Item | undefined,
+  env: Environment,
+): Readonly<Record<string, string>> {
+  const global = entriesOf(item);
   for (const [key, value] of global) {
     const meant = nearest(key, ["external_labels"]);
     if (meant && meant !== key) throw refusal(value, meant, key);
   }
-  return {
-    alertmanagers: (await Promise.all(items.map(readAlertmanager))).flat(),
-    notifiers: await Promise.all(listOf(map.notify).map(readNotifier)),
-    webhooks: await Promise.all(listOf(map.webhooks).map(readWebhook)),
-    heartbeats: await Promise.all(listOf(map.heartbeats).map(readHeartbeat)),
-    externalLabels: {
-      ...readLabels(global.get("external_labels"), env),
-      ...readLabels(map.external_labels, env),
-    },
-    relabelRules: await readRelabelRules(alerting.alert_relabel_configs),
-  };
+  return readLabels(global.get("external_labels"), env);
 }
 
 /** One for each target. */

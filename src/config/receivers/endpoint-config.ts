@@ -29,7 +29,7 @@ export interface Target {
 export type EndpointConfig<To extends Target = Target> = To & {
   /** Reads `url_file`, passwords and certificates again. A flag has none of them. */
   readonly reload?: () => Promise<To>;
-  /** 2 for the second receiver with this URL, and so on. */
+  /** Its position among the receivers that share this URL, from 1. Missing if it has the URL to itself. */
   readonly copy?: number;
 };
 
@@ -122,7 +122,7 @@ function withDistinctHeaders<Config extends EndpointConfig>(
     configs.map((each) => [JSON.stringify(each.client.headers), each]),
   );
   return [...byHeaders.values()].map((each, index) =>
-    index === 0 ? each : { ...each, copy: index + 1 },
+    byHeaders.size === 1 ? each : { ...each, copy: index + 1 },
   );
 }
 

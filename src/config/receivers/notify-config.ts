@@ -48,6 +48,13 @@ export async function readNotifier(item: Item): Promise<NotifierConfig> {
 }
 
 function parseWebUrl(text: string): WebTarget | undefined {
+  const scheme = webServices.find((each) =>
+    new RegExp(`^${each}s?://`, "i").test(text.trim()),
+  );
+  if (scheme !== undefined)
+    throw new Mistake(
+      `${scheme}+https:// or ${scheme}+http:// before the host`,
+    );
   const [, prefix, rest = text] = /^\s*(\w+)\+(.*)$/s.exec(text) ?? [];
   const target = endpointUrl.parse(rest);
   if (target === undefined) return undefined;

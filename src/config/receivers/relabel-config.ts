@@ -1,6 +1,5 @@
 // `alert_relabel_configs`, as in prometheus.yml. What cannot be applied as Prometheus applies it is refused.
 import { getFips } from "node:crypto";
-import { isDeepStrictEqual } from "node:util";
 import type { RE2JS } from "re2js";
 import { errorText, printable } from "../../text.ts";
 import {
@@ -12,9 +11,9 @@ import {
   refusal,
   textOf,
 } from "../files/item.ts";
+import { lostLabel } from "./relabel-effects.ts";
 import {
   type LabelSet,
-  relabel,
   type RelabelAction,
   relabelActions,
   type RelabelRule,
@@ -43,30 +42,6 @@ const MAX_EXPANDED_LENGTH = 100_000;
 /** RE2 refuses nested counts whose product is larger. */
 const MAX_COUNT = 1_000;
 
-/** The labels of an alert as a node raises it, before the external labels are added. */
-const sampleAlert: LabelSet = {
-  alertname: "CorosyncPeerVanished",
-  severity: "warning",
-  cluster_name: "cluster",
-  node_name: "node1",
-  peer_name: "node2",
-  source: "node",
-};
-
-/** The labels that tell the alerts of one cluster apart, each with a value other than that of the sample. */
-const distinguishingLabels: LabelSet = {
-  alertname: "CorosyncQuorumLost",
-  node_name: "node3",
-  peer_name: "node3",
-};
-
-const selections: readonly RelabelAction[] = [
-  "keep",
-  "drop",
-  "keepequal",
-  "dropequal",
-];
-
 /** Rejects with a `UsageError`. */
 export async function readRelabelRules(
   item: Item | undefined,
@@ -83,8 +58,12 @@ export async function readRelabelRules(
     if (instructions <= MAX_INSTRUCTIONS) return rule;
     throw refusal(entry, "fewer rules, or simpler regular expressions");
   });
-  assertAlertsStayDistinct(item, rules);
-  return rules;
+  const lost = lostLabel(rules);
+  if (lost === undefined) return rules;
+  throw refusal(
+    item,
+    `rules that keep the label ${lost} or copy it to another, because without it one alert would resolve another`,
+  );
 }
 
 /** One warning for each external label that never reaches a receiver. */
@@ -215,26 +194,5 @@ function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
         "a replacement of letters, digits, _ and variables such as ${1} for the action labelmap",
         printable(rule.replacement),
       );
-  }
-}
-
-/**
- * Alertmanager identifies an alert by its labels, and a node resolves each alert of its own that is no longer true. If
- * two alerts got the same labels, a healthy node would resolve the page of another.
- */
-function assertAlertsStayDistinct(
-  item: Item,
-  rules: readonly RelabelRule[],
-): void {
-  // A rule that selects by the name of the cluster would drop the sample, but not the real alerts.
-  const changes = rules.filter(({ action }) => !selections.includes(action));
-  const sample = relabel(sampleAlert, changes);
-  for (const [name, value] of Object.entries(distinguishingLabels)) {
-    const other = relabel({ ...sampleAlert, [name]: value }, changes);
-    if (!isDeepStrictEqual(other, sample)) continue;
-    throw refusal(
-      item,
-      `rules that keep the label ${name} or copy it to another, because without it one alert would resolve another`,
-    );
   }
 }

@@ -11,7 +11,7 @@ import {
   wordOf,
 } from "../files/item.ts";
 import type { TlsConfig } from "./web-tls.ts";
-import { readYaml } from "../files/yaml.ts";
+import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
 export interface WebConfig {
   /** undefined for plain HTTP. */
@@ -41,10 +41,13 @@ export const openToAll: WebConfig = {
 };
 
 /** Rejects with a `UsageError`, also if a certificate or key cannot be used. */
-export async function readWebConfig(path: string): Promise<WebConfig> {
+export async function readWebConfig(
+  path: string,
+  options: Pick<ReadOptions, "read"> = {},
+): Promise<WebConfig> {
   // Loaded on demand, because node:tls takes memory.
   const { readTls } = await import("./web-tls.ts");
-  const file = await readYaml(path);
+  const file = await readYaml(path, options);
   const map = keysOf(file, [
     "tls_server_config",
     "http_server_config",

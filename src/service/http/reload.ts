@@ -1,4 +1,4 @@
-// POST /-/reload. Its answer can name files, so it belongs on the control socket only.
+// POST /-/reload and GET /-/config. Their answers can name files, so they belong on the control socket only.
 import type { Express } from "express";
 import type { Reloader } from "../reload.ts";
 import type { AppOptions } from "./app.ts";
@@ -6,10 +6,13 @@ import type { AppOptions } from "./app.ts";
 export function addReload(
   app: Express,
   { isControl }: Pick<AppOptions, "isControl">,
-  reload: Reloader["reload"],
+  { reload, check }: Reloader,
 ): void {
   if (!isControl) return;
   app.post("/-/reload", async (_request, response) => {
-    response.json({ error: await reload() });
+    response.json(await reload());
+  });
+  app.get("/-/config", async (_request, response) => {
+    response.json(await check());
   });
 }

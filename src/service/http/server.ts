@@ -36,6 +36,9 @@ export interface Server {
   readonly listeners: () => readonly StatusListener[];
   /** Whether it serves HTTPS. May change with the web config. */
   readonly isTls: () => boolean;
+  readonly tls: () => TlsConfig | undefined;
+  /** Those of `problems` that are about an invalid web config. */
+  readonly configProblems: () => readonly string[];
   /** Messages for operators, for example about an invalid web config. */
   readonly problems: () => readonly string[];
   readonly close: () => Promise<void>;
@@ -121,6 +124,8 @@ export async function startServer(
           port,
         })),
     isTls,
+    tls: () => web.current().tls,
+    configProblems: web.problems,
     problems: () => [...web.problems(), ...problems],
     close,
   };

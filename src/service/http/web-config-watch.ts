@@ -22,7 +22,7 @@ export interface WebConfigWatch {
 }
 
 const OUTDATED =
-  "The web config is invalid, so the last valid one is still used: see the log";
+  "The web config is invalid, so the last valid one is still used: see the log. The exporter would not start with it.";
 
 /** Rejects with a `UsageError` if the web config is invalid at the start. */
 export async function watchWebConfig(

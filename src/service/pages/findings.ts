@@ -1,4 +1,5 @@
 // What this node has noticed, worst first, each with its runbook.
+import { problemsBesideFindings } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { meaningOf } from "../../state/health/table.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
@@ -11,10 +12,10 @@ const labels: Readonly<Record<Severity, Html>> = {
   info: html`<span class="quiet">Note</span>`,
 };
 
-export function renderFindings({ findings, problems }: StatusDocument): Html {
+export function renderFindings(status: StatusDocument): Html {
   const items = [
-    ...findings.map(renderFinding),
-    ...problems.map(renderProblem),
+    ...status.findings.map(renderFinding),
+    ...problemsBesideFindings(status).map(renderProblem),
   ];
   if (items.length === 0) return html``;
   return html`<h2>Findings</h2>

@@ -18,6 +18,7 @@ const tones: Readonly<Record<Effect, Tone>> = {
   fault: "warning",
   risk: "warning",
   degraded: "warning",
+  unmonitored: "warning",
   none: "good",
 };
 
@@ -47,16 +48,7 @@ export function verdictOf(status: StatusDocument): Verdict {
 }
 
 /** With a healthy cluster, what is left to go wrong is its monitoring. */
-function judgeExporter({
-  receivers,
-  problems,
-}: StatusDocument): Omit<Verdict, "detail"> {
-  if (receivers.some(({ error }) => error !== null))
-    return {
-      tone: "warning",
-      headline: "Notifications are failing",
-      help: "#receivers",
-    };
+function judgeExporter({ problems }: StatusDocument): Omit<Verdict, "detail"> {
   if (problems.length > 0)
     return {
       tone: "warning",

@@ -10,6 +10,8 @@ export type Effect =
   | "risk"
   /** The network has lost redundancy, or shows an early sign of failure. */
   | "degraded"
+  /** The cluster works, but its next failure may page nobody. */
+  | "unmonitored"
   /** It explains the state, or may be intended. */
   | "none";
 
@@ -163,6 +165,26 @@ export const healthTable = {
     headline: "messages are being retransmitted",
     runbook: "CorosyncRetransmitting",
   },
+  "exporter-silent": {
+    effect: "unmonitored",
+    headline: "the exporter of a node is down",
+    runbook: "VotequorumExporterDown",
+  },
+  "receiver-failing": {
+    effect: "unmonitored",
+    headline: "notifications are failing",
+    runbook: "VotequorumWebhookFailing",
+  },
+  "config-invalid": {
+    effect: "unmonitored",
+    headline: "the exporter's configuration is invalid",
+    runbook: "VotequorumConfigInvalid",
+  },
+  "certificate-expiring": {
+    effect: "unmonitored",
+    headline: "a certificate needs to be renewed",
+    runbook: "VotequorumCertificateExpiring",
+  },
   "mtu-differs": {
     effect: "none",
     headline: "a link has a smaller MTU",
@@ -203,6 +225,7 @@ const severityOfEffect: Readonly<Record<Effect, Severity>> = {
   fault: "warning",
   risk: "warning",
   degraded: "warning",
+  unmonitored: "warning",
   none: "info",
 };
 
@@ -242,6 +265,10 @@ export function meaningOf({ code, severity }: Finding): Meaning {
 
 export function hasEffect(finding: Finding): boolean {
   return meaningOf(finding).effect !== "none";
+}
+
+export function isAboutExporter(finding: Finding): boolean {
+  return meaningOf(finding).effect === "unmonitored";
 }
 
 /** By this version's table, whichever version reported the finding. */

@@ -24,6 +24,7 @@ export const realDeps = {
   createClient,
   onAccepted: () => undefined,
   onChange: () => undefined,
+  isMute: () => false,
   explainer: knowsNoCause,
 };
 

@@ -97,9 +97,25 @@ test("a page does not wait for the hanging end of the previous one", async () =>
   assert.deepEqual(cluster.lines, [FIRING, FIRING]);
 });
 
-test("a message that gets no answer is repeated five times, ever more slowly", async () => {
+test("a page that gets no answer is repeated every 10 minutes until the webhook is back", async () => {
   using cluster = await startOne();
-  await cluster.play("receiver hangs", "cut 1", "wait 17000");
+  await cluster.play(
+    "receiver hangs",
+    "cut 1",
+    "wait 9000",
+    "receiver up",
+    "wait 600",
+  );
+  assert.deepEqual(
+    new Set(secondsBetween(cluster.attempts).slice(3)),
+    new Set([600]),
+  );
+  assert.deepEqual(cluster.lines, [FIRING]);
+});
+
+test("a warning that gets no answer is repeated five times, ever more slowly", async () => {
+  using cluster = await startOne();
+  await cluster.play("receiver hangs", "off 3", "wait 17000");
   const timeout = 9;
   assert.deepEqual(
     secondsBetween(cluster.attempts).map((seconds) => seconds - timeout),

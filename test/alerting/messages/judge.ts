@@ -14,6 +14,7 @@ import type {
 import { PHONE, type Played, type Received } from "./simulation.ts";
 
 const URGENT = 5;
+const QUIET = 2;
 const STUCK = "CorosyncMembershipStuck";
 const QDEVICE = "CorosyncQdeviceNotVoting";
 const lossOf = (nodeId: number) => `node${nodeId} CorosyncQuorumLost`;
@@ -53,7 +54,36 @@ export function judgeMessages(played: Played): readonly string[] {
       .map(({ rule, text }) => `${rule}: ${text}`),
     ...nodeIds.flatMap((nodeId) => untold(recording, phone, nodeId)),
     ...repeatedNews(played),
+    ...messages.flatMap((message) => falseSilences(recording, message)),
   ];
+}
+
+/** An exporter may be called silent only if its node was a member that could not be asked, 15 minutes ago and lately. */
+function falseSilences(
+  recording: Recording,
+  { ms, sender, body }: Received,
+): readonly string[] {
+  const wasSilent = (
+    nodeId: number,
+    fromMinutes: number,
+    untilMinutes: number,
+  ) =>
+    during(
+      recording,
+      ms - fromMinutes * 60_000,
+      ms - untilMinutes * 60_000,
+    ).some(
+      (moment) =>
+        factsOf(moment, sender).members.includes(nodeId) &&
+        factsOf(moment, nodeId).exporter === undefined,
+    );
+  return [...body.matchAll(/node(\d+) is a member, but its exporter/g)]
+    .map(([, nodeId]) => Number(nodeId))
+    .filter((nodeId) => !wasSilent(nodeId, 20, 15) || !wasSilent(nodeId, 5, 0))
+    .map(
+      (nodeId) =>
+        `a message is true: the exporter of node${nodeId} is called silent at ${ms / 1_000} s`,
+    );
 }
 
 function isAllClear({ title }: Received): boolean {
@@ -78,6 +108,7 @@ function repeatedNews({
     const canBeAsked = during(recording, ms - TURN_MS, ms).every(
       (moment) =>
         process(moment) !== undefined &&
+        factsOf(moment, first.sender).hasReceivers &&
         factsOf(moment, sender).members.includes(first.sender) &&
         !factsOf(moment, sender).isUnplugged &&
         !factsOf(moment, first.sender).isUnplugged,
@@ -132,7 +163,9 @@ function isSupplement(
       .filter((line) => !NO_HISTORY.test(line))
       .flatMap((line) => line.match(/node\d+|membership|quorum device/g) ?? []);
   const wasDown = during(recording, first.ms - TURN_MS, first.ms).some(
-    (moment) => factsOf(moment, second.sender).exporter === undefined,
+    (moment) =>
+      factsOf(moment, second.sender).exporter === undefined ||
+      !factsOf(moment, second.sender).hasReceivers,
   );
   return (
     wasDown && failedIn(second).some((name) => !failedIn(first).includes(name))
@@ -144,6 +177,7 @@ function wordsOf(
   nodeIds: readonly number[],
 ): readonly Word[] {
   const { ms, sender, title, body, priority } = message;
+  if (priority === QUIET) return [];
   const isOpen = !isAllClear(message);
   const isCritical = priority === URGENT;
   const word = { ms, sender, isOpen, isCritical, text: title, peers: [] };
@@ -188,10 +222,14 @@ function untold(
       nodes.some(({ corosync }) => corosync === "works"),
     );
   const owed = periods(recording, (moment) => {
-    const { corosync, exporter, isUnplugged } = factsOf(moment, nodeId);
+    const { corosync, exporter, hasReceivers, isUnplugged } = factsOf(
+      moment,
+      nodeId,
+    );
     return (
       !["works", "stopped"].includes(corosync) &&
       exporter !== undefined &&
+      hasReceivers &&
       !isUnplugged &&
       moment.failing.length === 0
     );

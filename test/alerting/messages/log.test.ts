@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { MessageLog, Topic } from "../../../src/api/messages.ts";
+import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import { dueMessage } from "../../../src/alerting/messages/due.ts";
 import {
   emptyLog,
@@ -53,11 +54,16 @@ function step(before: MessageLog, topic: Topic, view: View, nowMs: number) {
   };
 }
 
+function restorePhone(saved: unknown, nowMs: number): MessageLog {
+  const { records } = restorePager(saved, { isStale: false }, at(nowMs));
+  return restoreLog(records.messages["phone"], at(nowMs));
+}
+
 function restart(log: MessageLog, savedMs: number, nowMs: number): MessageLog {
   const json = JSON.stringify({
     messages: { phone: saveLog(log, at(savedMs)) },
   });
-  return restoreLog(JSON.parse(json), "phone", at(nowMs));
+  return restorePhone(JSON.parse(json), nowMs);
 }
 
 test("an early warning is sent after 10 minutes, and then once a day, however often the exporter restarts", () => {
@@ -90,7 +96,7 @@ test("a journal without messages, or with damaged ones, starts an empty log", ()
     { messages: 1 },
     { messages: { phone: damaged } },
   ])
-    assert.deepEqual(restoreLog(saved, "phone", at(0)), emptyLog);
+    assert.deepEqual(restorePhone(saved, 0), emptyLog);
 });
 
 test("a line break in a name does not start a line", () => {
@@ -125,7 +131,7 @@ test("an outage that version 0.3.0 has announced is not announced again", () => 
     sent: [sent],
     savedAtMs: at(0).realtimeMs,
   };
-  const log = restoreLog({ messages: { phone } }, "phone", at(5_000));
+  const log = restorePhone({ messages: { phone } }, 5_000);
   assert.equal(step(log, "outage", crashed, 5_000).text, undefined);
 });
 

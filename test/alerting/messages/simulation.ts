@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import * as v from "valibot";
 import { type Report, reportsSchema } from "../../../src/api/messages.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
-import { createPager } from "../../../src/alerting/delivery/pager.ts";
 import type { HttpRequest } from "../../../src/net/client.ts";
 import type { History } from "../../histories/history.ts";
 import { play } from "../../histories/play.ts";
@@ -71,11 +70,13 @@ export async function playMessages(
     };
     return {
       receivers: [phone],
-      createPager: (nodeId, deps) =>
-        createPager(config, {
-          ...deps,
-          askPeer: (peerId) => ask(world, route, nodeId, peerId),
+      config,
+      depsOf: (nodeId) => ({
+        askPeer: (peerId) => ask(world, route, nodeId, peerId),
+        ...(route === "nowhere" && {
+          askStatus: () => Promise.reject(new Error("no answer")),
         }),
+      }),
     };
   };
   const recording = await play(history, setup, POLLS_AFTER_SECONDS);

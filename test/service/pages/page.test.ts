@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../src/state/health/finding.ts";
+import { receiverFindings } from "../../../src/state/health/exporter-findings.ts";
 import { healthTable } from "../../../src/state/health/table.ts";
 import { shownNodes } from "../../../src/service/pages/nodes.ts";
 import { verdictOf } from "../../../src/service/pages/verdict.ts";
@@ -40,8 +41,8 @@ const verdicts: Readonly<Record<string, SceneOptions>> = {
   "warning: The token was late: runbooks/CorosyncTokenLate": {
     status: { findings: [late], problems: ["The disk is full"] },
   },
-  "warning: Notifications are failing: #receivers": {
-    status: { receivers: [{ ...webhook, error: "HTTP 404" }] },
+  "warning: Notifications are failing: runbooks/VotequorumWebhookFailing": {
+    status: { findings: receiverFindings([{ ...webhook, error: "HTTP 404" }]) },
   },
   "warning: A link is down: runbooks/CorosyncLinkDown": {
     status: {

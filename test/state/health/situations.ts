@@ -78,6 +78,9 @@ export function statusIn(situation: Situation): StatusDocument {
       hostname: "node1",
       listeners: [],
       receivers: [],
+      exporterFindings: [],
+      certificates: [],
+      watchesPeers: false,
     },
     last.at(-1)?.at ?? at(END_MS),
   );

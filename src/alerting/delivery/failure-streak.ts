@@ -1,0 +1,43 @@
+// After a receiver was down, one node delivers what is owed, and the others are left with the error of their last attempt.
+// This tells such an outdated error from that of a node which alone cannot reach the receiver.
+import type { Sent } from "../../api/messages.ts";
+import type { Outcome } from "./endpoint.ts";
+
+/** If only this node fails, a peer has delivered the message by then. */
+const TAKEOVER_MS = 15_000;
+/** Attempts for one message are never further apart. */
+const LONGEST_PAUSE_MS = 90_000;
+
+/** Times are those at which attempts started, on the monotonic clock. */
+export interface FailureStreak {
+  readonly firstMs: number;
+  readonly lastMs: number;
+  readonly hasReachedReceiver: boolean;
+}
+
+export function addFailure(
+  before: FailureStreak | undefined,
+  { kind }: Outcome,
+  startedMs: number,
+): FailureStreak {
+  const isContinued =
+    before !== undefined && startedMs - before.lastMs <= LONGEST_PAUSE_MS;
+  return {
+    firstMs: isContinued ? before.firstMs : startedMs,
+    lastMs: startedMs,
+    hasReachedReceiver: kind === "unconfirmed",
+  };
+}
+
+/** Whether the fault lay with the receiver, and a peer has delivered something since. */
+export function hasReceiverRecovered(
+  { firstMs, lastMs, hasReachedReceiver }: FailureStreak,
+  sentByPeers: readonly Sent[],
+): boolean {
+  const since = sentByPeers.filter(({ atMs }) => atMs > lastMs);
+  return (
+    since.length > 0 &&
+    (hasReachedReceiver ||
+      since.every(({ atMs }) => atMs - firstMs >= TAKEOVER_MS))
+  );
+}

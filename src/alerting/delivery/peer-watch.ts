@@ -1,0 +1,185 @@
+// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the members that follow it in the
+// order of their IDs, up to the first one that watches those after it. So it usually watches one, in a cluster of any size.
+import type { StatusDocument } from "../../api/status.ts";
+import { exporterSilent } from "../../state/health/exporter-findings.ts";
+import { hasCode } from "../../state/health/table.ts";
+import {
+  type Current,
+  isMember,
+  type SeenNode,
+} from "../../state/quorum/current.ts";
+import { errorText } from "../../text.ts";
+import type { Concern } from "../messages/warnings.ts";
+
+/** Exporters that are started together listen by then. */
+const FIRST_QUESTION_MS = 5_000;
+const INTERVAL_MS = 120_000;
+/** Enough for a peer that gets every other question. */
+const CURRENT_FOR_MS = 270_000;
+const SILENT_FOR_MS = 900_000;
+/** An exporter that nobody has started again after a week of messages was removed on purpose. */
+const FORGET_AFTER_MS = 7 * 86_400_000;
+/** A peer's findings go into a message, which has room for a few. */
+const MAX_FINDINGS = 8;
+
+export type PeerStatus = Pick<
+  StatusDocument,
+  "up" | "findings" | "receivers" | "watchesPeers"
+>;
+
+/** Rejects with the reason if the exporter of that node cannot be queried. */
+export type AskStatus = (nodeId: number) => Promise<PeerStatus>;
+
+export interface PeerWatch {
+  /** Call after each batch of events. It asks one peer if the time has come. */
+  readonly update: (
+    ownId: number | undefined,
+    quorum: Current | undefined,
+  ) => void;
+  /** Silent exporters, and with a `peerName`, what watched exporters report about themselves. */
+  readonly concerns: () => readonly Concern[];
+  /** The nodes whose exporters have answered at some time. */
+  readonly answeringIds: () => readonly number[];
+  readonly restore: (answeringIds: readonly number[]) => void;
+}
+
+export interface PeerWatchDeps {
+  readonly askStatus: AskStatus;
+  /** On the monotonic clock. */
+  readonly nowMs: () => number;
+}
+
+type LastAnswer =
+  | { readonly kind: "answered"; readonly status: PeerStatus }
+  | {
+      readonly kind: "silent";
+      readonly sinceMs: number;
+      readonly forMs: number;
+      readonly reason: string;
+    };
+
+export function createPeerWatch({
+  askStatus,
+  nowMs,
+}: PeerWatchDeps): PeerWatch {
+  const askedAtMs = new Map<number, number>();
+  const answers = new Map<number, LastAnswer>();
+  let answeringIds = new Set<number>();
+  /** The other members, beginning with the next higher ID. */
+  let successors: readonly SeenNode[] = [];
+  let nextQuestionMs = nowMs() + FIRST_QUESTION_MS;
+  let wasLastUnknown = false;
+
+  function watched(): readonly SeenNode[] {
+    const known = successors.filter(({ nodeId }) => answeringIds.has(nodeId));
+    const last = known.findIndex(({ nodeId }) => {
+      const answer = answers.get(nodeId);
+      return answer?.kind === "answered" && answer.status.watchesPeers;
+    });
+    return last < 0 ? known : known.slice(0, last + 1);
+  }
+
+  /** Every other question goes to a member that has never answered, because this node may have to watch it one day. */
+  function nextPeer(): SeenNode | undefined {
+    const known = longestUnasked(watched());
+    const unknown = longestUnasked(
+      successors.filter(({ nodeId }) => !answeringIds.has(nodeId)),
+    );
+    const peer = wasLastUnknown ? (known ?? unknown) : (unknown ?? known);
+    wasLastUnknown = peer === unknown;
+    return peer;
+  }
+
+  function longestUnasked(peers: readonly SeenNode[]): SeenNode | undefined {
+    const times = peers.map(({ nodeId }) => askedAtMs.get(nodeId) ?? -Infinity);
+    return peers[times.indexOf(Math.min(...times))];
+  }
+
+  function noteStatus(nodeId: number, status: PeerStatus): void {
+    if (status.up) {
+      answeringIds.add(nodeId);
+      answers.set(nodeId, { kind: "answered", status });
+    } else noteSilence(nodeId, "it runs, but cannot read corosync");
+  }
+
+  function noteSilence(nodeId: number, reason: string): void {
+    const before = answers.get(nodeId);
+    const sinceMs = before?.kind === "silent" ? before.sinceMs : nowMs();
+    const forMs = nowMs() - sinceMs;
+    answers.set(nodeId, { kind: "silent", sinceMs, forMs, reason });
+    if (forMs >= FORGET_AFTER_MS) answeringIds.delete(nodeId);
+  }
+
+  function concernsOf({ nodeId, name }: SeenNode): readonly Concern[] {
+    const answer = answers.get(nodeId);
+    switch (answer?.kind) {
+      case undefined:
+        return [];
+      case "answered":
+        return answer.status.findings
+          .filter((each) =>
+            hasCode(
+              each,
+              "config-invalid",
+              "receiver-failing",
+              "certificate-expiring",
+            ),
+          )
+          .slice(0, MAX_FINDINGS)
+          .map((finding) => ({ finding, peerName: name }));
+      case "silent": {
+        const { sinceMs, forMs, reason } = answer;
+        // If many exporters are down, each is asked rarely, and may have been started again since.
+        const isCurrent = nowMs() - (sinceMs + forMs) <= CURRENT_FOR_MS;
+        if (forMs < SILENT_FOR_MS || !isCurrent) return [];
+        return exporterSilent(name, forMs, reason).map((finding) => ({
+          finding,
+          subject: `warning/${finding.code}/${nodeId}`,
+          sinceMs,
+        }));
+      }
+    }
+  }
+
+  return {
+    update(ownId, quorum) {
+      if (
+        nowMs() < nextQuestionMs ||
+        ownId === undefined ||
+        quorum?.quorate !== true
+      )
+        return;
+      // What peers answered before an outage of this node says nothing about the time since.
+      if (nowMs() - nextQuestionMs > INTERVAL_MS) answers.clear();
+      nextQuestionMs = nowMs() + INTERVAL_MS;
+      const members = quorum.nodes.filter(isMember);
+      successors = [
+        ...members.filter(({ nodeId }) => nodeId > ownId),
+        ...members.filter(({ nodeId }) => nodeId < ownId),
+      ];
+      keepOnly(quorum.nodes, answeringIds);
+      keepOnly(quorum.nodes, askedAtMs);
+      keepOnly(watched(), answers);
+      const nodeId = nextPeer()?.nodeId;
+      if (nodeId === undefined) return;
+      askedAtMs.set(nodeId, nowMs());
+      askStatus(nodeId).then(
+        (status) => noteStatus(nodeId, status),
+        (error: unknown) => noteSilence(nodeId, errorText(error)),
+      );
+    },
+    concerns: () => watched().flatMap(concernsOf),
+    answeringIds: () => [...answeringIds],
+    restore(saved) {
+      answeringIds = new Set([...saved, ...answeringIds]);
+    },
+  };
+}
+
+function keepOnly(
+  nodes: readonly SeenNode[],
+  byId: Set<number> | Map<number, unknown>,
+): void {
+  for (const id of byId.keys())
+    if (!nodes.some(({ nodeId }) => nodeId === id)) byId.delete(id);
+}

@@ -1,0 +1,175 @@
+// The running receivers of all kinds, through reloads and restarts.
+import { isDeepStrictEqual } from "node:util";
+import type { ReceiversConfig } from "../../config/receivers/alertmanager-config.ts";
+import type { Target } from "../../config/receivers/endpoint-config.ts";
+import {
+  type Alertmanager,
+  type AlertmanagerDeps,
+  startAlertmanager,
+} from "./alertmanager.ts";
+import {
+  type Heartbeat,
+  type HeartbeatDeps,
+  startHeartbeat,
+} from "./heartbeat.ts";
+import {
+  type NotifyDeps,
+  type NotifyReceiver,
+  startNotifyReceiver,
+} from "./notify.ts";
+import { emptyOutbox } from "./outbox.ts";
+import type { ConfiguredReceiver } from "./receiver.ts";
+import {
+  mergeRecords,
+  noRecords,
+  type ReceiverRecords,
+  unlistedRecords,
+} from "./records.ts";
+import { startWebhook, type Webhook, type WebhookDeps } from "./webhook.ts";
+
+export type AnyReceiver = Alertmanager | Webhook | NotifyReceiver | Heartbeat;
+
+export interface ReceiverSet {
+  readonly alertmanagers: readonly Alertmanager[];
+  readonly webhooks: readonly Webhook[];
+  readonly notifiers: readonly NotifyReceiver[];
+  readonly heartbeats: readonly Heartbeat[];
+  /** The records of receivers that are not configured now. */
+  readonly unlisted: ReceiverRecords;
+}
+
+export const noReceivers: ReceiverSet = {
+  alertmanagers: [],
+  webhooks: [],
+  notifiers: [],
+  heartbeats: [],
+  unlisted: noRecords,
+};
+
+export function receiversOf({
+  alertmanagers,
+  webhooks,
+  notifiers,
+  heartbeats,
+}: ReceiverSet): readonly AnyReceiver[] {
+  return [...alertmanagers, ...webhooks, ...notifiers, ...heartbeats];
+}
+
+/** A receiver that stays keeps its record and its requests in flight. One that returns gets its record back. */
+export function configureReceivers(
+  before: ReceiverSet,
+  config: ReceiversConfig,
+  deps: AlertmanagerDeps & WebhookDeps & NotifyDeps & HeartbeatDeps,
+): ReceiverSet {
+  const after: ReceiverSet = {
+    ...before,
+    alertmanagers: reconcile(
+      before.alertmanagers,
+      config.alertmanagers,
+      (each) => startAlertmanager(each, deps),
+    ),
+    webhooks: reconcile(before.webhooks, config.webhooks, (each) =>
+      startWebhook(each, deps),
+    ),
+    notifiers: reconcile(before.notifiers, config.notifiers, (each) =>
+      startNotifyReceiver(each, deps),
+    ),
+    heartbeats: reconcile(before.heartbeats, config.heartbeats, (each) =>
+      startHeartbeat(each, deps),
+    ),
+  };
+  const removed = without(before, after);
+  for (const each of receiversOf(removed)) each.remove();
+  const { unlisted } = restoreReceivers(
+    without(after, before),
+    recordsOf(removed),
+  );
+  return { ...after, unlisted };
+}
+
+/** Hands each receiver its record, and keeps the others. */
+export function restoreReceivers(
+  set: ReceiverSet,
+  records: ReceiverRecords,
+): ReceiverSet {
+  const { webhooks, alertmanagers, messages } = records;
+  const webhookId = ({ savedId }: Webhook) => savedId(Object.keys(webhooks));
+  const notifierId = ({ savedId }: NotifyReceiver) =>
+    savedId(Object.keys(messages));
+  for (const each of set.webhooks)
+    each.restore(webhooks[webhookId(each)] ?? emptyOutbox);
+  for (const each of set.alertmanagers)
+    each.restore(alertmanagers[alertmanagerId(each)] ?? {});
+  for (const each of set.notifiers) each.restore(messages[notifierId(each)]);
+  const unlisted = unlistedRecords(records, {
+    webhooks: set.webhooks.map(webhookId),
+    alertmanagers: set.alertmanagers.map(alertmanagerId),
+    messages: set.notifiers.map(notifierId),
+  });
+  return { ...set, unlisted };
+}
+
+export function recordsOf(set: ReceiverSet): ReceiverRecords {
+  return mergeRecords(set.unlisted, {
+    webhooks: Object.fromEntries(
+      set.webhooks.map(({ id, saved }) => [id(), saved()]),
+    ),
+    alertmanagers: Object.fromEntries(
+      set.alertmanagers.map((each) => [alertmanagerId(each), each.saved()]),
+    ),
+    messages: Object.fromEntries(
+      set.notifiers.map(({ id, saved }) => [id(), saved()]),
+    ),
+  });
+}
+
+function alertmanagerId({ target }: Alertmanager): string {
+  return target().name;
+}
+
+function without(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
+  const isOwn = (each: AnyReceiver) => !receiversOf(other).includes(each);
+  return {
+    ...set,
+    alertmanagers: set.alertmanagers.filter(isOwn),
+    webhooks: set.webhooks.filter(isOwn),
+    notifiers: set.notifiers.filter(isOwn),
+    heartbeats: set.heartbeats.filter(isOwn),
+  };
+}
+
+/** The receivers for these settings, in their order. */
+function reconcile<
+  Config extends Target,
+  Kind extends ConfiguredReceiver<Config>,
+>(
+  running: readonly Kind[],
+  configs: readonly Config[],
+  start: (config: Config) => Kind,
+): readonly Kind[] {
+  const free = new Set(running);
+
+  function take(
+    config: Config,
+    fits: (target: Target) => boolean,
+  ): Kind | undefined {
+    const found = [...free].find(
+      ({ target }) => target().url === config.url && fits(target()),
+    );
+    if (found === undefined) return undefined;
+    free.delete(found);
+    found.adopt(config);
+    return found;
+  }
+
+  // Entries with one URL differ in their logins. Only an entry whose login no receiver has can be a corrected one.
+  const unchanged = configs.map((config) =>
+    take(config, ({ client }) =>
+      isDeepStrictEqual(client.headers, config.client.headers),
+    ),
+  );
+  return configs.map(
+    (config, index) =>
+      unchanged[index] ?? take(config, () => true) ?? start(config),
+  );
+}

@@ -1,0 +1,78 @@
+// Only the two members with the lowest IDs report to webhooks (rules/reporters.ts). While a page is left to them, the others
+// check that some member with a lower ID has an exporter with a webhook, and otherwise send the page themselves.
+import { isOpen } from "../rules/alert.ts";
+import type { Evaluation } from "../rules/evaluation.ts";
+import { routeOf } from "../rules/routes.ts";
+import { isPage } from "../rules/text.ts";
+import type { PeerWatchDeps } from "./peer-watch.ts";
+
+/** An exporter that is being restarted answers again by then. */
+const CHECK_INTERVAL_MS = 30_000;
+
+export interface StandIn {
+  /** Call after each evaluation of the rules. */
+  readonly update: (
+    evaluation: Evaluation,
+    ownId: number | undefined,
+    memberIds: readonly number[],
+  ) => void;
+  readonly isNeeded: () => boolean;
+}
+
+export interface StandInDeps extends PeerWatchDeps {
+  /** Whether the exporter of any other node has ever answered this one. */
+  readonly reachesPeers: () => boolean;
+  /** Called when `isNeeded` has become true. */
+  readonly onNeeded: () => void;
+}
+
+export function createStandIn({
+  askStatus,
+  nowMs,
+  reachesPeers,
+  onNeeded,
+}: StandInDeps): StandIn {
+  /** undefined while no page is left to other nodes. */
+  let nextCheckMs: number | undefined;
+  let isNeeded = false;
+
+  function reports(nodeId: number): Promise<boolean> {
+    return askStatus(nodeId).then(
+      ({ receivers }) => receivers.some(({ kind }) => kind === "webhook"),
+      () => false,
+    );
+  }
+
+  async function check(
+    ownId: number,
+    memberIds: readonly number[],
+  ): Promise<void> {
+    // Where exporters cannot query each other, every node would stand in, so only the one with the highest ID does.
+    if (!reachesPeers() && memberIds.some((nodeId) => nodeId > ownId)) return;
+    const lowerIds = memberIds.filter((nodeId) => nodeId < ownId);
+    const answers = await Promise.all(lowerIds.map(reports));
+    isNeeded = nextCheckMs !== undefined && !answers.includes(true);
+    if (isNeeded) onNeeded();
+  }
+
+  return {
+    update({ alerts, routes }, ownId, memberIds) {
+      const isLeftToOthers = alerts.some(
+        (alert) =>
+          isPage(alert.name) &&
+          isOpen(alert) &&
+          !routeOf(alert, routes).toWebhooks,
+      );
+      if (!isLeftToOthers || ownId === undefined) {
+        nextCheckMs = undefined;
+        isNeeded = false;
+        return;
+      }
+      nextCheckMs ??= nowMs() + CHECK_INTERVAL_MS;
+      if (nowMs() < nextCheckMs) return;
+      nextCheckMs = nowMs() + CHECK_INTERVAL_MS;
+      void check(ownId, memberIds);
+    },
+    isNeeded: () => isNeeded,
+  };
+}

@@ -1,0 +1,54 @@
+// Counts how often corosync has crashed or hung in a row. One short failure is for the other nodes to report, but if it
+// hits all nodes at once, none of them sees another vanish.
+import type { Instant } from "../../instant.ts";
+import type { State } from "../../state/quorum/state.ts";
+import { CALM_MS, isFlapping } from "./flapping.ts";
+
+/** While corosync exits cleanly, it looks as if it had crashed. */
+export const EXIT_MS = 10_000;
+
+/** Times are on the monotonic clock. */
+export interface CorosyncFailures {
+  readonly inARow: number;
+  /** When the last of them ended. */
+  readonly endedAtMs: number;
+  /** undefined unless corosync seems to have failed now. */
+  readonly present?: { readonly sinceMs: number; readonly isCounted: boolean };
+}
+
+export const noFailures: CorosyncFailures = { inARow: 0, endedAtMs: -Infinity };
+
+/** Whether corosync has crashed or hangs. */
+export function hasFailed({ connection }: State): boolean {
+  return (
+    connection.kind === "timeout" ||
+    (connection.kind === "disconnected" && connection.hasPidFile === true)
+  );
+}
+
+export function followFailures(
+  before: CorosyncFailures,
+  state: State,
+  { monotonicMs: nowMs }: Instant,
+): CorosyncFailures {
+  const { sinceMs = nowMs, isCounted: wasCounted = false } =
+    before.present ?? {};
+  if (wasCounted)
+    return hasFailed(state)
+      ? before
+      : { inARow: before.inARow, endedAtMs: nowMs };
+  const { inARow, endedAtMs } =
+    sinceMs - before.endedAtMs < CALM_MS ? before : noFailures;
+  if (!hasFailed(state)) return { inARow, endedAtMs };
+  const isCounted = nowMs - sinceMs >= EXIT_MS;
+  return {
+    inARow: isCounted ? inARow + 1 : inARow,
+    endedAtMs,
+    present: { sinceMs, isCounted },
+  };
+}
+
+/** Whether corosync has failed now, and often enough before. */
+export function keepsFailing({ inARow, present }: CorosyncFailures): boolean {
+  return present?.isCounted === true && isFlapping(inARow);
+}

@@ -1,0 +1,54 @@
+// The host of a quorum device, where the checks of a cluster node do not apply.
+import * as v from "valibot";
+import { controlSocketPath } from "../../config/control-socket.ts";
+import { nodeUnit, qnetdUnit } from "../../config/flags/environment-file.ts";
+import { ask, socketTarget } from "../../peers/ask.ts";
+import { failureText } from "../../peers/failure.ts";
+import { type Check, failed, passed } from "./check.ts";
+import type { Host } from "./host.ts";
+import { checkServiceFiles, checkUnit } from "./service.ts";
+
+const statusSchema = v.object({ up: v.boolean(), summary: v.string() });
+
+/** Whether this host has corosync-qnetd, and either no corosync or the exporter for nodes turned off. */
+export async function isOnlyQnetdHost(host: Host): Promise<boolean> {
+  async function has(unit: string, setting: RegExp): Promise<boolean> {
+    const shown = await host.run("systemctl", [
+      "show",
+      "--property=LoadState,UnitFileState",
+      unit,
+    ]);
+    return shown.state === "succeeded" && setting.test(shown.output);
+  }
+  return (
+    (await has("corosync-qnetd", /^LoadState=loaded$/m)) &&
+    ((await has("corosync", /^LoadState=not-found$/m)) ||
+      (await has(nodeUnit.name, /^UnitFileState=(?:disabled|masked)$/m)))
+  );
+}
+
+export async function checkQnetd(host: Host): Promise<readonly Check[]> {
+  const socket = controlSocketPath({
+    RUNTIME_DIRECTORY: `/run/${qnetdUnit.name}`,
+  });
+  const { value, failure } = await ask(socketTarget(socket), {
+    path: "/-/status",
+    schema: statusSchema,
+  });
+  const service = failure
+    ? [
+        failed(
+          "exporter",
+          `No exporter of the quorum device answers at ${failureText(failure)}`,
+        ),
+        ...(await checkUnit(host, qnetdUnit)),
+      ]
+    : [
+        passed(
+          "exporter",
+          `The exporter of the quorum device answers at ${socket}`,
+        ),
+        (value.up ? passed : failed)("qnetd", value.summary),
+      ];
+  return [...service, ...(await checkServiceFiles(host, qnetdUnit))];
+}

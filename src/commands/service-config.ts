@@ -1,0 +1,35 @@
+// Asks the service of this host about its configuration files, which it reads with its own user and in its sandbox.
+import { type ConfigReport, configReportSchema } from "../api/config.ts";
+import type { Environment } from "../config/flags/command-line.ts";
+import { type Answer, ask, controlTarget } from "../peers/ask.ts";
+
+/** The server of the exporter closes a silent connection after 10 s. */
+const TIMEOUT_MS = 9_000;
+
+export const NOT_RELOADED =
+  'The configuration file was changed, but not reloaded: run "systemctl reload votequorum-exporter".';
+
+export function cannotLoad(reason: string): string {
+  return `The service cannot load its configuration: ${reason}`;
+}
+
+export function requestReload(env: Environment): Promise<Answer<ConfigReport>> {
+  return ask(controlTarget(env), {
+    method: "POST",
+    path: "/-/reload",
+    schema: configReportSchema,
+    timeoutMs: TIMEOUT_MS,
+  });
+}
+
+/** Resolves with undefined if the service cannot be asked, or is older than 0.5.0. */
+export async function askConfig(
+  env: Environment,
+): Promise<ConfigReport | undefined> {
+  const answer = await ask(controlTarget(env), {
+    path: "/-/config",
+    schema: configReportSchema,
+    timeoutMs: TIMEOUT_MS,
+  });
+  return answer.value;
+}

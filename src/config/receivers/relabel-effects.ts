@@ -1,0 +1,77 @@
+// Tries `alert_relabel_configs` on each alert that a node sends to Alertmanager, to find rules that would cost a page.
+import { isDeepStrictEqual } from "node:util";
+import { type LabelSet, relabel, type RelabelRule } from "./relabel.ts";
+
+/** corosync supplies their values, which are not known yet when the rules are read. */
+const nameLabels = ["node_name", "peer_name", "cluster_name"];
+
+const ofNode = { cluster_name: "cluster", node_name: "node1", source: "node" };
+const quorumLost: LabelSet = {
+  ...ofNode,
+  alertname: "CorosyncQuorumLost",
+  severity: "critical",
+};
+
+/** Their labels before the external labels are added. */
+const sampleAlerts: readonly LabelSet[] = [
+  quorumLost,
+  { ...ofNode, alertname: "CorosyncMembershipStuck", severity: "critical" },
+  { ...ofNode, alertname: "CorosyncNodeReset", severity: "warning" },
+  {
+    ...ofNode,
+    alertname: "CorosyncPeerVanished",
+    severity: "warning",
+    peer_name: "node2",
+  },
+];
+
+/**
+ * The first label by which alerts can no longer be told apart after these rules. Alertmanager identifies an alert by its
+ * labels, and a node resolves each alert of its own that is no longer true. If two alerts got the same labels, a healthy
+ * node would resolve the page of another.
+ */
+export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
+  // A rule that selects by the name of the cluster would drop the samples, but not the real alerts.
+  const changes = rules.filter((rule) => !isSelection(rule));
+  const areMerged = (a: LabelSet, b: LabelSet) =>
+    a !== b && isDeepStrictEqual(relabel(a, changes), relabel(b, changes));
+
+  function isLost(name: string, alert: LabelSet): boolean {
+    // All nodes with this file are in one cluster, so a rule may give that a fixed name.
+    const isNamed =
+      name === "cluster_name" && relabel(alert, changes)?.[name] !== undefined;
+    return (
+      name in alert &&
+      !isNamed &&
+      areMerged(alert, { ...alert, [name]: "node3" })
+    );
+  }
+
+  if (sampleAlerts.some((a) => sampleAlerts.some((b) => areMerged(a, b))))
+    return "alertname";
+  return nameLabels.find((name) =>
+    sampleAlerts.some((alert) => isLost(name, alert)),
+  );
+}
+
+/** Whether these rules drop the page for a lost quorum, whatever cluster and node are called. */
+export function dropsPage(
+  rules: readonly RelabelRule[],
+  externalLabels: LabelSet,
+): boolean {
+  const unknown = new Set(nameLabels);
+  const decidable: RelabelRule[] = [];
+  for (const rule of rules) {
+    const { sourceLabels, targetLabel } = rule;
+    const inputs = isSelection(rule)
+      ? [...sourceLabels, targetLabel]
+      : sourceLabels;
+    if (!inputs.some((name) => unknown.has(name))) decidable.push(rule);
+    else if (!isSelection(rule)) unknown.add(targetLabel);
+  }
+  return relabel({ ...externalLabels, ...quorumLost }, decidable) === undefined;
+}
+
+function isSelection({ action }: RelabelRule): boolean {
+  return ["keep", "drop", "keepequal", "dropequal"].includes(action);
+}

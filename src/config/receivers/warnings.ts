@@ -1,0 +1,50 @@
+// Settings that are valid, but will not notify anybody as their author expects.
+import { allReceivers, type ReceiversConfig } from "./alertmanager-config.ts";
+import { externalLabelWarnings } from "./relabel-config.ts";
+import { dropsPage } from "./relabel-effects.ts";
+import { webhookMisfit } from "./services.ts";
+
+export function receiverWarnings(config: ReceiversConfig): readonly string[] {
+  return [
+    ...wrongFormats(config),
+    ...placeholders(config),
+    ...droppedPages(config),
+    ...externalLabelWarnings(config.externalLabels),
+  ];
+}
+
+function wrongFormats({ webhooks }: ReceiversConfig): readonly string[] {
+  return webhooks.flatMap(({ name, url }) => {
+    const misfit = webhookMisfit(url);
+    return misfit === undefined ? [] : [`Webhook ${name}: ${misfit}`];
+  });
+}
+
+/** ntfy accepts any topic, so with that of the manual every test succeeds, and strangers can read the alerts. */
+function placeholders(config: ReceiversConfig): readonly string[] {
+  return allReceivers(config).flatMap(({ name, url }) => {
+    const [placeholder] = /YOUR-(?:TOPIC|TOKEN|UUID|PASSWORD)/.exec(url) ?? [];
+    return placeholder === undefined
+      ? []
+      : [
+          `The URL for ${name} still has the placeholder ${placeholder}: replace it with your own value`,
+        ];
+  });
+}
+
+/** One Alertmanager may be meant for tickets only, as long as another gets the pages. */
+function droppedPages({
+  alertmanagers,
+  externalLabels,
+}: ReceiversConfig): readonly string[] {
+  const isDropped =
+    alertmanagers.length > 0 &&
+    alertmanagers.every(({ relabelRules = [] }) =>
+      dropsPage(relabelRules, externalLabels),
+    );
+  return isDropped
+    ? [
+        "alert_relabel_configs drops every alert about lost quorum, so no Alertmanager gets a page from this node: its alerts lack the labels of Prometheus' targets, unless external_labels adds them",
+      ]
+    : [];
+}

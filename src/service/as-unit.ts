@@ -1,0 +1,115 @@
+// Runs a check with the flags, the user and the view of the file system that a packaged unit has.
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { readBytes, readFailure, type ReadFile } from "../config/files/read.ts";
+import { sandboxRules, whyHidden } from "../config/files/sandbox.ts";
+import type { Environment } from "../config/flags/command-line.ts";
+import {
+  parseEnvironmentFile,
+  SERVICE,
+  splitWords,
+  type Unit,
+} from "../config/flags/environment-file.ts";
+import { UsageError } from "../config/usage-error.ts";
+
+/** Passes the unit's settings to the process with its user, which cannot ask systemd on a host without D-Bus. */
+const SANDBOX_VARIABLE = "VOTEQUORUM_EXPORTER_SANDBOX";
+const TOOL_TIMEOUT_MS = 5_000;
+
+export interface UnitStart {
+  /** The flags from ARGS. */
+  readonly argv: readonly string[];
+  readonly env: Environment;
+  /** Refuses the files that the sandbox hides. */
+  readonly read: ReadFile;
+}
+
+/** Returns the exit code, or rejects as `check` does. */
+export async function checkAsUnit(
+  unit: Unit,
+  env: Environment,
+  check: (start: UnitStart) => Promise<void>,
+): Promise<number> {
+  // The user of the service may be unable to read these files, so it gets their variables from its parent.
+  const hasVariables = env["USER"] === unit.user && env["ARGS"] !== undefined;
+  const files = hasVariables ? [] : unit.environmentFiles.filter(existsSync);
+  const variables = Object.fromEntries(
+    files.flatMap((path) => Object.entries(readEnvironmentFile(path))),
+  );
+  const ARGS = (hasVariables ? env : variables)["ARGS"] ?? "";
+  const unitEnv = { ...env, ...variables, ARGS };
+  if (files.length > 0 && canBecome(unit)) return runAgainAs(unit, unitEnv);
+  await check({
+    argv: splitWords(ARGS),
+    env: unitEnv,
+    read: inSandbox(env[SANDBOX_VARIABLE] ?? ""),
+  });
+  return 0;
+}
+
+function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
+  try {
+    return parseEnvironmentFile(readFileSync(path, "utf8"));
+  } catch (error) {
+    throw new UsageError(`Cannot read ${path}: ${readFailure(error)}`);
+  }
+}
+
+/** Without the package, the service has a user of another name. */
+function canBecome({ user }: Unit): boolean {
+  return process.geteuid?.() === 0 && outputOf("id", user) !== "";
+}
+
+/**
+ * root can read files that the service cannot. The check runs in a new process, because Node.js refuses to change its
+ * user where libuv may use io_uring, as on Debian 13. Returns the exit code.
+ */
+function runAgainAs({ name, user }: Unit, env: Environment): number {
+  // Both units have the group of the package, beside those of their user.
+  const groups =
+    `${outputOf("id", "-G", user)} ${outputOf("id", "-g", SERVICE)}`
+      .trim()
+      .split(" ");
+  const identity = [
+    `--reuid=${user}`,
+    `--regid=${outputOf("id", "-g", user)}`,
+    `--groups=${groups.join()}`,
+  ];
+  const sandbox = outputOf(
+    "systemctl",
+    "show",
+    "--property=ProtectHome,PrivateTmp",
+    name,
+  );
+  const { status, error } = spawnSync(
+    "setpriv",
+    [...identity, ...process.argv],
+    {
+      env: { ...env, USER: user, [SANDBOX_VARIABLE]: sandbox },
+      cwd: "/",
+      stdio: "inherit",
+    },
+  );
+  if (error !== undefined) throw error;
+  return status ?? 1;
+}
+
+/** Returns "" if the program fails. */
+function outputOf(program: string, ...args: readonly string[]): string {
+  const { status, stdout } = spawnSync(program, args, {
+    encoding: "utf8",
+    timeout: TOOL_TIMEOUT_MS,
+  });
+  return status === 0 ? stdout.trim() : "";
+}
+
+function inSandbox(settings: string): ReadFile {
+  const rules = sandboxRules.filter(({ setting }) =>
+    settings.split("\n").includes(setting),
+  );
+  return async (path, maxKib) => {
+    const hidden = await whyHidden(path, rules);
+    if (hidden !== undefined) throw new Error(hidden);
+    return readBytes(path, maxKib);
+  };
+}

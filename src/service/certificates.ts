@@ -1,0 +1,73 @@
+// From when until when the certificates in use are valid.
+import { X509Certificate } from "node:crypto";
+import type { SecureContextOptions } from "node:tls";
+import type { Certificate } from "../state/health/exporter-findings.ts";
+
+type TlsFiles = Pick<SecureContextOptions, "cert" | "ca">;
+type Validity = Omit<Certificate, "name">;
+
+export interface TlsSettings {
+  readonly server: TlsFiles | undefined;
+  /** Each has the name of whatever it connects to. */
+  readonly clients: readonly {
+    readonly name: string;
+    readonly tls: TlsFiles;
+  }[];
+}
+
+/** The function is called for every scrape, so it parses a text only when that is new. */
+export function trackCertificates(
+  settings: () => TlsSettings,
+): () => readonly Certificate[] {
+  let parsed: ReadonlyMap<string, readonly Validity[]> = new Map();
+
+  return () => {
+    const inUse = new Map<string, readonly Validity[]>();
+
+    function all(name: string, pem: TlsFiles["ca"]): readonly Certificate[] {
+      if (typeof pem !== "string") return [];
+      const validities = parsed.get(pem) ?? validitiesOf(pem);
+      inUse.set(pem, validities);
+      return validities.map((each) => ({ name, ...each }));
+    }
+    // The rest of a chain can have an expired cross-signature that nobody needs.
+    const own = (name: string, pem: TlsFiles["cert"]) =>
+      all(name, pem).slice(0, 1);
+    // While an authority is being replaced, its file has the old and the new one.
+    const authority = (name: string, pem: TlsFiles["ca"]) =>
+      [...all(name, pem)]
+        .sort((a, b) => b.notAfterMs - a.notAfterMs)
+        .slice(0, 1);
+
+    const { server, clients } = settings();
+    const found = [
+      ...own("server certificate", server?.cert),
+      ...authority("CA certificate for clients", server?.ca),
+      ...clients.flatMap(({ name, tls }) => [
+        ...own(`client certificate for ${name}`, tls.cert),
+        ...authority(`CA certificate for ${name}`, tls.ca),
+      ]),
+    ];
+    parsed = inUse;
+    // Receivers of different kinds can have one name, and a name is a label. The earliest end counts.
+    const latestFirst = found.sort((a, b) => b.notAfterMs - a.notAfterMs);
+    return [...new Map(latestFirst.map((each) => [each.name, each])).values()];
+  };
+}
+
+function validitiesOf(pem: string): readonly Validity[] {
+  const blocks = pem.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
+  return blocks.flatMap((block) => {
+    try {
+      const { validFrom, validTo } = new X509Certificate(block);
+      const [notBeforeMs, notAfterMs] = [
+        Date.parse(validFrom),
+        Date.parse(validTo),
+      ];
+      return notBeforeMs <= notAfterMs ? { notBeforeMs, notAfterMs } : [];
+    } catch {
+      // TLS ignores a damaged certificate at the end of a bundle too.
+      return [];
+    }
+  });
+}

@@ -1,0 +1,115 @@
+// Where the running service gets its configuration. A mistake in the default file can lie there until the next reboot, when
+// nobody watches, so it must neither keep the service from starting nor cost it its receivers.
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  type Config,
+  defaultConfigFile,
+  defaultJournalPath,
+  readExporterFlags,
+  readWithMainFile,
+} from "../config/config.ts";
+import {
+  type Environment,
+  readCommandLine,
+} from "../config/flags/command-line.ts";
+import { flagTable } from "../config/flags/flag-table.ts";
+import {
+  readAlertmanagerFile,
+  type ReceiversFile,
+} from "../config/receivers/alertmanager-config.ts";
+import { UsageError } from "../config/usage-error.ts";
+import { copyPathOf, readCopy, saveCopy } from "./last-valid-config.ts";
+
+/** The file may be on a file system that hangs with the cluster. corosync waits 10 s for the service to start. */
+const READ_TIMEOUT_MS = 4_000;
+
+export interface ConfigSource {
+  /** Rejects with a `UsageError` if a flag is invalid, or a file that a flag names. */
+  readonly start: () => Promise<StartConfig>;
+  /** Rejects with a `UsageError` unless all files are there and valid. */
+  readonly read: () => Promise<Config>;
+  /** Keeps the main file of a valid configuration for the next start. */
+  readonly keep: (config: Config) => Promise<void>;
+}
+
+export interface StartConfig {
+  readonly config: Config;
+  /** Set if the main file cannot be used as it is. */
+  readonly refusal?: ConfigRefusal | undefined;
+}
+
+export interface ConfigRefusal {
+  readonly reason: string;
+  readonly inForce: "last valid file" | "valid parts";
+}
+
+export function createConfigSource(
+  argv: readonly string[],
+  env: Environment,
+): ConfigSource {
+  const { flags } = readCommandLine(argv, flagTable.exporter);
+  const isDefault = flags["config.file"] === undefined;
+  const path = flags["config.file"] ?? defaultConfigFile(env);
+  const copyPath = copyPathOf(flags["journal.path"] ?? defaultJournalPath(env));
+  const readFiles = () => readExporterFlags(argv, env, defaultConfigFile(env));
+  const missing = `--config.file: ${path} does not exist`;
+
+  async function start(): Promise<StartConfig> {
+    const reading = readFiles();
+    try {
+      const copy = (await isSlow(reading)) ? await lastValid() : undefined;
+      if (copy !== undefined)
+        return await fallBack(
+          `Cannot read ${path} and the files that it names within ${READ_TIMEOUT_MS / 1_000} s`,
+          copy,
+        );
+      const config = await reading;
+      if (config.missingFile === undefined) return { config };
+    } catch (error) {
+      if (!(error instanceof UsageError && isDefault)) throw error;
+      return fallBack(error.message, await lastValid());
+    }
+    return fallBack(missing, await lastValid());
+  }
+
+  function lastValid(): Promise<ReceiversFile | undefined> {
+    return readCopy(copyPath, path, env).catch(() => undefined);
+  }
+
+  /** If the mistake is not in the main file, this rejects with it. */
+  async function fallBack(
+    reason: string,
+    copy: ReceiversFile | undefined,
+  ): Promise<StartConfig> {
+    const main =
+      copy ??
+      (await readAlertmanagerFile(path, env, { skipsMistakes: true }).catch(
+        () => undefined,
+      ));
+    return {
+      config: await readWithMainFile(argv, env, main),
+      refusal: { reason, inForce: copy ? "last valid file" : "valid parts" },
+    };
+  }
+
+  return {
+    start,
+    async read() {
+      const config = await readFiles();
+      if (config.missingFile !== undefined) throw new UsageError(missing);
+      return config;
+    },
+    keep: ({ receiverFiles }) =>
+      saveCopy(
+        copyPath,
+        receiverFiles.find((file) => file.path === path),
+      ),
+  };
+}
+
+function isSlow(reading: Promise<Config>): Promise<boolean> {
+  return Promise.race([
+    reading.then(() => false),
+    sleep(READ_TIMEOUT_MS, true, { ref: false }),
+  ]);
+}

@@ -1,0 +1,85 @@
+// A copy of the last valid configuration file, with the secrets and certificates that it names, for a start at which the
+// file itself cannot be used. It lies beside the journal and not in it, because people pass journals on.
+import { mkdir, open, rename, rm, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import * as v from "valibot";
+import { readBytes } from "../config/files/read.ts";
+import type { Environment } from "../config/flags/command-line.ts";
+import {
+  allReceivers,
+  readAlertmanagerFile,
+  type ReceiversFile,
+} from "../config/receivers/alertmanager-config.ts";
+
+/** This holds the largest file with several bundles of authorities, and still fits into the heap. */
+const MAX_KIB = 8 * 1_024;
+
+/** The content of each file in Base64, by path. */
+const copySchema = v.object({ files: v.record(v.string(), v.string()) });
+
+export function copyPathOf(journalPath: string): string {
+  return join(dirname(journalPath), "last-valid-config.json");
+}
+
+/** Without a file, or with an empty one, this removes the copy. */
+export async function saveCopy(
+  copyPath: string,
+  file: ReceiversFile | undefined,
+): Promise<void> {
+  const draftPath = `${copyPath}.new`;
+  await rm(draftPath, { force: true });
+  if (file === undefined || isEmpty(file)) return rm(copyPath, { force: true });
+  const files = [...file.files]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([path, bytes]) => [path, bytes.toString("base64")] as const);
+  const text = JSON.stringify({ files: Object.fromEntries(files) });
+  if (text.length > MAX_KIB * 1_024)
+    throw new Error(`it would be larger than ${MAX_KIB} KiB`);
+  if (text === (await readOwn(copyPath).catch(() => undefined))) return;
+  await mkdir(dirname(copyPath), { recursive: true });
+  const draft = await open(draftPath, "wx", 0o600);
+  try {
+    await draft.writeFile(text);
+    await draft.sync();
+  } finally {
+    await draft.close();
+  }
+  await rename(draftPath, copyPath);
+}
+
+/** Rejects unless there is an intact copy of the file at `path`. */
+export async function readCopy(
+  copyPath: string,
+  path: string,
+  env: Environment,
+): Promise<ReceiversFile> {
+  const { files } = v.parse(copySchema, JSON.parse(await readOwn(copyPath)));
+  let isLoaded = false;
+  const file = await readAlertmanagerFile(path, env, {
+    read(name) {
+      // From then on, receivers look for renewed secrets on the disk, and keep those of the copy if they find none.
+      if (isLoaded) return readBytes(name);
+      const content = files[name];
+      return content === undefined
+        ? Promise.reject(new Error("it is not in the copy"))
+        : Promise.resolve(Buffer.from(content, "base64"));
+    },
+  });
+  isLoaded = true;
+  return file;
+}
+
+/** Labels and rules also apply to the receivers of flags, so a file with only those is not empty. */
+export function isEmpty(file: ReceiversFile): boolean {
+  const { externalLabels, relabelRules = [] } = file;
+  return [allReceivers(file), Object.keys(externalLabels), relabelRules].every(
+    ({ length }) => length === 0,
+  );
+}
+
+/** If the journal lies in a shared folder, another user must not be able to choose the receivers. */
+async function readOwn(path: string): Promise<string> {
+  const { uid } = await stat(path);
+  if (uid !== process.geteuid?.()) throw new Error("it has another owner");
+  return (await readBytes(path, MAX_KIB)).toString();
+}

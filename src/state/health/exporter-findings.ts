@@ -1,0 +1,91 @@
+// What may keep an exporter from paging. These findings do not depend on corosync.
+import { dateText, durationText } from "../../text.ts";
+import type { Finding } from "./finding.ts";
+import { type FindingCode, toFindings } from "./table.ts";
+
+type Findings = readonly Finding<FindingCode>[];
+
+/** The alert VotequorumCertificateExpiring has the same two limits. */
+const RENEW_WITHIN_MS = 14 * 86_400_000;
+/** Tools renew a certificate when a third of its lifetime is left, so one that lives for days raises nothing before that. */
+const RENEW_WITHIN_LIFETIME = 1 / 4;
+
+export interface Certificate {
+  /** For example "server certificate", or "client certificate for https://am1:9093". */
+  readonly name: string;
+  readonly notBeforeMs: number;
+  readonly notAfterMs: number;
+}
+
+interface LastRequest {
+  readonly kind: string;
+  readonly name: string;
+  readonly error: string | null;
+}
+
+/** @param problems whole sentences, each with its advice */
+export function configFindings(problems: readonly string[]): Findings {
+  return toFindings(
+    problems.map((message) => ({
+      code: "config-invalid",
+      message,
+      nextSteps: [],
+    })),
+  );
+}
+
+export function receiverFindings(receivers: readonly LastRequest[]): Findings {
+  return toFindings(
+    receivers
+      .filter(({ error }) => error !== null)
+      .map(({ kind, name, error }) => ({
+        code: "receiver-failing",
+        message: `The last attempt to reach ${name} (${kind}) failed: ${error}.`,
+        nextSteps: [
+          'After the repair, run "votequorum-exporter test-alert" on that node.',
+        ],
+      })),
+  );
+}
+
+export function isDueForRenewal(
+  { notBeforeMs, notAfterMs }: Certificate,
+  realtimeMs: number,
+): boolean {
+  const lifetimeMs = notAfterMs - notBeforeMs;
+  return (
+    notAfterMs - realtimeMs <
+    Math.min(RENEW_WITHIN_MS, lifetimeMs * RENEW_WITHIN_LIFETIME)
+  );
+}
+
+export function certificateFindings(
+  certificates: readonly Certificate[],
+  realtimeMs: number,
+): Findings {
+  return toFindings(
+    certificates
+      .filter((certificate) => isDueForRenewal(certificate, realtimeMs))
+      .map(({ name, notAfterMs }) => ({
+        code: "certificate-expiring",
+        message: `The ${name} ${notAfterMs < realtimeMs ? "expired" : "expires"} at ${dateText(notAfterMs)} UTC.`,
+        nextSteps: [
+          "Renew it, because no connection that depends on it works after that.",
+        ],
+      })),
+  );
+}
+
+export function exporterSilent(
+  nodeName: string,
+  forMs: number,
+  reason: string,
+): Findings {
+  return toFindings([
+    {
+      code: "exporter-silent",
+      message: `${nodeName} is a member, but its exporter has not reported for ${durationText(forMs)}: ${reason}. If that node loses quorum, it may page nobody.`,
+      nextSteps: [`Run "votequorum-exporter doctor" on ${nodeName}.`],
+    },
+  ]);
+}

@@ -1,0 +1,225 @@
+// Silence is announced: who tells that a node can no longer page, and who pages in its place.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
+import { configFindings } from "../../../src/state/health/exporter-findings.ts";
+import {
+  onlyPhone,
+  type PhoneCluster,
+  startPhoneCluster,
+} from "./phone-cluster.ts";
+
+const EXPORTER_DOWN = "prod: the exporter of a node is down";
+const webhook = webhookUrl.parse("http://webhook/") ?? assert.fail();
+const heartbeat = webhookUrl.parse("http://heartbeat/") ?? assert.fail();
+const onlyWebhook = { ...onlyPhone, notifiers: [], webhooks: [webhook] };
+const firewalled = () => ({
+  askStatus: () => Promise.reject(new Error("no answer")),
+});
+
+function webhookPages({ deliveries }: PhoneCluster): readonly string[] {
+  return deliveries
+    .filter(({ body }) => body.includes('"critical"'))
+    .map(
+      ({ body }) =>
+        /"status":"(\w+)".*?"node_name":"(\w+)"/
+          .exec(body)
+          ?.slice(1)
+          .join(" ") ?? "",
+    );
+}
+
+for (const nodes of [2, 16]) {
+  test(`with ${nodes} nodes, a stopped exporter gets one quiet message after 15 minutes, for one question a node in 2 minutes`, async () => {
+    let questions = 0;
+    using cluster = startPhoneCluster(
+      nodes,
+      onlyPhone,
+      (_nodeId, { askStatus = assert.fail() }) => ({
+        askStatus(peerId) {
+          questions += 1;
+          return askStatus(peerId);
+        },
+      }),
+    );
+    await cluster.pass(10);
+    assert.equal(questions, 5 * nodes);
+    await cluster.pass(40, { "stop exporter": [2] });
+    assert.deepEqual(cluster.titles(), [EXPORTER_DOWN]);
+    const [{ minute, headers, body } = assert.fail()] = cluster.deliveries;
+    assert.equal(headers["Priority"], "2");
+    assert.match(body, /node2 is a member, but its exporter has not reported/);
+    assert.ok(minute >= 10 + 15 && minute <= 10 + 30, String(minute));
+    await cluster.pass(10);
+    assert.deepEqual(cluster.pager(1).findings(), []);
+  });
+}
+
+test("an exporter is missed although the node that watched it is off", async () => {
+  using cluster = startPhoneCluster(5);
+  await cluster.pass(20);
+  await cluster.pass(30, { reboot: [2], "stop exporter": [3] });
+  assert.deepEqual(cluster.titles(), [
+    "prod: node2 has not come back",
+    EXPORTER_DOWN,
+  ]);
+});
+
+test("an exporter that does not come back when all are restarted is missed", async () => {
+  using cluster = startPhoneCluster(3);
+  await cluster.pass(5);
+  await cluster.pass(1, { "stop exporter": [1, 2, 3] });
+  await cluster.pass(30, { "stop exporter": [3] });
+  assert.deepEqual(cluster.titles(), [EXPORTER_DOWN]);
+});
+
+test("rolling reboots, exporters that are down for 14 minutes, and a node without one get no message", async () => {
+  using cluster = startPhoneCluster(4);
+  for (const nodeId of [1, 2, 3]) {
+    await cluster.pass(5, { "stop exporter": [4] });
+    await cluster.pass(9, { "stop exporter": [4], reboot: [nodeId] });
+    await cluster.pass(14, { "stop exporter": [4, nodeId] });
+  }
+  assert.deepEqual(cluster.titles(), []);
+});
+
+test("exporters that could never reach each other send no message", async () => {
+  using cluster = startPhoneCluster(3, onlyPhone, firewalled);
+  await cluster.pass(60);
+  assert.deepEqual(cluster.titles(), []);
+});
+
+test("the same invalid file on all nodes is one quiet message", async () => {
+  using cluster = startPhoneCluster(3, onlyPhone, () => ({
+    setupFindings: () => configFindings(["A typo."]),
+  }));
+  await cluster.pass(60);
+  assert.deepEqual(cluster.titles(), [
+    "prod: the exporter's configuration is invalid",
+  ]);
+});
+
+test("a peer speaks for a node that a broken file has left without receivers", async () => {
+  using cluster = startPhoneCluster(3, onlyPhone, (nodeId) => ({
+    setupFindings: () => configFindings(nodeId === 2 ? ["A typo."] : []),
+  }));
+  await cluster.pass(30, { "broken file": [2] });
+  assert.deepEqual(
+    cluster.deliveries.map(({ body }) => body.split("\n")[0]),
+    ["On node2: A typo."],
+  );
+});
+
+test("a peer speaks for a node that alone cannot reach the phone", async () => {
+  using cluster = startPhoneCluster(3, onlyPhone, (nodeId) =>
+    nodeId === 1
+      ? { createClient: () => () => Promise.reject(new Error("no route")) }
+      : {},
+  );
+  await cluster.pass(1);
+  await cluster.pass(1, { reset: [3] });
+  await cluster.pass(30);
+  assert.deepEqual(cluster.titles().slice(2), [
+    "prod: notifications are failing",
+  ]);
+  assert.match(cluster.deliveries.at(-1)?.body ?? "", /^On node1: .*no route/);
+});
+
+for (const outage of ["refuses", "hangs", "answers 401"] as const) {
+  test(`a phone that ${outage} during a whole incident gets one message afterwards, and no node keeps its error`, async () => {
+    using cluster = startPhoneCluster(3);
+    await cluster.pass(1);
+    await cluster.pass(1, { [outage]: [1], reset: [3] });
+    await cluster.pass(15, { [outage]: [1] });
+    await cluster.pass(40);
+    assert.deepEqual(cluster.titles(), ["prod: node3 was away and is back"]);
+    assert.deepEqual(
+      [1, 2, 3].flatMap((nodeId) => cluster.pager(nodeId).findings()),
+      [],
+    );
+  });
+}
+
+test("the heartbeat stops within 30 minutes if the only receiver refuses everything, and resumes with it", async () => {
+  using cluster = startPhoneCluster(1, {
+    ...onlyPhone,
+    heartbeats: [heartbeat],
+  });
+  const lastBeat = () =>
+    cluster.deliveries.findLast(({ host }) => host === "heartbeat")?.minute ??
+    0;
+  await cluster.pass(1, { "answers 401": [1] });
+  await cluster.pager(1).test("info");
+  await cluster.pass(59, { "answers 401": [1] });
+  assert.ok(lastBeat() >= 20 && lastBeat() <= 27, String(lastBeat()));
+  await cluster.pass(3);
+  assert.ok(lastBeat() > 60);
+});
+
+test("an urgent message reaches a phone within 10 minutes after it has hung for hours", async () => {
+  using cluster = startPhoneCluster(2);
+  await cluster.pass(1);
+  await cluster.pass(150, { hangs: [1], reset: [2] });
+  await cluster.pass(10, { reset: [2] });
+  assert.deepEqual(cluster.titles(), ["prod: node1 has lost quorum"]);
+});
+
+for (const [title, stopped, depsOf, senders] of [
+  [
+    "only the two lowest IDs of a partition page a webhook",
+    [],
+    undefined,
+    [6, 7],
+  ],
+  [
+    "the next node pages a webhook if the exporters of the two lowest IDs are stopped",
+    [6, 7],
+    undefined,
+    [8],
+  ],
+  [
+    "the highest ID pages a webhook too if exporters cannot query each other",
+    [6, 7],
+    firewalled,
+    [9],
+  ],
+] as const) {
+  test(title, async () => {
+    using cluster = startPhoneCluster(9, onlyWebhook, depsOf);
+    await cluster.pass(1);
+    await cluster.pass(3, { "stop exporter": stopped, split: [6, 7, 8, 9] });
+    await cluster.pass(3, { "stop exporter": stopped });
+    assert.deepEqual(
+      webhookPages(cluster),
+      ["firing", "resolved"].flatMap((status) =>
+        senders.map((nodeId) => `${status} node${nodeId}`),
+      ),
+    );
+  });
+}
+
+for (const [fault, titles, pages] of [
+  [
+    "crash corosync",
+    [
+      "prod: all 3 nodes have no working corosync",
+      "prod: all 3 nodes are back",
+    ],
+    6,
+  ],
+  ["stop corosync", [], 0],
+] as const) {
+  test(`"${fault}" on all nodes, eight times for 30 s, is ${pages > 0 ? "one" : "no"} incident`, async () => {
+    using cluster = startPhoneCluster(3, { ...onlyPhone, webhooks: [webhook] });
+    for (let round = 0; round < 8; round += 1) {
+      await cluster.pass(1);
+      await cluster.pass(0.5, { [fault]: [1, 2, 3] });
+    }
+    assert.ok(
+      cluster.deliveries.every(({ body }) => body.includes("3 times in a row")),
+    );
+    await cluster.pass(5);
+    assert.deepEqual(cluster.titles(), titles);
+    assert.equal(webhookPages(cluster).length, pages);
+  });
+}

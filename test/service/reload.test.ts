@@ -1,0 +1,101 @@
+// What the service does by itself about its configuration files, in simulated time.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { type Config, readExporterFlags } from "../../src/config/config.ts";
+import { createReloader } from "../../src/service/reload.ts";
+import { startClock } from "../histories/clock.ts";
+import { folderOf } from "./http/serve.ts";
+
+const hook = (host: string) => `webhooks: [{ url: "http://${host}" }]`;
+
+async function start(t: TestContext, text: string) {
+  const folder = folderOf(t, { "config.yml": text, secret: "http://old" });
+  const readFiles = () => readExporterFlags([], {}, join(folder, "config.yml"));
+  let onDisk = readFiles();
+  const config = await onDisk;
+  const clock = startClock();
+  t.after(() => clock[Symbol.dispose]());
+  const applied: string[] = [];
+  const kept: string[] = [];
+  const errors: unknown[] = [];
+  const noteIn = (list: string[]) => (next: Config) => {
+    list.push(next.webhooks.map(({ name }) => name).join());
+    return Promise.resolve();
+  };
+  const ignore = () => undefined;
+  const reloader = createReloader(
+    { config },
+    {
+      read: () => onDisk,
+      apply: noteIn(applied),
+      keep: noteIn(kept),
+      log: {
+        debug: ignore,
+        info: ignore,
+        warn: ignore,
+        error: (line: unknown) => void errors.push(line),
+      },
+    },
+  );
+  reloader.start();
+  return {
+    reloader,
+    applied,
+    kept,
+    errors,
+    pass: (seconds: number) => clock.runUntil(clock.nowMs() + seconds * 1_000),
+    write: async (content: string, name = "config.yml") => {
+      writeFileSync(join(folder, name), content);
+      onDisk = readFiles();
+      await onDisk.catch(ignore);
+    },
+  };
+}
+
+test("a refused file is logged once, and applied without a reload once it is valid", async (t) => {
+  const { reloader, applied, errors, write, pass } = await start(
+    t,
+    hook("old"),
+  );
+  await write("{");
+  const { error, receivers } = await reloader.reload();
+  assert.match(error ?? "", /config.yml:1/);
+  assert.deepEqual(receivers, ["Webhook: http://old"]);
+  await pass(600);
+  assert.deepEqual([reloader.isLoaded(), errors.length], [false, 1]);
+  await write(hook("new"));
+  await pass(60);
+  assert.deepEqual([reloader.problems(), applied], [[], ["http://new"]]);
+});
+
+test("a file that is emptied during its repair loses its receivers only with a reload", async (t) => {
+  const { reloader, applied, write, pass } = await start(t, hook("old"));
+  await write("{");
+  await reloader.reload();
+  await write("");
+  await pass(60);
+  assert.deepEqual(applied, []);
+  assert.deepEqual((await reloader.reload()).receivers, []);
+});
+
+test("a valid edit is reported, but neither applied nor copied before a reload", async (t) => {
+  const { reloader, applied, kept, write, pass } = await start(t, hook("old"));
+  assert.equal((await reloader.check()).needsReload, false);
+  await write(hook("new"));
+  await pass(7_200);
+  assert.equal((await reloader.check()).needsReload, true);
+  assert.deepEqual([applied, kept.at(-1)], [[], "http://old"]);
+});
+
+test("a renewed secret needs no reload, and is in the copy within an hour", async (t) => {
+  const { reloader, kept, write, pass } = await start(
+    t,
+    "webhooks: [{ url_file: secret }]",
+  );
+  await write("http://renewed", "secret");
+  assert.equal((await reloader.check()).needsReload, false);
+  await pass(3_601);
+  assert.equal(kept.at(-1), "http://renewed");
+});
