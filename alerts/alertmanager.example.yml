@@ -23,6 +23,7 @@ route:
           group_interval: 1m
           routes:
             # The rules have an alert for each node. Wait for two more evaluations, so that the first page lists all nodes.
+            # Do not wait longer: with scrapes every 60 s, each check of the group has to come soon after a scrape.
             - matchers: ['source="rules"']
               group_wait: 22s
             # The nodes send their own alerts within milliseconds. group_interval delays the next page of a cluster that

@@ -87,6 +87,13 @@ spec:
           expr: votequorum_missing_voters > 0 and instance:votequorum_quorate:live
         - record: instance:votequorum_node_failures_tolerated:live
           expr: votequorum_node_failures_tolerated and instance:votequorum_missing_voters:live
+        - record: cluster:votequorum_just_healed:group
+          expr: |
+            group by (cluster_name) (
+              instance:votequorum_quorate:live > instance:votequorum_quorate:live offset 1m
+              and votequorum_missing_voters == 0
+            )
+            unless cluster:votequorum_name_shared:group
         - record: path:votequorum_excluded:count
           expr: |
             count by (cluster_name, node_name, peer_name) (
@@ -128,6 +135,7 @@ spec:
         - alert: CorosyncQuorumLost
           expr: |
             max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
+            unless on (cluster_name) cluster:votequorum_just_healed:group
             unless on (cluster_name) (
               ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
               unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}

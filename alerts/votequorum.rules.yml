@@ -131,6 +131,17 @@ groups:
       - record: instance:votequorum_node_failures_tolerated:live
         expr: votequorum_node_failures_tolerated and instance:votequorum_missing_voters:live
 
+      # A cluster has just healed if a node regained quorum in the last minute and misses no voter. Nodes that still seem to
+      # have no quorum have then not been scraped since. Their own alerts end before a scrape every 60 s shows that they are
+      # back, so CorosyncQuorumLost would no longer be inhibited, and would page for a fault that is over.
+      - record: cluster:votequorum_just_healed:group
+        expr: |
+          group by (cluster_name) (
+            instance:votequorum_quorate:live > instance:votequorum_quorate:live offset 1m
+            and votequorum_missing_voters == 0
+          )
+          unless cluster:votequorum_name_shared:group
+
       # The node node_name has quorum without the node peer_name.
       - record: path:votequorum_excluded:count
         expr: |
@@ -186,6 +197,7 @@ groups:
       - alert: CorosyncQuorumLost
         expr: |
           max by (cluster_name, node_name) (instance:votequorum_quorate:live == 0)
+          unless on (cluster_name) cluster:votequorum_just_healed:group
           unless on (cluster_name) (
             ALERTS{alertname="CorosyncClusterDown", alertstate="firing"}
             unless on (cluster_name) ALERTS{alertname="CorosyncQuorumLost", alertstate="firing"}

@@ -142,18 +142,50 @@ for (const { name, series, fires, remains = [] } of scenarios) {
   test(name, () => {
     const once = (labels: string) => ({ labels: `{${labels}}`, value: 1 });
     const end = `${MINUTES}m`;
+    const promql_expr_test = [
+      { expr: STARTS, eval_time: end, exp_samples: fires.map(once) },
+      { expr: FIRING, eval_time: end, exp_samples: remains.map(once) },
+    ];
     assertRuleTests([
+      { interval: "15s", input_series: series, promql_expr_test },
       {
-        interval: "15s",
-        input_series: series,
-        promql_expr_test: [
-          { expr: STARTS, eval_time: end, exp_samples: fires.map(once) },
-          { expr: FIRING, eval_time: end, exp_samples: remains.map(once) },
-        ],
+        interval: "1m",
+        input_series: series.map(onceAMinute),
+        promql_expr_test,
       },
     ]);
   });
 }
+
+test("a link is slow by its round trip of 6 hours ago, or by its lowest of half an hour if that is unknown", () => {
+  const path = (link: string, average: string) =>
+    Object.entries({ latency: average, recent_latency: "0.02x72" }).map(
+      ([name, values]) => ({
+        series: `corosync_knet_link_${name}_seconds{link="${link}"}`,
+        values,
+      }),
+    );
+  const input_series = [
+    ...path("slow for hours", "0.001x12 0.02x59"),
+    ...path("new and slow", "_x68 0.001 0.01 0.02x2"),
+    ...path("always distant", "0.02x72"),
+    // knet reports 0 until it has measured a link.
+    ...path("distant and just up", "_x68 0 0.02x3"),
+    ...path("distant and up for 6 hours", "0 0.02x71"),
+  ];
+  const slow = {
+    expr: "group by (link) (path:corosync_knet_slow:seconds)",
+    eval_time: "6h",
+    exp_samples: ["slow for hours", "new and slow"].map((link) => ({
+      labels: `{link="${link}"}`,
+      value: 1,
+    })),
+  };
+  assertRuleTests(
+    [{ interval: "5m", input_series, promql_expr_test: [slow] }],
+    "1h",
+  );
+});
 
 function during(from: number, until: number, value: number): Course {
   return (minute) => (minute >= from && minute < until ? value : 0);
@@ -240,6 +272,10 @@ function counter(name: string, increase: Course, labels?: string): InputSeries {
   const total: Course = (minute) =>
     minute === 0 ? 0 : total(minute - 1) + increase(minute);
   return gauge(name, total, labels);
+}
+
+function onceAMinute({ series, values }: InputSeries): InputSeries {
+  return { series, values: values.replaceAll("x3", "") };
 }
 
 function gauge(

@@ -1,107 +1,27 @@
 // The paging rules where samples are pushed, `instance` is relabelled, or clusters share a name. `npm run incidents --
-// --setup=…` plays the same with real programs. All series have a value every 15 s, and faults begin after 2 minutes.
+// --setup=…` plays the same with real programs.
 import { test } from "node:test";
 import { needs } from "../needs.ts";
 import {
+  type Alerts,
+  firedUntil,
+  firingAt,
+  HEALTHY,
+  margin,
+  type Node,
+  play,
+  PUSHED_DEATH,
+  REMOVAL,
+  SCRAPED_DEATH,
+  sees,
+  seriesOf,
+  valueAt,
+} from "./nodes.ts";
+import {
   assertRuleTests,
-  type InputSeries,
-  type QueryTest,
   WITH_PUSH_RULES,
   WITHOUT_PUSH_RULES,
 } from "./promtool.ts";
-
-const HEALTHY = "1x80";
-/** The value of `up`, and of all else, when a node loses power. */
-const SCRAPED_DEATH = { up: "1x8 0x71", exporter: "1x8 stale" };
-const PUSHED_DEATH = { up: "1x8", exporter: "1x8" };
-const REMOVAL = { up: "1x8 stale", exporter: "1x8 stale" };
-
-interface Node {
-  readonly cluster: string;
-  readonly name?: string;
-  /** Default: the name and the cluster. */
-  readonly instance?: string;
-  /** The labels of `up`, if not just the same instance. */
-  readonly target?: string;
-  readonly up?: string;
-  /** Of `votequorum_up`, and by default of `votequorum_quorate`. */
-  readonly exporter?: string;
-  /** Values by the name of the metric, with any further labels. */
-  readonly metrics?: Readonly<Record<string, string>>;
-}
-
-function seriesOf(node: Node): readonly InputSeries[] {
-  const {
-    cluster,
-    name = "n1",
-    instance = `${name}.${cluster}`,
-    up = HEALTHY,
-    exporter = HEALTHY,
-  } = node;
-  const { target = `instance="${instance}"` } = node;
-  const labels = `job="v",instance="${instance}",cluster_name="${cluster}",node_name="${name}"`;
-  const metrics = {
-    votequorum_up: exporter,
-    votequorum_quorate: exporter,
-    ...node.metrics,
-  };
-  return [
-    { series: `up{job="v",${target}}`, values: up },
-    ...Object.entries(metrics).map(([metric, values]) => ({
-      series: metric.includes("{")
-        ? metric.replace("{", `{${labels},`)
-        : `${metric}{${labels}}`,
-      values,
-    })),
-  ];
-}
-
-/** Alerts, each as its name and its cluster. */
-type Alerts = readonly `${string} ${string}`[];
-
-function expecting(expr: string, time: string, alerts: Alerts): QueryTest {
-  return {
-    expr: `group by (alertname, cluster_name) (${expr})`,
-    eval_time: time,
-    exp_samples: alerts.map((alert) => {
-      const [name, cluster] = alert.split(" ");
-      return {
-        labels: `{alertname="${name}",cluster_name="${cluster}"}`,
-        value: 1,
-      };
-    }),
-  };
-}
-
-function firingAt(time: string, alerts: Alerts): QueryTest {
-  return expecting('ALERTS{alertstate="firing"}', time, alerts);
-}
-
-function firedUntil(time: string, alerts: Alerts): QueryTest {
-  return expecting(
-    'last_over_time(ALERTS{alertstate="firing"}[1h])',
-    time,
-    alerts,
-  );
-}
-
-function play(
-  nodes: readonly Node[],
-  expected: readonly QueryTest[],
-  files = WITH_PUSH_RULES,
-): void {
-  assertRuleTests(
-    [
-      {
-        interval: "15s",
-        input_series: nodes.flatMap(seriesOf),
-        promql_expr_test: expected,
-      },
-    ],
-    "15s",
-    files,
-  );
-}
 
 /** 150 s after the fault, which leaves the time of group_wait and of one evaluation to 3 minutes. */
 const IN_TIME = "4m30s";
@@ -170,12 +90,6 @@ test(
   "the last samples of a dead node raise no page, and hold none back",
   withPrometheus,
   () => {
-    const excludes = (peer: string) =>
-      `votequorum_node_state{peer_name="${peer}",state="member"}`;
-    const margin = (missing: string, tolerated: string) => ({
-      votequorum_missing_voters: missing,
-      votequorum_node_failures_tolerated: tolerated,
-    });
     play(
       [
         {
@@ -187,12 +101,12 @@ test(
         {
           cluster: "race",
           ...PUSHED_DEATH,
-          metrics: { [excludes("n2")]: "1x7 0" },
+          metrics: { [sees("n2")]: "1x7 0" },
         },
         {
           cluster: "race",
           name: "n2",
-          metrics: { [excludes("n1")]: "1x7 0x40" },
+          metrics: { [sees("n1")]: "1x7 0x40" },
         },
         {
           cluster: "recovered",
@@ -251,7 +165,7 @@ test(
           { cluster: "off", ...SCRAPED_DEATH },
         ],
         [firedUntil("8m", ["CorosyncClusterDown off"])],
-        files,
+        { files },
       );
     }
   },
@@ -261,11 +175,9 @@ test(
   "without the push rules, neither does one that is removed without stale markers",
   withPrometheus,
   () => {
-    play(
-      [{ cluster: "removed", ...PUSHED_DEATH }],
-      [firedUntil("10m", [])],
-      WITHOUT_PUSH_RULES,
-    );
+    play([{ cluster: "removed", ...PUSHED_DEATH }], [firedUntil("10m", [])], {
+      files: WITHOUT_PUSH_RULES,
+    });
   },
 );
 
@@ -295,7 +207,7 @@ test(
         inSite("south"),
       ],
       [firingAt(IN_TIME, dead), firingAt("10m", dead)],
-      WITHOUT_PUSH_RULES,
+      { files: WITHOUT_PUSH_RULES },
     );
     play(
       [{ ...relabelled("removed", "shop"), ...REMOVAL }],
@@ -415,6 +327,166 @@ test(
         node("namesake", "n3", "5x8 stale", SCRAPED_DEATH),
       ],
       [firedUntil("8m", [])],
+    );
+  },
+);
+
+test(
+  "a node that died without quorum or with a margin does not hold back the page for a cluster at risk",
+  withPrometheus,
+  () => {
+    const atRisk = { name: "n2", metrics: margin("1x8 2x40", "1x8 0x40") };
+    play(
+      [
+        {
+          cluster: "fenced",
+          ...PUSHED_DEATH,
+          metrics: { votequorum_quorate: "1x7 0" },
+        },
+        { cluster: "fenced", ...atRisk },
+        { cluster: "margin", ...PUSHED_DEATH, metrics: margin("1x8", "1x8") },
+        { cluster: "margin", ...atRisk },
+      ],
+      [
+        firingAt(IN_TIME, [
+          "CorosyncQuorumAtRisk fenced",
+          "CorosyncQuorumAtRisk margin",
+        ]),
+      ],
+    );
+  },
+);
+
+test(
+  "a node that stops pushing is silent after a minute, and a ticket 10 minutes later, although it last saw itself as a member",
+  withPrometheus,
+  () => {
+    const silence = 'max(instance:votequorum_silence:seconds{node_name="n1"})';
+    play(
+      [
+        { cluster: "c", ...PUSHED_DEATH, metrics: { [sees("n1")]: "1x8" } },
+        { cluster: "c", name: "n2", metrics: { [sees("n1")]: "1x8 0x71" } },
+      ],
+      [
+        valueAt("2m50s", silence, 0),
+        valueAt("3m", silence, 60),
+        valueAt("4m", silence, 120),
+        firingAt("13m", ["CorosyncNodeLost c"]),
+      ],
+    );
+  },
+);
+
+test(
+  "a relabelled cluster pages when it dies as the only one of its job, and only under its latest name",
+  withPrometheus,
+  () => {
+    play(
+      [
+        {
+          cluster: "old",
+          instance: "shop",
+          target: 'instance="a"',
+          up: "1x8 0x71",
+          exporter: "1x3 stale",
+        },
+        {
+          cluster: "new",
+          instance: "shop",
+          target: 'instance="b"',
+          up: "1x8 0x71",
+          exporter: "_x4 1x4 stale",
+        },
+      ],
+      [firedUntil(IN_TIME, ["CorosyncClusterDown new"])],
+      { files: WITHOUT_PUSH_RULES },
+    );
+  },
+);
+
+// Evaluations 5 hours apart are like outages of Prometheus: no rule finds its previous result by an instant query.
+test(
+  "a dead cluster is remembered across outages of Prometheus: for a week if it is relabelled, and otherwise for good",
+  withPrometheus,
+  () => {
+    const relabelled =
+      "count(instance:votequorum_relabelled:timestamp_seconds) or vector(0)";
+    const dies = { up: "1 1 0x40", exporter: "1 1 stale" };
+    play(
+      [
+        { cluster: "plain", ...dies },
+        { cluster: "relabelled", target: 'instance="address"', ...dies },
+      ],
+      [
+        valueAt("165h", relabelled, 1),
+        valueAt("175h", relabelled, 0),
+        firingAt("180h", ["CorosyncClusterDown plain"]),
+      ],
+      {
+        files: WITHOUT_PUSH_RULES,
+        scrapeInterval: "5h",
+        evaluationInterval: "5h",
+      },
+    );
+  },
+);
+
+test(
+  "a cluster that is removed after it was down for minutes stops paging",
+  withPrometheus,
+  () => {
+    play(
+      [{ cluster: "c", up: "1x8 0x15 stale", exporter: "1x8 stale" }],
+      [firingAt("6m", ["CorosyncClusterDown c"]), firingAt("7m", [])],
+    );
+  },
+);
+
+test(
+  "a cluster that is scraped twice does not count as two of the same name",
+  withPrometheus,
+  () => {
+    const again = pair("c", 100).map((node) => ({
+      ...node,
+      instance: `again.${node.name ?? ""}`,
+    }));
+    play([...pair("c", 100), ...again], [firedUntil("12m", [])], {
+      evaluationInterval: "1m",
+    });
+  },
+);
+
+test(
+  "one of three clusters with the same name is removed without a page",
+  withPrometheus,
+  () => {
+    play(
+      [...pair("c", 100), ...pair("c", 200), ...pair("c", 300, REMOVAL)],
+      [firedUntil("5m", [])],
+    );
+  },
+);
+
+test(
+  "a node that boots in one cluster does not end the page for another cluster of the same name",
+  withPrometheus,
+  () => {
+    const cutOff = {
+      cluster: "c",
+      name: "n3",
+      metrics: { votequorum_quorate: "1 0x20" },
+    };
+    const boots = {
+      cluster: "c",
+      name: "n4",
+      metrics: {
+        votequorum_quorate: "_x8 0 1x12",
+        votequorum_missing_voters: "_x8 2 0x12",
+      },
+    };
+    play(
+      [...pair("c", 100), ...pair("c", 200), cutOff, boots],
+      [firingAt("3m10s", ["CorosyncQuorumLost c"])],
     );
   },
 );

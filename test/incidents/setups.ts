@@ -69,7 +69,7 @@ export const SETUPS: Readonly<Record<string, Setup>> = {
   },
   "vm-push": {
     what: "the same, with vmagent on each node",
-    lagSeconds: 75,
+    lagSeconds: 120,
     server: "victoria-metrics",
     agent: {},
   },
