@@ -10,12 +10,12 @@ import {
   clusterStatesExplained,
   current,
   lastLosses,
-  lowest,
   ofPeers,
   THIS_CLUSTER,
   toleratedFailures,
 } from "./queries.ts";
 import { setupSections } from "./setup.ts";
+import { highest, lowest, ofUninterruptedNodes, rise } from "./steps.ts";
 import { table } from "./tables.ts";
 
 export function clusterDashboard(): Dashboard {
@@ -107,19 +107,28 @@ const lastLoss = stat({
   noValue: "Unknown",
 });
 
-const BLOCKED = "votequorum_sync_blocked_seconds";
+const ALWAYS_QUORATE = lowest("votequorum_quorate");
+const ALWAYS_MEMBER = lowest(
+  "votequorum_node_state",
+  `${THIS_CLUSTER}, state="member"`,
+);
+const LOSSES = rise(
+  "votequorum_quorum_changes_total",
+  `${THIS_CLUSTER}, to="inquorate"`,
+);
 
-// The ranges keep a short outage visible in a view of a week, whose points are minutes apart.
+// The first line that has a node decides its state. What a node says about itself comes before what the others say.
 const nodes = timeline({
   title: "Quorum on each node",
   description:
-    "As reported by each node, or by the others if it is unreachable. Services blocked: cluster membership is stuck. Down: no node sees it as a member. Not monitored: it is a member, but its exporter is not responding. No response: no node reports anything.",
+    "The worst state in each step, including quorum losses between two scrapes. As reported by each node, or by the others if it is unreachable. Services blocked: cluster membership is stuck. Down: the others do not see it as a member. Not monitored: it is a member, but its exporter is not responding. No response: no node reports anything.",
   expr: `
-(max by (node_name) (max_over_time(${BLOCKED}{${THIS_CLUSTER}}[$__interval]) or ${current(BLOCKED, THIS_CLUSTER)}) > 0) * 0 + 6
-or min by (node_name) (min_over_time(votequorum_quorate{${THIS_CLUSTER}}[$__interval])) == 0
-or max by (node_name) (${current("votequorum_quorate", THIS_CLUSTER)})
-or max by (node_name) (${current("votequorum_up", THIS_CLUSTER)}) + 2
-or ${ofPeers(MEMBER)} + 3
+group by (node_name) (${highest("votequorum_sync_blocked_seconds")} > 0) * 6
+or group by (node_name) (${ALWAYS_QUORATE} == 0 or ${LOSSES} > 0) * 0
+or group by (node_name) (${lowest("votequorum_up")} == 0) * 2
+or group by (node_name) ${ofUninterruptedNodes(ALWAYS_QUORATE)}
+or ${ofPeers(`${ALWAYS_MEMBER} == 0 and on (node_name) ${ALWAYS_QUORATE} == 1`)} + 3
+or ${ofPeers(ofUninterruptedNodes(ALWAYS_MEMBER))} + 3
 or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range])) * 5`,
   legend: "{{node_name}}",
   states: [
@@ -141,7 +150,7 @@ const votes = chart({
   softMax: 3,
   lines: [
     {
-      expr: `max(${lowest("votequorum_total_votes")})`,
+      expr: `max${lowest("votequorum_total_votes")}`,
       legend: "Present",
       look: { colour: colours.neutral, style: "filled" },
     },

@@ -123,6 +123,8 @@ const datasourceVariable: VariableModel = {
   name: "datasource",
   label: "Data source",
   query: "prometheus",
+  // Otherwise Grafana selects the first data source by name.
+  current: { selected: true, text: "default", value: "default" },
 };
 
 const clusterVariable: VariableModel = {

@@ -2,12 +2,8 @@
 import { clusterColumn } from "./dashboard.ts";
 import { colours } from "./fields.ts";
 import { chart } from "./panels.ts";
-import {
-  ALL_CLUSTERS,
-  current,
-  THIS_CLUSTER,
-  zeroIfBlocked,
-} from "./queries.ts";
+import { ALL_CLUSTERS, current, THIS_CLUSTER } from "./queries.ts";
+import { highest, lowest, rise } from "./steps.ts";
 import { table } from "./tables.ts";
 
 /** The exporter does not measure gaps under a quarter of the timeout, which are normal in an idle ring. */
@@ -16,17 +12,22 @@ const FULL_HEADROOM = 0.75;
 const HEADROOM_EXPLAINED =
   "How much of the token timeout was left after the longest stall. 75% is the most that can be measured. At 0%, the token was lost or membership was stuck. With corosync 2, only 0% is shown.";
 
-/** The gaps cover only stalls after which no node left, so a lost token is looked up separately. */
-function headroom(clusters: string, range: string, gapRatio: string): string {
-  return `
-(max by (cluster_name) (increase(corosync_totem_token_losses_total{${clusters}}[${range}])) > 0) * 0
-or ${zeroIfBlocked(clusters)}
-or clamp(1 - ${gapRatio}, 0, ${FULL_HEADROOM})`;
+const TOKEN_LOSSES = "corosync_totem_token_losses_total";
+const BLOCKED = "votequorum_sync_blocked_seconds";
+
+/** Queries over the same period. */
+interface Stalls {
+  readonly tokenLosses: string;
+  readonly blockedSeconds: string;
+  /** The longest gap of each cluster, as a share of the token timeout. */
+  readonly gapRatio: string;
 }
 
-/** The peak of a gauge since the previous point of a chart, so that a view of a week misses nothing. */
-function peak(metric: string): string {
-  return `max_over_time(${metric}{${THIS_CLUSTER}}[$__rate_interval])`;
+/** The gaps cover only stalls after which no node left, so a lost token is looked up separately. */
+function headroom({ tokenLosses, blockedSeconds, gapRatio }: Stalls): string {
+  return `
+group by (cluster_name) (${tokenLosses} > 0 or ${blockedSeconds} > 0) * 0
+or clamp(1 - ${gapRatio}, 0, ${FULL_HEADROOM})`;
 }
 
 export const tokenHeadroom = chart({
@@ -36,22 +37,24 @@ export const tokenHeadroom = chart({
   softMax: 1,
   lines: [
     {
-      expr: headroom(
-        THIS_CLUSTER,
-        "$__rate_interval",
-        `max by (cluster_name) (
-  ${peak("corosync_totem_token_longest_gap_seconds")}
-  / ${peak("corosync_totem_token_timeout_seconds")}
+      expr: headroom({
+        tokenLosses: rise(TOKEN_LOSSES),
+        blockedSeconds: highest(BLOCKED),
+        gapRatio: `max by (cluster_name) (
+  ${highest("corosync_totem_token_longest_gap_seconds")}
+  / ${highest("corosync_totem_token_timeout_seconds")}
 )`,
-      ),
+      }),
       legend: "Timeout left after the longest stall",
       look: { colour: colours.neutral, style: "filled" },
     },
   ],
 });
 
+/** By default Grafana assumes a scrape every 15 s. With one every 60 s, `$__rate_interval` then has too few samples. */
 function pings(metric: string): string {
-  return `sum by (peer_name, link) (rate(${metric}{${THIS_CLUSTER}}[$__rate_interval]))`;
+  const series = `${metric}{${THIS_CLUSTER}}`;
+  return `sum by (peer_name, link) (rate(${series}[$__rate_interval]) or (rate(${series}[3m]) and ${series}))`;
 }
 
 export const packetLoss = chart({
@@ -63,7 +66,7 @@ export const packetLoss = chart({
   lines: [
     {
       expr: `
-(max by (peer_name, link) (${current("corosync_knet_link_connected", THIS_CLUSTER)}) == 0) + 1
+(max by (peer_name, link) ${lowest("corosync_knet_link_connected")} == 0) + 1
 or clamp_min(
   1 - ${pings("corosync_knet_link_pings_answered_total")}
   / (${pings("corosync_knet_link_pings_sent_total")} > 0),
@@ -84,7 +87,7 @@ export const latency = chart({
     {
       expr: `
 avg by (peer_name, link) (
-  ${peak("corosync_knet_link_recent_latency_seconds")}
+  ${highest("corosync_knet_link_recent_latency_seconds")}
   or ${current("corosync_knet_link_latency_seconds", THIS_CLUSTER)}
 )`,
       legend: "{{peer_name}} link {{link}}",
@@ -92,9 +95,9 @@ avg by (peer_name, link) (
   ],
 });
 
-/** Of a recorded series, per cluster, in the selected time range. */
-function worst(recorded: string): string {
-  return `max by (cluster_name) (max_over_time(${recorded}{${ALL_CLUSTERS}}[$__range]))`;
+/** The highest value of a gauge for each cluster, in the selected time range. */
+function worst(gauge: string): string {
+  return `max by (cluster_name) (max_over_time(${gauge}{${ALL_CLUSTERS}}[$__range]))`;
 }
 
 export const clustersByHeadroom = table({
@@ -104,11 +107,11 @@ export const clustersByHeadroom = table({
     clusterColumn,
     {
       heading: "Headroom",
-      expr: headroom(
-        ALL_CLUSTERS,
-        "$__range",
-        worst("cluster:corosync_totem_token_gap:max_ratio"),
-      ),
+      expr: headroom({
+        tokenLosses: `increase(${TOKEN_LOSSES}{${ALL_CLUSTERS}}[$__range])`,
+        blockedSeconds: worst(BLOCKED),
+        gapRatio: worst("cluster:corosync_totem_token_gap:max_ratio"),
+      }),
       unit: "percentunit",
       decimals: 0,
       states: [

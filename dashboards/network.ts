@@ -3,14 +3,8 @@ import { row, type Section } from "./dashboard.ts";
 import { latency, packetLoss, tokenHeadroom } from "./early-signs.ts";
 import { colours } from "./fields.ts";
 import { timeline } from "./panels.ts";
-import {
-  count,
-  counted,
-  current,
-  lowest,
-  ofPeers,
-  THIS_CLUSTER,
-} from "./queries.ts";
+import { count, counted, current, ofPeers, THIS_CLUSTER } from "./queries.ts";
+import { highest, lowest, ofUninterruptedNodes, rise } from "./steps.ts";
 import { matrix, table } from "./tables.ts";
 
 const members = matrix({
@@ -28,13 +22,16 @@ const members = matrix({
   noValue: "No node responds",
 });
 
+/** 1 for each path that stayed up, and 0 for one that was down, even if only between two scrapes. */
+const STAYED_UP = `((${rise("corosync_knet_link_down_total")} > 0) * 0 or ${lowest("corosync_knet_link_connected")})`;
+
 const links = timeline({
   title: "Links to each node",
   description:
-    "Whether the other nodes can reach a node over each link. Needs the knet transport.",
+    "Whether the other nodes can reach a node over each link, at the worst time in each step. A gap means that none of them responded. Needs the knet transport.",
   expr: `
-min by (peer_name, link) (${lowest("corosync_knet_link_connected")})
-+ max by (peer_name, link) (${lowest("corosync_knet_link_connected")})`,
+min by (peer_name, link) ${STAYED_UP} + max by (peer_name, link) ${STAYED_UP} < 2
+or group by (peer_name, link) ${ofUninterruptedNodes(lowest("corosync_knet_link_connected"))} * 2`,
   legend: "{{peer_name}} link {{link}}",
   states: [
     { value: 2, text: "up", colour: colours.good },
@@ -43,15 +40,23 @@ min by (peer_name, link) (${lowest("corosync_knet_link_connected")})
   ],
 });
 
+const HAS_DEVICE = highest("corosync_qdevice_configured");
+
+/** From 0 to 3, because a device has to be registered to be alive, and alive to vote. */
+const DEVICE_STATE = `min by (node_name) (
+  ${lowest("votequorum_qdevice_registered")} + ${lowest("votequorum_qdevice_alive")} + ${lowest("votequorum_qdevice_cast_vote")}
+  and ${HAS_DEVICE} == 1
+)`;
+
 const quorumDevice = timeline({
   title: "Vote of the quorum device",
   description:
-    "Whether each node has the quorum device's vote. No vote: the device votes for another partition, or cannot reach its server.",
+    "Whether each node has the quorum device's vote, at the worst time in each step. No vote: the device votes for another partition, or cannot reach its server.",
   expr: `
-max by (node_name) (
-  ${current("votequorum_qdevice_registered", THIS_CLUSTER)} + ${current("votequorum_qdevice_alive", THIS_CLUSTER)} + ${current("votequorum_qdevice_cast_vote", THIS_CLUSTER)}
-) and on (node_name) ${current("corosync_qdevice_configured", THIS_CLUSTER)} == 1
-or label_replace(max(${current("corosync_qdevice_configured", THIS_CLUSTER)}) == 0, "node_name", "All nodes", "", "") + 4`,
+${DEVICE_STATE} < 3
+or (${ofUninterruptedNodes(DEVICE_STATE)} unless on (node_name) ${lowest("votequorum_up")} == 0)
+or group by (node_name) (last_over_time(corosync_qdevice_configured{${THIS_CLUSTER}}[$__range]) == 1) * 5
+or label_replace(max${HAS_DEVICE} == 0, "node_name", "All nodes", "", "") + 4`,
   legend: "{{node_name}}",
   states: [
     { value: 3, text: "voting", colour: colours.good },
@@ -59,22 +64,32 @@ or label_replace(max(${current("corosync_qdevice_configured", THIS_CLUSTER)}) ==
     { value: 1, text: "not responding", colour: colours.bad },
     { value: 0, text: "not running", colour: colours.bad },
     { value: 4, text: "none configured", colour: colours.neutral },
+    { value: 5, text: "no response from node", colour: colours.unknown },
   ],
 });
+
+const LEAVES = `increase(votequorum_node_leaves_total{${THIS_CLUSTER}}[$__range])`;
+
+/** A node that is cut off sees all the others leave. So each of its own quorum losses is subtracted from what it saw. */
+const LEAVES_SEEN_WITH_QUORUM = `round(clamp_min(
+  ${LEAVES}
+  - ignoring (peer_name, peer_id, to) group_left
+  increase(votequorum_quorum_changes_total{${THIS_CLUSTER}, to="inquorate"}[$__range])
+  or ${LEAVES},
+  0
+))`;
 
 const failures = table({
   title: "What happened to each node",
   description:
-    "Counted in the selected time range. Left: how often the node left, as seen by nodes with quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
+    "Counted in the selected time range. Left: how often the node left, as seen by nodes with quorum. It can be too low if every node lost quorum. Token lost, no consensus: a node or the network failed, or the network is slow. Not scheduled: corosync got no CPU time for most of a token timeout, because the host was overloaded, swapping or migrated.",
   by: "node_name",
   columns: [
     { heading: "Node", label: "node_name" },
     {
       ...count,
       heading: "Left",
-      expr: ofPeers(`
-  increase(votequorum_node_leaves_total{${THIS_CLUSTER}}[$__range])
-  and on (node_name) min_over_time(votequorum_quorate{${THIS_CLUSTER}}[$__range]) == 1`),
+      expr: ofPeers(LEAVES_SEEN_WITH_QUORUM),
     },
     counted(
       "Quorum lost",

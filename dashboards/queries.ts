@@ -61,7 +61,7 @@ export function knownClusters(clusters: string): string {
 }
 
 /** 0 per cluster whose membership is stuck. */
-export function zeroIfBlocked(clusters: string): string {
+function zeroIfBlocked(clusters: string): string {
   return `(max by (cluster_name) (${current("votequorum_sync_blocked_seconds", clusters)}) > 0) * 0`;
 }
 
@@ -69,11 +69,6 @@ export function zeroIfBlocked(clusters: string): string {
 export function toleratedFailures(clusters: string): string {
   return `${zeroIfBlocked(clusters)}
 or max by (cluster_name) (${current("votequorum_node_failures_tolerated", clusters)})`;
-}
-
-/** The lowest value of a gauge since the previous point, so that a view of a week shows a short dip. */
-export function lowest(metric: string): string {
-  return `min_over_time(${metric}{${THIS_CLUSTER}}[$__interval]) or ${current(metric, THIS_CLUSTER)}`;
 }
 
 /** Per cluster, in milliseconds; 0 if none. Includes the last value of unreachable nodes. */
@@ -90,7 +85,7 @@ export function ofEachNode(heading: string, metric: string): Column {
 
 /** What other nodes report about each node. */
 export function ofPeers(expr: string): string {
-  return `max by (node_name) (label_replace(${expr}, "node_name", "$1", "peer_name", "(.+)"))`;
+  return `max by (node_name) (label_replace(max by (peer_name) (${expr}), "node_name", "$1", "peer_name", "(.+)"))`;
 }
 
 /** The increase of a counter per node in the selected time range. */

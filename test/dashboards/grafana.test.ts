@@ -139,6 +139,14 @@ test("annotations have one series per node, so that a fenced node's mark does no
   }
 });
 
+// A data source variable gets defaultOptionEnabled only if both its current text and value are "default".
+test("of several Prometheus data sources, the default one is selected", () => {
+  for (const { templating } of [cluster, fleet]) {
+    const variable = templating.list.find(({ type }) => type === "datasource");
+    assert.deepEqual(variable?.current, { text: "default", value: "default" });
+  }
+});
+
 // The rule panel-units of Grafana's dashboard-linter.
 test("every panel with numbers has a unit", () => {
   for (const { type, title, fieldConfig } of panels) {

@@ -50,17 +50,6 @@ test("the fleet lists every quorum device that is down, and a cluster only its o
   assertQuery(queryOf(cluster, "Firing alerts"), input, down("used"));
 });
 
-test("a quorum loss between two points of a timeline is shown", () => {
-  assertQuery(
-    queryOf(cluster, "Quorum on each node"),
-    {
-      'votequorum_quorate{cluster_name="shop",node_name="n1"}': "1x14 0 1x5",
-      'votequorum_quorate{cluster_name="shop",node_name="n2"}': "1x20",
-    },
-    { '{node_name="n1"}': 0, '{node_name="n2"}': 1 },
-  );
-});
-
 test("the fleet shows the lowest token headroom of the time range, and none for exporters that do not measure it", () => {
   assertQuery(
     queryOf(fleet, "Token headroom, lowest first"),
@@ -239,5 +228,33 @@ test("the nodes of a cluster whose exporters are all down count as not monitored
       'up{instance="n2"}': "1x5 0x14",
     },
     { "{}": 2 },
+  );
+});
+
+test("a node's leaves are counted although every node was once cut off, without those that a node saw when it was cut off itself", () => {
+  const cuts = { n1: 1, n2: 1, n3: 2 };
+  const input: Record<string, string> = {};
+  const risesBy = (count: number) => `0x9 ${count}x10`;
+  for (const [node, own] of Object.entries(cuts)) {
+    const labels = `cluster_name="shop",node_name="${node}"`;
+    input[`votequorum_quorate{${labels}}`] = "1x9 0 1x9";
+    input[`votequorum_quorum_changes_total{${labels},to="inquorate"}`] =
+      risesBy(own);
+    for (const [peer, theirs] of Object.entries(cuts))
+      input[`votequorum_node_leaves_total{${labels},peer_name="${peer}"}`] =
+        risesBy(peer === node ? 0 : own + theirs);
+  }
+  assertQuery(queryOf(cluster, "What happened to each node"), input, {
+    '{node_name="n1"}': 1,
+    '{node_name="n2"}': 1,
+    '{node_name="n3"}': 2,
+  });
+});
+
+test("the fleet shows no token headroom for a cluster whose membership was stuck earlier in the time range", () => {
+  assertQuery(
+    queryOf(fleet, "Token headroom, lowest first"),
+    { [of("n1", "votequorum_sync_blocked_seconds")]: "0 30 0x18" },
+    { '{cluster_name="shop"}': 0 },
   );
 });

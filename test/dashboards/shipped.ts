@@ -94,6 +94,14 @@ const rowSchema = v.object({
 const dashboardSchema = v.object({
   uid: v.string(),
   panels: v.array(v.variant("type", [panelSchema, rowSchema])),
+  templating: v.object({
+    list: v.array(
+      v.object({
+        type: v.string(),
+        current: v.optional(v.object({ text: v.string(), value: v.string() })),
+      }),
+    ),
+  }),
   annotations: v.object({
     list: v.array(
       v.object({
@@ -135,11 +143,15 @@ export function queryOf({ panels }: ShippedDashboard, title: string): string {
 }
 
 /** Replaces the variables as Grafana does, for the cluster "shop". */
-export function interpolate(expr: string, step = "1s"): string {
+export function interpolate(
+  expr: string,
+  step = "1s",
+  rateInterval = "4m",
+): string {
   return expr
     .replaceAll("$cluster_name", "shop")
     .replaceAll("$__range", "1h")
-    .replaceAll("$__rate_interval", "4m")
+    .replaceAll("$__rate_interval", rateInterval)
     .replaceAll("$__interval", step);
 }
 

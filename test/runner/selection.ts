@@ -39,7 +39,7 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
       /^test\/alerting\/delivery\/(alertmanager|relabelling|webhook)\.test/,
   },
   { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
-  { need: "prometheus", files: /^test\/dashboards\/queries\./ },
+  { need: "prometheus", files: /^test\/dashboards\/(queries|steps)\./ },
   { need: "openssl", files: /^test\/e2e\/messages\./ },
   { need: "openssl", files: /^test\/alerting\/delivery\/mail\./ },
   { need: "openssl", files: /^test\/service\/http\/tls\./ },

@@ -1,0 +1,289 @@
+// Timelines and charts show a short fault at any range and scrape interval. Each test plays an hour of three nodes, with a
+// fault that lies between two points of the longer ranges.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as v from "valibot";
+import { colours } from "../../dashboards/fields.ts";
+import {
+  assertRuleTests,
+  type InputSeries,
+  type QueryTest,
+} from "../alerts/promtool.ts";
+import { cluster, interpolate, queryOf } from "./shipped.ts";
+
+const NODES = ["n1", "n2", "n3"];
+const SCRAPE_SECONDS = [15, 60];
+/** Grafana's steps for an hour, 7 days and 30 days. */
+const STEP_SECONDS = [15, 600, 1800];
+
+const QUORUM = "Quorum on each node";
+const DEVICE = "Vote of the quorum device";
+const LINKS = "Links to each node";
+
+/** Values by the name of the metric, followed by a space and any further labels. */
+type Samples = Readonly<Record<string, number>>;
+
+/** How a node differs from a healthy one at this time. In promtool, "stale" is a failed scrape and "_" is no scrape. */
+type History = (node: string, minute: number) => Samples | "stale" | "_";
+
+/** For one short step, the others can already see a node that has not been scraped yet. */
+const ON_RETURN = "not monitored";
+
+const LOSSES = 'votequorum_quorum_changes_total to="inquorate"';
+const TO_N3 = 'peer_name="n3",link="0"';
+
+function sees(peer: string): string {
+  return `votequorum_node_state peer_name="${peer}",state="member"`;
+}
+
+function isFault(minute: number): boolean {
+  return minute >= 32 && minute < 38;
+}
+
+test("a healthy cluster is green throughout, also across a restart of its exporters", () => {
+  const history: History = (_, minute) => ({
+    votequorum_unobserved_seconds_total: minute < 32 ? 0 : 2,
+  });
+  assertFaults(QUORUM, history, {});
+  assertFaults(DEVICE, history, {});
+  assertFaults(LINKS, history, {});
+});
+
+test("a whole cluster that was off is shown, whether it is scraped or pushes", () => {
+  for (const off of ["stale", "_"] as const) {
+    const history: History = (_, minute) => (isFault(minute) ? off : {});
+    assertFaults(QUORUM, history, { "no response": NODES });
+    assertFaults(DEVICE, history, { "no response from node": NODES });
+    assertPoints(LINKS, history, (query, points) => [
+      [`max_over_time(absent(${query})${points})`, { "{}": 1 }],
+    ]);
+  }
+});
+
+test("an outage between two samples is shown, because the exporters have counted it", () => {
+  assertFaults(
+    QUORUM,
+    (_, minute) => ({
+      votequorum_unobserved_seconds_total: minute < 32 ? 0 : 40,
+    }),
+    { "no response": NODES },
+  );
+});
+
+test("a node that was off is down, and one whose exporter was off is not monitored", () => {
+  const without3 =
+    (seen: Samples): History =>
+    (node, minute) => {
+      if (!isFault(minute)) return {};
+      return node === "n3" ? "stale" : seen;
+    };
+  assertFaults(
+    QUORUM,
+    without3({ [sees("n3")]: 0 }),
+    { down: ["n3"] },
+    ON_RETURN,
+  );
+  assertFaults(QUORUM, without3({}), { "not monitored": ["n3"] });
+});
+
+test("nodes that were rebooted in turn within one step are each down", () => {
+  const history: History = (node, minute) => {
+    const off = NODES[(Math.floor(minute) - 32) / 2];
+    if (off === undefined) return {};
+    return node === off ? "stale" : { [sees(off)]: 0 };
+  };
+  assertFaults(QUORUM, history, { down: NODES }, ON_RETURN);
+});
+
+test("a node that had no quorum, was blocked, or whose corosync did not respond is shown", () => {
+  const faults: Readonly<Record<string, Samples>> = {
+    n1: { votequorum_quorate: 0 },
+    n2: { votequorum_sync_blocked_seconds: 40 },
+    n3: { votequorum_up: 0 },
+  };
+  const history: History = (node, minute) =>
+    minute === 32 ? (faults[node] ?? {}) : {};
+  assertFaults(QUORUM, history, {
+    "NO QUORUM": ["n1"],
+    "SERVICES BLOCKED": ["n2"],
+    "corosync not responding": ["n3"],
+  });
+  assertFaults(DEVICE, history, { "no response from node": ["n3"] });
+});
+
+test("a loss of quorum, of a link or of the token between two scrapes is shown, also just after a step begins", () => {
+  const history: History = (node, minute) => {
+    if (minute <= 30) return {};
+    return node === "n3"
+      ? { [LOSSES]: 1, corosync_totem_token_losses_total: 1 }
+      : { [`corosync_knet_link_down_total ${TO_N3}`]: 1 };
+  };
+  assertFaults(QUORUM, history, { "NO QUORUM": ["n3"] });
+  assertFaults(LINKS, history, { DOWN: ["n3"] });
+  assertPoints("Token headroom", history, (query, points) => [
+    [`min(min_over_time((${query})${points}))`, { "{}": 0 }],
+  ]);
+});
+
+test("a quorum device that did not vote is shown", () => {
+  assertFaults(
+    DEVICE,
+    (node, minute) => ({
+      votequorum_qdevice_cast_vote: Number(node !== "n3" || !isFault(minute)),
+    }),
+    { "no vote": ["n3"] },
+  );
+});
+
+test("a cluster is not drawn as down before its targets were added, nor in the step in which they were", () => {
+  const history: History = (_, minute) =>
+    minute < 35
+      ? "_"
+      : { [LOSSES]: 7, votequorum_unobserved_seconds_total: 900 };
+  assertFaults(QUORUM, history, {});
+  assertFaults(DEVICE, history, {});
+});
+
+test("a member whose target was added later was not monitored until then", () => {
+  assertFaults(
+    QUORUM,
+    (node, minute) => (node === "n3" && minute < 35 ? "_" : {}),
+    { "not monitored": ["n3"] },
+  );
+});
+
+test("packet loss has a value at every point, although Grafana assumes a scrape every 15 s", () => {
+  const history: History = (_, minute) => ({
+    [`corosync_knet_link_pings_sent_total ${TO_N3}`]: 80 * minute,
+    [`corosync_knet_link_pings_answered_total ${TO_N3}`]: 60 * minute,
+  });
+  assertPoints("Packet loss to each node", history, (query, points) => [
+    [
+      `round(100 * min_over_time((max(${query}) or vector(0))${points}))`,
+      { "{}": 25 },
+    ],
+  ]);
+});
+
+const mappingSchema = v.object({
+  options: v.record(
+    v.string(),
+    v.object({ text: v.string(), color: v.string() }),
+  ),
+});
+
+/** Asserts in which rows each state other than the green one ever appears, and that the green one appears too. */
+function assertFaults(
+  title: string,
+  history: History,
+  expected: Readonly<Record<string, readonly string[]>>,
+  ignored?: string,
+): void {
+  const panel = cluster.panels.find((each) => each.title === title);
+  const states = Object.entries(
+    v.parse(mappingSchema, panel?.fieldConfig.defaults.mappings[0]).options,
+  );
+  const [green] =
+    states.find(([, { color }]) => color === colours.good) ??
+    assert.fail(title);
+  const valueOf = (name: string) =>
+    states.find(([, { text }]) => text === name)?.[0] ?? assert.fail(name);
+  const isFaulty =
+    ignored === undefined
+      ? `!= ${green}`
+      : `!= ${green} != ${valueOf(ignored)}`;
+  const label = title === LINKS ? "peer_name" : "node_name";
+  const faults = Object.entries(expected).flatMap(([name, rows]) =>
+    rows.map(
+      (row) => [`{${label}="${row}",state="${valueOf(name)}"}`, 1] as const,
+    ),
+  );
+  assertPoints(title, history, (query, points) => [
+    [
+      `max_over_time(count_values by (${label}) ("state", (${query}) ${isFaulty})${points})`,
+      Object.fromEntries(faults),
+    ],
+    [`max_over_time(group((${query}) == ${green})${points})`, { "{}": 1 }],
+  ]);
+}
+
+/** A query, and its expected values by their labels. */
+type Check = readonly [expr: string, expected: Samples];
+
+/** @param checksOf gets the query of the panel, and the range of a subquery over the points that Grafana draws */
+function assertPoints(
+  title: string,
+  history: History,
+  checksOf: (query: string, points: string) => readonly Check[],
+): void {
+  const promql_expr_test = STEP_SECONDS.flatMap(
+    (step): readonly QueryTest[] => {
+      const rateInterval = Math.max(step + 15, 60);
+      const query = interpolate(
+        queryOf(cluster, title),
+        `${step}s`,
+        `${rateInterval}s`,
+      );
+      return checksOf(query, `[35m:${step}s]`).map(([expr, expected]) => ({
+        expr: `# ${title}, steps of ${step} s\n${expr}`,
+        eval_time: "1h",
+        exp_samples: Object.entries(expected).map(([labels, value]) => ({
+          labels,
+          value,
+        })),
+      }));
+    },
+  );
+  const tests = SCRAPE_SECONDS.map((seconds) => ({
+    interval: `${seconds}s`,
+    input_series: seriesOf(history, seconds),
+    promql_expr_test,
+  }));
+  // These panels have to work without any rules.
+  assertRuleTests(tests, "1h", []);
+}
+
+function seriesOf(
+  history: History,
+  scrapeSeconds: number,
+): readonly InputSeries[] {
+  return NODES.flatMap((node) => {
+    const scrapes = Array.from(
+      { length: 3600 / scrapeSeconds + 1 },
+      (_, index) => history(node, (index * scrapeSeconds) / 60),
+    );
+    return Object.entries(healthy(node)).map(([key, usual]) => {
+      const [metric, ...more] = key.split(" ");
+      const labels = ['cluster_name="shop"', `node_name="${node}"`, ...more];
+      const values = scrapes.map((scrape) =>
+        typeof scrape === "string" ? scrape : (scrape[key] ?? usual),
+      );
+      return {
+        series: `${metric}{${labels.join()}}`,
+        values: values.join(" "),
+      };
+    });
+  });
+}
+
+function healthy(node: string): Samples {
+  return {
+    votequorum_up: 1,
+    votequorum_quorate: 1,
+    votequorum_sync_blocked_seconds: 0,
+    votequorum_unobserved_seconds_total: 0,
+    [LOSSES]: 0,
+    ...Object.fromEntries(NODES.map((peer) => [sees(peer), 1])),
+    corosync_totem_token_losses_total: 0,
+    corosync_qdevice_configured: 1,
+    votequorum_qdevice_registered: 1,
+    votequorum_qdevice_alive: 1,
+    votequorum_qdevice_cast_vote: 1,
+    ...(node !== "n3" && {
+      [`corosync_knet_link_connected ${TO_N3}`]: 1,
+      [`corosync_knet_link_down_total ${TO_N3}`]: 0,
+      [`corosync_knet_link_pings_sent_total ${TO_N3}`]: 0,
+      [`corosync_knet_link_pings_answered_total ${TO_N3}`]: 0,
+    }),
+  };
+}
