@@ -20,6 +20,8 @@ struct Options {
 };
 
 constexpr double kTryAgainMs = 50;
+// How old the answers about other nodes can be in a cluster without a quorum device. docs/footprint.md states it.
+constexpr double kOthersIntervalMs = 60'000;
 // votequorum_getinfo(3) does not say so, but corosync-qdevice asks for its own node in the same way.
 constexpr std::uint32_t kThisNode = VOTEQUORUM_QDEVICE_NODEID;
 // More than one for each node of the largest cluster.
@@ -49,6 +51,12 @@ Napi::Object ToObject(Napi::Env env, const votequorum_info& info) {
 
 bool AreEqual(const votequorum_info& a, const votequorum_info& b) {
   return std::memcmp(&a, &b, offsetof(votequorum_info, qdevice_name)) == 0;
+}
+
+// A configured device has votes even while corosync-qdevice is not running.
+bool HasQdevice(const votequorum_info& info) {
+  return info.qdevice_votes > 0 ||
+         (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 }
 
 // The answers of a poll, and of those that follow it without a change.
@@ -153,17 +161,20 @@ class Connection {
                        votequorum_node_t list[]) {
     // During a sync, new members are listed as dead or not at all.
     auto unheard = current->members_;
+    bool is_qdevice_registered = false;
     for (std::uint32_t i = 0; i < count; i++) {
       current->node_ids_.insert(list[i].nodeid);
+      is_qdevice_registered |= list[i].nodeid == VOTEQUORUM_QDEVICE_NODEID;
       if (list[i].state != VOTEQUORUM_NODESTATE_DEAD)
         unheard.erase(list[i].nodeid);
     }
     // Only the answer to trackstart can come during a sync.
     const bool is_first = !std::exchange(current->has_called_back_, true);
     const bool is_provisional = is_first && !unheard.empty();
-    current->Report("quorum", [quorate, is_provisional](Napi::Object& event) {
+    current->Report("quorum", [=](Napi::Object& event) {
       event["quorate"] = quorate != 0;
       event["isProvisional"] = is_provisional;
+      event["isQdeviceRegistered"] = is_qdevice_registered;
     });
   }
   static void OnNodeList(votequorum_handle_t, std::uint64_t,
@@ -215,13 +226,28 @@ class Connection {
       if (infos.back().node_id == kThisNode) {
         return Failure{"votequorum_getinfo", CS_ERR_NOT_SUPPORTED};
       }
-      // Without a callback and with the same answer for this node, the answers for the others have not changed. Do not
-      // query them, because corosync records 1 KiB per query, of 8 MiB for corosync-blackbox.
-      if (is_first && answers_ && AreEqual(infos[0], answers_->infos[0]))
+      if (is_first && !AreOthersDue(infos[0], asked_at))
         return ReportPoll(asked_at, at);
     }
-    answers_ = std::make_shared<Answers>(Answers{std::move(infos)});
+    others_asked_ms_ = asked_at.monotonic_ms;
+    const bool is_same =
+        answers_ &&
+        std::equal(infos.begin(), infos.end(), answers_->infos.begin(),
+                   answers_->infos.end(), AreEqual);
+    if (!is_same)
+      answers_ = std::make_shared<Answers>(Answers{std::move(infos)});
     return ReportPoll(asked_at, at);
+  }
+
+  // corosync records 1 KiB per query, of 8 MiB for corosync-blackbox, so the other nodes are queried sparingly. Whatever
+  // changes the members or the sum of their votes shows in a callback or in the answer for this node. But neither shows
+  // whether the quorum device votes for another node.
+  bool AreOthersDue(const votequorum_info& own, Instant now) const {
+    if (!answers_) return true;
+    const auto& last = answers_->infos;
+    return !AreEqual(own, last[0]) ||
+           std::any_of(last.begin(), last.end(), HasQdevice) ||
+           now.monotonic_ms - others_asked_ms_ >= kOthersIntervalMs;
   }
 
   std::optional<Failure> ReportPoll(Instant asked_at, Instant at) {
@@ -247,6 +273,7 @@ class Connection {
   bool is_open_ = false;
   int fd_ = -1;
   double next_poll_ms_ = 0;
+  double others_asked_ms_ = 0;
   // Nodes from callbacks. For unknown nodes the library would return uninitialized memory.
   std::set<std::uint32_t> node_ids_{kThisNode};
   // Of the last node list callback.
