@@ -166,6 +166,8 @@ function lossDetails(
     view.stopped.includes(subject),
   );
   const silent = missing.filter((node) => !stopped.includes(node));
+  const lacksQdeviceVote =
+    view.absent.includes("qdevice") && view.quorum?.qdevice.castsVote === false;
   return [
     silent.length > 0
       ? `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`
@@ -173,6 +175,7 @@ function lossDetails(
     ...(stopped.length > 0
       ? [`${listNames(stopped)} ${conjugate(STOPPED, stopped)}.`]
       : []),
+    ...(lacksQdeviceVote ? ["The vote of the quorum device is missing."] : []),
   ];
 }
 
