@@ -25,7 +25,12 @@ const roles = [
 
 /** The same holds for the folders within a role. */
 const stepsOfRoles = [
-  [["state/health/"], ["state/quorum/"], ["state/ring/"], ["state/cmap/"]],
+  [
+    ["state/health/", "state/history/"],
+    ["state/quorum/"],
+    ["state/ring/"],
+    ["state/cmap/"],
+  ],
   [
     ["alerting/delivery/"],
     ["alerting/formats/"],

@@ -1026,6 +1026,8 @@ components:
         - exporter-started
         - observation-started
         - totem-configured
+        - identity-changed
+        - events-evicted
         - token-late
         - token-lost
         - token-back
@@ -1654,6 +1656,91 @@ components:
             - consensusTimeoutSeconds
             - transport
             - links
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: identity-changed
+            previous:
+              type: object
+              properties:
+                clusterName:
+                  type: string
+                nodeId:
+                  type: integer
+                  minimum: 0
+              required:
+                - clusterName
+                - nodeId
+            current:
+              type: object
+              properties:
+                clusterName:
+                  type: string
+                nodeId:
+                  type: integer
+                  minimum: 0
+              required:
+                - clusterName
+                - nodeId
+            isFromJournal:
+              type: boolean
+              description: Whether the change was found at the start of the exporter
+          required:
+            - id
+            - time
+            - kind
+            - previous
+            - current
+            - isFromJournal
+          description: From `since` on, corosync has another cluster name or node ID. Earlier events are not about this node
+        - type: object
+          properties:
+            id:
+              type: integer
+              minimum: 0
+              description: Increases, also across restarts
+            time:
+              type: string
+              format: date-time
+            since:
+              type: string
+              format: date-time
+              description: "Set if the change was not observed directly: it happened between `since` and `time`"
+            monotonicSeconds:
+              type: number
+              minimum: 0
+              maximum: 10000000000
+              description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
+            kind:
+              const: events-evicted
+            scope:
+              enum:
+                - noise
+                - links
+              type: string
+              description: "noise: those about links and the token between incidents. links: link events during incidents too"
+          required:
+            - id
+            - time
+            - kind
+            - scope
+          description: The journal was full, and some events up to `time` are missing
         - type: object
           properties:
             id:

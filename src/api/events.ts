@@ -62,6 +62,7 @@ const member = {
     ),
   ),
 };
+const identity = v.object({ clusterName: v.string(), nodeId: count });
 const votes = { from: count, to: count };
 
 export const totemFields = {
@@ -180,6 +181,26 @@ export const eventSchemas: EventSchemas = {
     }),
   ),
   "totem-configured": event("totem-configured", totemFields),
+  "identity-changed": described(
+    "From `since` on, corosync has another cluster name or node ID. Earlier events are not about this node",
+    event("identity-changed", {
+      previous: identity,
+      current: identity,
+      isFromJournal: described(
+        "Whether the change was found at the start of the exporter",
+        v.boolean(),
+      ),
+    }),
+  ),
+  "events-evicted": described(
+    "The journal was full, and some events up to `time` are missing",
+    event("events-evicted", {
+      scope: described(
+        "noise: those about links and the token between incidents. links: link events during incidents too",
+        v.picklist(["noise", "links"]),
+      ),
+    }),
+  ),
   "token-late": event("token-late", {
     count: described("Near misses between `since` and `time`", count),
     gapSeconds: described("The longest of them", amount),

@@ -112,6 +112,7 @@ function nodeNotes({ journals, nameOf }: WhyReport): readonly string[] {
     (node) => `Invalid events from ${nameOf(node)} were skipped.`,
   );
   const short: string[] = [];
+  const thinned: string[] = [];
   for (const [
     node,
     { clockOffsetMs, isTruncated, journal },
@@ -122,14 +123,18 @@ function nodeNotes({ journals, nameOf }: WhyReport): readonly string[] {
         `The clock of ${nameOf(node)} is ${offset}; its times were corrected.`,
       );
     }
-    const [oldest] = journal;
-    if (
-      isTruncated &&
-      oldest &&
-      Date.parse(oldest.time) > sinceMs + clockOffsetMs
+    const isAskedFor = (event?: { readonly time: string }) =>
+      event !== undefined && Date.parse(event.time) > sinceMs + clockOffsetMs;
+    if (isTruncated && isAskedFor(journal[0])) short.push(nameOf(node));
+    else if (
+      isAskedFor(journal.findLast(({ kind }) => kind === "events-evicted"))
     )
-      short.push(nameOf(node));
+      thinned.push(nameOf(node));
   }
+  if (thinned.length > 0)
+    notes.push(
+      `Older events of ${listText(thinned)} about links and the token are missing: the journal is full.`,
+    );
   if (short.length > 0)
     notes.push(
       `The oldest events of ${listText(short)} are missing: the journal is full, or could not be read completely.`,

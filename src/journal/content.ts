@@ -2,11 +2,14 @@
 import * as v from "valibot";
 import { parseEvent } from "../api/events.ts";
 import type { RecordedEvent } from "../state/quorum/change.ts";
+import { evict } from "../state/history/eviction.ts";
+import { applyPatch } from "./patch.ts";
 import {
   MAX_BYTES,
   MAX_EVENT_LENGTH,
   MAX_EVENTS,
   MAX_LINE_LENGTH,
+  NEWEST_KEPT,
   occurrences,
   parsedBytes,
 } from "./size.ts";
@@ -18,8 +21,15 @@ export interface Entry {
   readonly saved: unknown;
 }
 
-/** The newest events and the last state of all lines. */
+/** A line that has only what differs from the last whole state. Older versions skip it, and take that state to be stale. */
+export interface PatchEntry {
+  readonly patch: unknown;
+}
+
+/** The events that are kept, and the last state of all lines. */
 export interface Content extends Entry {
+  /** The length of `events` as JSON. */
+  readonly eventBytes: number;
   /** The number of lines and events that were skipped. */
   readonly damaged: number;
   /** Whether there was a newer state than `saved`, which is lost. */
@@ -29,29 +39,33 @@ export interface Content extends Entry {
 const entrySchema = v.object({
   events: v.fallback(v.array(v.unknown()), []),
   saved: v.optional(v.unknown()),
+  patch: v.optional(v.unknown()),
 });
 
 export async function parseContent(
   chunks: AsyncIterable<string>,
 ): Promise<Content> {
-  const newest = keepNewest();
+  const kept = collectEvents();
+  /** The state that a patch refers to. undefined after a damaged line, which may have had a newer one. */
+  let whole: unknown;
   let saved: unknown;
   let damaged = 0;
   let isStale = false;
   for await (const line of lines(chunks)) {
-    const entry = parseLine(line);
+    const entry = parseLine(line, whole);
     if (entry === undefined) damaged += 1;
     for (const input of entry?.events ?? []) {
       const event = parseSizedEvent(input);
-      if (event !== undefined) newest.add(event);
+      if (event !== undefined) kept.add(event);
       else damaged += 1;
     }
     saved = entry?.saved ?? saved;
+    if (entry?.patch === undefined) whole = entry?.saved;
     // A line that is cut short is what a power failure leaves: the state before it is the last one.
     if (entry !== undefined || !isCutShort(line))
       isStale = entry?.saved === undefined;
   }
-  return { events: newest.events(), saved, damaged, isStale };
+  return { ...kept.result(), saved, damaged, isStale };
 }
 
 /** Without empty lines. A line over the limit is cut short. */
@@ -71,13 +85,15 @@ async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
 
 function parseLine(
   line: string,
+  whole: unknown,
 ): v.InferOutput<typeof entrySchema> | undefined {
   if (parsedBytes(line) >= MAX_BYTES) return undefined;
   try {
     const entry = v.parse(entrySchema, JSON.parse(line));
     // It will be written again, which fails for values that are nested thousands of levels deep.
-    JSON.stringify(entry.saved);
-    return entry;
+    JSON.stringify(entry.patch ?? entry.saved);
+    if (entry.patch === undefined || whole === undefined) return entry;
+    return { ...entry, saved: applyPatch(whole, entry.patch) };
   } catch {
     return undefined;
   }
@@ -85,7 +101,8 @@ function parseLine(
 
 interface SizedEvent {
   readonly event: RecordedEvent;
-  readonly bytes: number;
+  readonly jsonBytes: number;
+  readonly heapBytes: number;
 }
 
 function parseSizedEvent(input: unknown): SizedEvent | undefined {
@@ -94,7 +111,11 @@ function parseSizedEvent(input: unknown): SizedEvent | undefined {
     if (json.length > MAX_EVENT_LENGTH) return undefined;
     const parsed = parseEvent(input);
     return parsed.isValid
-      ? { event: parsed.value, bytes: parsedBytes(json) }
+      ? {
+          event: parsed.value,
+          jsonBytes: json.length,
+          heapBytes: parsedBytes(json),
+        }
       : undefined;
   } catch {
     // Nested too deeply.
@@ -108,22 +129,39 @@ function isCutShort(line: string): boolean {
   );
 }
 
-interface NewestEvents {
+interface EventCollector {
   readonly add: (event: SizedEvent) => void;
-  readonly events: () => readonly RecordedEvent[];
+  readonly result: () => Pick<Content, "events" | "eventBytes">;
 }
 
-function keepNewest(): NewestEvents {
-  const kept: SizedEvent[] = [];
-  let bytes = 0;
+function collectEvents(): EventCollector {
+  let kept: SizedEvent[] = [];
+  let heapBytes = 0;
+
+  function shrinkTo(maxEvents: number): void {
+    if (kept.length <= maxEvents) return;
+    const sizes = new Map(kept.map((sized) => [sized.event, sized]));
+    kept = evict([...sizes.keys()], {
+      maxEvents,
+      newestKept: Math.min(NEWEST_KEPT, maxEvents),
+    }).flatMap((event) => sizes.get(event) ?? parseSizedEvent(event) ?? []);
+    heapBytes = kept.reduce((sum, each) => sum + each.heapBytes, 0);
+  }
+
   return {
     add(event) {
       kept.push(event);
-      bytes += event.bytes;
-      while (kept.length > MAX_EVENTS || bytes > MAX_BYTES) {
-        bytes -= kept.shift()?.bytes ?? 0;
-      }
+      heapBytes += event.heapBytes;
+      // An eviction looks at all events, so it makes room for many at once.
+      if (kept.length > 1.1 * MAX_EVENTS) shrinkTo(MAX_EVENTS);
+      while (heapBytes > MAX_BYTES) shrinkTo(Math.floor(0.9 * kept.length));
     },
-    events: () => kept.map(({ event }) => event),
+    result() {
+      shrinkTo(MAX_EVENTS);
+      return {
+        events: kept.map(({ event }) => event),
+        eventBytes: kept.reduce((sum, each) => sum + each.jsonBytes, 0),
+      };
+    },
   };
 }

@@ -12,7 +12,13 @@ import {
 import { dirname } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
 import { codeOf } from "../text.ts";
-import { type Content, type Entry, parseContent } from "./content.ts";
+import {
+  type Content,
+  type Entry,
+  parseContent,
+  type PatchEntry,
+} from "./content.ts";
+import { MAX_GROWTH_BYTES } from "./size.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
 export type Lock = (fd: number) => boolean;
@@ -25,7 +31,7 @@ const FIRST_LINE = '{"journal":"votequorum-exporter"';
 const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
 const STALE_TIME = new Date(0);
-/** Twice the size at which a journal is written anew. Disk images also start with zeroes. */
+/** No version writes a journal of much more than half this size. Disk images also start with zeroes. */
 const MAX_DAMAGED_BYTES = 32 * 1024 * 1024;
 
 export interface JournalFile extends Content {
@@ -47,6 +53,7 @@ export async function readJournal(
       file: undefined,
       canAppend: false,
       events: [],
+      eventBytes: 0,
       saved: undefined,
       damaged: 0,
       isStale: false,
@@ -56,12 +63,15 @@ export async function readJournal(
   try {
     if (!lock(file.fd)) throw new Error(IN_USE);
     const start = await readStart(file, path);
-    const canAppend = start === "header" && isWritable;
     const keptAs = start === "zeroes" ? await keepAside(path) : undefined;
-    const { mtimeMs } = await file.stat();
+    const { mtimeMs, size } = await file.stat();
     const content = await parseContent(
       file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }),
     );
+    const canAppend =
+      start === "header" &&
+      isWritable &&
+      size - content.eventBytes <= MAX_GROWTH_BYTES;
     // On a read-only disk, the previous exporter could not even mark it.
     const isStale =
       content.isStale || mtimeMs === STALE_TIME.getTime() || !isWritable;
@@ -73,7 +83,10 @@ export async function readJournal(
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */
-export async function append(file: FileHandle, entry: Entry): Promise<void> {
+export async function append(
+  file: FileHandle,
+  entry: Entry | PatchEntry,
+): Promise<void> {
   await file.appendFile(`\n${JSON.stringify(entry)}`);
 }
 
@@ -101,12 +114,24 @@ export async function replaceJournal(
     await append(file, { events: [], saved: entry.saved });
     await file.sync();
     await rename(temporary, path);
+    // The new file is the journal from here on, even on a file system that cannot sync a folder.
+    await syncFolder(dirname(path)).catch(() => undefined);
     return file;
   } catch (error) {
     await file.close();
     // It would keep a full disk full.
     await rm(temporary, { force: true });
     throw error;
+  }
+}
+
+/** Without this, a power failure can undo a rename, and with it all that was appended to the new file. */
+async function syncFolder(path: string): Promise<void> {
+  const folder = await open(path, "r");
+  try {
+    await folder.sync();
+  } finally {
+    await folder.close();
   }
 }
 

@@ -14,7 +14,8 @@ import {
 } from "../state/quorum/change.ts";
 import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";
-import type { Entry } from "./content.ts";
+import type { Entry, PatchEntry } from "./content.ts";
+import { evict } from "../state/history/eviction.ts";
 import {
   append,
   type Lock,
@@ -22,19 +23,33 @@ import {
   readJournal,
   replaceJournal,
 } from "./file.ts";
-import { MAX_EVENTS } from "./size.ts";
+import { createPatch } from "./patch.ts";
+import { MAX_EVENTS, MAX_GROWTH_BYTES, NEWEST_KEPT } from "./size.ts";
 
 export interface Journal {
   /**
-   * Resolves with the last readable state, or undefined if there is none or the disk did not answer within 5 s.
-   * Rejects with a UsageError if the file is not a journal.
+   * Resolves with the last readable state, if any, however long the disk takes. Whatever was written before then is
+   * provisional and is dropped, because it was derived without that state.
    */
   readonly restored: Promise<unknown>;
+  /**
+   * Resolves when it is no longer worth waiting for `restored`, after 5 s at the latest. Rejects with a UsageError if
+   * the file is not a journal.
+   */
+  readonly ready: Promise<void>;
+  /** Whether reading has ended with an error, as opposed to being slow. Each write tries again. */
+  readonly isUnreadable: () => boolean;
   /** Whether the previous exporter had a newer state than the restored one, which is lost. */
   readonly wasStale: () => boolean;
-  /** Returns immediately. Call it every 10 s, even if nothing changed. */
+  /** Returns immediately. */
   readonly write: (changes: readonly Change[], saved: unknown) => void;
-  /** The last 10,000 events, oldest first. */
+  /** Like `write`, for the changes that replace the provisional ones. Subscribers have had those, and are not called. */
+  readonly revise: (changes: readonly Change[], saved: unknown) => void;
+  /** Writes only what has changed in the state. Call it every 10 s. */
+  readonly refresh: (saved: unknown) => void;
+  /** Resolves when all that was written so far is on the disk, or has failed. */
+  readonly flushed: () => Promise<void>;
+  /** At most 10,000 events, oldest first. */
   readonly events: () => readonly RecordedEvent[];
   /** The same, without the events of a newer version. */
   readonly history: () => readonly RecordedChange[];
@@ -56,8 +71,10 @@ export interface JournalDeps {
   readonly lock: Lock;
 }
 
-/** A larger file is written anew, with the newest changes only. */
-const REWRITE_ABOVE_BYTES = 16 * 1024 * 1024;
+interface Unwritten extends Entry {
+  readonly mayBePatch: boolean;
+}
+
 /** After this time the disk is considered stuck. */
 const DISK_TIMEOUT_MS = 5_000;
 const NO_ANSWER = "the disk does not answer";
@@ -73,10 +90,17 @@ export function openJournal(
 
   let file: FileHandle | undefined;
   let isRead = false;
+  let isUnreadable = false;
   let wasStale = false;
   /** If there is no file, it is too large, or a write to it failed. */
   let isNewFileDue = true;
-  let unwritten: Entry | undefined;
+  /** The size of the file when it was last compacted, or what compacting would have left when it was read. */
+  let compactBytes = 0;
+  /** The JSON of the last whole state that this process has written. */
+  let wholeJson: string | undefined;
+  /** The same, including patches. */
+  let lastJson: string | undefined;
+  let unwritten: Unwritten | undefined;
 
   let errors = 0;
   /** Why it cannot be read or written now. */
@@ -84,28 +108,35 @@ export function openJournal(
   /** Start of the oldest write that is not synced. */
   let busySinceMs: number | undefined;
 
+  let resolveRestored: (saved: unknown) => void;
+  const restored = new Promise((resolve) => (resolveRestored = resolve));
   const firstRead = read();
   const writing = inBackground(writeNew);
   const syncing = inBackground(sync);
   // Write immediately, so that a new file is locked and an unwritable disk is reported at the start.
   firstRead.then(writing.start).catch(() => undefined);
 
-  async function read(): Promise<unknown> {
-    const found = await readJournal(path, lock);
+  async function read(): Promise<void> {
+    const found = await readJournal(path, lock).catch((error: unknown) => {
+      isUnreadable = true;
+      throw error;
+    });
     const { damaged, saved, keptAs } = found;
     if (keptAs !== undefined)
       log.warn({ path, keptAs }, "The start of the journal is damaged");
     if (damaged > 0)
       log.warn({ path, damaged }, "Skipped damaged entries of the journal");
-    events = newest([...found.events, ...events]);
+    events = found.events;
     history = events.filter(isKnownChange);
     file = found.file;
     wasStale = found.isStale;
     isNewFileDue = !found.canAppend;
+    compactBytes = found.eventBytes;
     // Writing a stale state again would pass it off as the last one.
-    if (!wasStale) unwritten ??= { events: [], saved };
+    unwritten = wasStale ? undefined : { events: [], saved, mayBePatch: false };
     isRead = true;
-    return saved;
+    isUnreadable = false;
+    resolveRestored(saved);
   }
 
   function add(changes: readonly Change[]): readonly RecordedChange[] {
@@ -118,18 +149,37 @@ export function openJournal(
     const added = changes.map((change, index) =>
       record(change, firstId + index),
     );
-    events = newest([...events, ...added]);
-    history = newest([...history, ...added]);
+    const all = events.concat(added);
+    events = withinLimit(all);
+    history =
+      events === all ? history.concat(added) : events.filter(isKnownChange);
     return added;
   }
 
-  async function restore(): Promise<unknown> {
+  function enqueue(
+    added: readonly RecordedEvent[],
+    saved: unknown,
+    mayBePatch = false,
+  ): void {
+    unwritten = {
+      events: withinLimit([...(unwritten?.events ?? []), ...added]),
+      saved,
+      mayBePatch: mayBePatch && unwritten?.mayBePatch !== false,
+    };
+    const { monotonicMs } = now();
+    if (monotonicMs - (busySinceMs ?? monotonicMs) > DISK_TIMEOUT_MS) {
+      fail("Cannot write the journal", NO_ANSWER);
+    }
+    busySinceMs ??= monotonicMs;
+    writing.start();
+  }
+
+  async function awaitFirstRead(): Promise<void> {
     try {
-      return await Promise.race([firstRead, diskTimeout()]);
+      await Promise.race([firstRead, diskTimeout()]);
     } catch (error) {
       if (error instanceof UsageError) throw error;
-      fail("Cannot read the journal, counters begin at 0", error);
-      return undefined;
+      fail("Cannot read the journal yet", error);
     }
   }
 
@@ -142,18 +192,50 @@ export function openJournal(
       const entry = unwritten;
       unwritten = undefined;
       if (file === undefined || isNewFileDue) {
-        const old = file;
-        file = await replaceJournal(path, { ...entry, events }, lock);
-        old?.close().catch(() => undefined);
+        await compact(entry.saved);
       } else {
-        await append(file, entry);
+        const line = lineFor(entry);
+        if (line !== undefined) await append(file, line);
+        const { size, nlink } = await file.stat();
+        if (size - compactBytes > MAX_GROWTH_BYTES || nlink === 0)
+          isNewFileDue = true;
       }
-      const { size, nlink } = await file.stat();
-      isNewFileDue = size > REWRITE_ABOVE_BYTES || nlink === 0;
       syncing.start();
     } catch (error) {
       await failWrite(error);
     }
+  }
+
+  async function compact(saved: unknown): Promise<void> {
+    const old = file;
+    file = await replaceJournal(path, { events, saved }, lock);
+    old?.close().catch(() => undefined);
+    wholeJson = JSON.stringify(saved);
+    lastJson = wholeJson;
+    compactBytes = (await file.stat()).size;
+    isNewFileDue = false;
+  }
+
+  /** Returns undefined if the file has this state already. */
+  function lineFor({
+    mayBePatch,
+    ...entry
+  }: Unwritten): Entry | PatchEntry | undefined {
+    const json = JSON.stringify(entry.saved);
+    if (mayBePatch && json === lastJson) return undefined;
+    lastJson = json;
+    if (mayBePatch && wholeJson !== undefined) {
+      const patch = createPatch(JSON.parse(wholeJson), JSON.parse(json));
+      if (patch !== undefined) return { patch };
+    }
+    wholeJson = json;
+    return entry;
+  }
+
+  async function flushed(): Promise<void> {
+    await firstRead.catch(() => undefined);
+    await writing.ended();
+    await syncing.ended();
   }
 
   /** Separate from writing, because a busy disk syncs slowly. Written data survives a crash of the exporter, synced data a power failure. */
@@ -182,23 +264,19 @@ export function openJournal(
   }
 
   return {
-    restored: restore(),
+    restored,
+    ready: awaitFirstRead(),
+    isUnreadable: () => isUnreadable,
     wasStale: () => wasStale,
     write(changes, saved) {
       const added = add(changes);
-      unwritten = {
-        events: newest([...(unwritten?.events ?? []), ...added]),
-        saved,
-      };
-      const { monotonicMs } = now();
-      if (monotonicMs - (busySinceMs ?? monotonicMs) > DISK_TIMEOUT_MS) {
-        fail("Cannot write the journal", NO_ANSWER);
-      }
-      busySinceMs ??= monotonicMs;
-      writing.start();
+      enqueue(added, saved);
       if (added.length === 0) return;
       for (const listener of listeners) listener(added);
     },
+    revise: (changes, saved) => enqueue(add(changes), saved),
+    refresh: (saved) => enqueue([], saved, true),
+    flushed,
     events: () => events,
     history: () => history,
     subscribe(listener) {
@@ -208,9 +286,7 @@ export function openJournal(
     errors: () => errors,
     problems: () => (problem === undefined ? [] : [problem]),
     async close(): Promise<void> {
-      const written = writing
-        .ended()
-        .then(syncing.ended)
+      const written = flushed()
         .then(() => file?.close())
         .catch(() => undefined);
       await Promise.race([
@@ -221,7 +297,7 @@ export function openJournal(
   };
 }
 
-/** In steps, so that time in which this process gets no CPU is not blamed on the disk: that would cost the counters. */
+/** In steps, so that time in which this process gets no CPU is not blamed on the disk. */
 async function diskTimeout(): Promise<never> {
   const stepMs = 20;
   for (let waitedMs = 0; waitedMs < DISK_TIMEOUT_MS; waitedMs += stepMs) {
@@ -230,6 +306,8 @@ async function diskTimeout(): Promise<never> {
   throw new Error(NO_ANSWER);
 }
 
-function newest<Event>(events: readonly Event[]): readonly Event[] {
-  return events.length > MAX_EVENTS ? events.slice(-MAX_EVENTS) : events;
+function withinLimit(
+  events: readonly RecordedEvent[],
+): readonly RecordedEvent[] {
+  return evict(events, { maxEvents: MAX_EVENTS, newestKept: NEWEST_KEPT });
 }

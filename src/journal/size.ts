@@ -5,6 +5,10 @@ const MIB = 1024 * 1024;
 
 /** Events that are kept, on disk and in memory. The manual names this number. */
 export const MAX_EVENTS = 10_000;
+/** The newest events stay whatever their kind. This is enough for a few incidents of 32 nodes. */
+export const NEWEST_KEPT = 1_000;
+/** The file is compacted when it has grown by this much, which keeps it within 1 MiB more than its events. */
+export const MAX_GROWTH_BYTES = 0.75 * MIB;
 /** The JSON of one event. A page of 1,000 such events is what commands accept as an answer. */
 export const MAX_EVENT_LENGTH = 4_000;
 /** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */

@@ -5,7 +5,7 @@ import type { Section } from "./section.ts";
 export const counters: Section = {
   title: "Changes",
   absent:
-    "Absent until the journal has been read, 5 s at most. They survive restarts and reboots.",
+    "Absent until the journal has been read, or reading it has failed. They survive restarts and reboots.",
   metrics: {
     votequorum_quorum_changes_total: {
       help: "How often quorum was gained or lost; starting without quorum is not a loss (quorum callback, votequorum_getinfo).",

@@ -1,5 +1,7 @@
 // Reads the whole journal of one exporter, page by page. An incident that is still going on can have begun at any time.
 import { eventListSchema, parseEvent } from "../api/events.ts";
+import { hasLostBeginning } from "../state/history/eviction.ts";
+import { ownEvents } from "../state/history/identity.ts";
 import { MAX_EVENTS } from "../journal/size.ts";
 import { isKnownChange, type RecordedEvent } from "../state/quorum/change.ts";
 import type { NodeJournal } from "../why/records.ts";
@@ -82,10 +84,13 @@ export async function readJournal(
     return { failure: failureAt(target, "foreign") };
   // The newest events come first, and are better than none.
   if (failure && all.length === 0) return { failure };
-  const isTruncated = failure !== undefined || all.length >= MAX_EVENTS;
-  return {
-    value: { journal: all.filter(isKnownChange), isTruncated, isDamaged },
-  };
+  const isTruncated =
+    failure !== undefined || all.length >= MAX_EVENTS || hasLostBeginning(all);
+  const journal = ownEvents(
+    all.filter(isKnownChange),
+    status.nodeId ?? undefined,
+  );
+  return { value: { journal, isTruncated, isDamaged } };
 }
 
 function validEvents(received: readonly unknown[]): readonly RecordedEvent[] {

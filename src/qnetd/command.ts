@@ -112,18 +112,19 @@ async function start(
 ): Promise<Service> {
   const lock = (fd: number) => addon.flock(fd);
   const journal = openJournal({ path }, { log, now, lock });
-  const { clusters: known, skipped } = parseSavedClusters(
-    await journal.restored,
-  );
-  if (skipped > 0)
-    log.warn({ path, skipped }, "Skipped damaged clusters in the journal");
   const device = createDevice({
-    known,
-    store: (clusters) => journal.write([], clusters),
+    store: (clusters) => journal.refresh(clusters),
     ask: () => askQnetd(qnetdSocket),
     log,
     nowMs: () => performance.now(),
   });
+  void journal.restored.then((saved) => {
+    const { clusters, skipped } = parseSavedClusters(saved);
+    if (skipped > 0)
+      log.warn({ path, skipped }, "Skipped damaged clusters in the journal");
+    device.restore(clusters);
+  });
+  await journal.ready;
   await Promise.race([device.poll(), delay(FIRST_ANSWER_MS)]);
   const timer = setInterval(() => void device.poll(), POLL_INTERVAL_MS);
   const addRoutes = routes(device, config.telemetryPath);

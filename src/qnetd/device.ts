@@ -4,8 +4,6 @@ import { errorText } from "../text.ts";
 import { type Cluster, disconnectedNode } from "./cluster.ts";
 
 export interface DeviceDeps {
-  /** Clusters from the journal. */
-  readonly known: readonly Cluster[];
   /** Called after each query. */
   readonly store: (clusters: readonly Cluster[]) => void;
   /** Asks corosync-qnetd for the connected clusters. Rejects with a message for operators. */
@@ -20,6 +18,8 @@ export interface Device {
   /** undefined if corosync-qnetd did not answer within the last 10 s. */
   readonly clusters: () => readonly Cluster[] | undefined;
   readonly summary: () => string;
+  /** Adds the clusters from the journal, which may be read after the first queries. */
+  readonly restore: (saved: readonly Cluster[]) => void;
   /** Returns an error message if the cluster is unknown. A connected cluster comes back with the next poll. */
   readonly forget: (name: string) => string | undefined;
 }
@@ -31,7 +31,7 @@ const MAX_GONE = 1_000;
 
 export function createDevice(deps: DeviceDeps): Device {
   const { store, ask, log, nowMs } = deps;
-  let { known } = deps;
+  let known: readonly Cluster[] = [];
   /** When the last answered query was sent. */
   let askedMs = -Infinity;
   let problem = "";
@@ -68,6 +68,9 @@ export function createDevice(deps: DeviceDeps): Device {
       isUp()
         ? `corosync-qnetd answers: ${known.length} clusters, ${known.filter(isGone).length} not connected`
         : `corosync-qnetd does not answer: ${problem}`,
+    restore(saved) {
+      known = [...known, ...gone(saved, known)];
+    },
     forget(name: string): string | undefined {
       const others = known.filter((cluster) => cluster.name !== name);
       if (others.length === known.length) {

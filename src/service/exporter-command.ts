@@ -62,6 +62,6 @@ async function runExporter(
       now,
     });
     // Rejects if the file is not a journal.
-    return { ...exporter, ready: journal.restored };
+    return { ...exporter, ready: journal.ready };
   });
 }

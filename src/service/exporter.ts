@@ -8,21 +8,20 @@ import { addTestAlert } from "./http/test-alert.ts";
 import { addReload } from "./http/reload.ts";
 import { trackCertificates } from "./certificates.ts";
 import type { ConfigRefusal, ConfigSource } from "./config-source.ts";
+import { startPersistence } from "./persistence.ts";
 import { startPreparation } from "./preparation.ts";
 import { createReloader, type Reloader } from "./reload.ts";
 import { statusDocument, whyUnknown } from "./status-document.ts";
 import type { Journal } from "../journal/journal.ts";
-import { parseSavedState, savedParts } from "../journal/saved-state.ts";
 import { type Log, logChange } from "../runtime/log.ts";
 import { createMetrics } from "../metrics/metrics.ts";
 import { createClient } from "../net/client.ts";
 import { isNoSuchName, systemLookup } from "../net/lookup.ts";
-import { rememberNames, type SavedNames } from "../net/names.ts";
+import { rememberNames } from "../net/names.ts";
 import { createNetwork } from "../net/network.ts";
 import type { PeerReports } from "../peers/reports.ts";
 import type { AskPeer } from "../alerting/delivery/turns.ts";
 import { createPager, type Pager } from "../alerting/delivery/pager.ts";
-import type { SavedPager } from "../alerting/delivery/saved.ts";
 import type { Instant } from "../instant.ts";
 import { current } from "../state/quorum/current.ts";
 import {
@@ -31,20 +30,9 @@ import {
 } from "../state/health/exporter-findings.ts";
 import { meaningOf, worstFirst } from "../state/health/table.ts";
 import { summary } from "../state/health/explain.ts";
-import {
-  initialState,
-  save,
-  SAVE_INTERVAL_MS,
-  type SavedState,
-} from "../state/quorum/state.ts";
+import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
 import { explainMissing, explainReset } from "../why/alone.ts";
-
-/** State kept in the journal. */
-interface Saved extends SavedNames {
-  readonly state: SavedState;
-  readonly alert: SavedPager;
-}
 
 /** By then an alert has been sent. */
 const LOG_DELAY_MS = 10;
@@ -102,7 +90,7 @@ export async function startExporter(
     createClient,
     generatorUrl: () =>
       config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
-    onChange: saveNow,
+    onChange: () => persistence.save(),
     explainer: {
       whyMissing: (nodeIds, state) =>
         explainMissing(nodeIds, state, journal.history()),
@@ -128,6 +116,14 @@ export async function startExporter(
       { name: "other nodes", tls: peers?.clientFile()?.client.tls ?? {} },
     ],
   }));
+  const persistence = startPersistence({
+    journal,
+    store,
+    pager,
+    names,
+    now,
+    isStopping: () => isStopping,
+  });
   const preparation = startPreparation({
     network,
     reloadTargets: pager.reloadTargets,
@@ -150,6 +146,7 @@ export async function startExporter(
   );
   const metrics = createMetrics({
     ...store,
+    isRestored: persistence.areCountersKnown,
     now,
     journalErrors: journal.errors,
     alertmanagers: pager.alertmanagers,
@@ -165,8 +162,6 @@ export async function startExporter(
   });
 
   store.subscribe((changes, state) => {
-    // The event stream first: an alert leaves only when all of this has run.
-    if (changes.length > 0) journal.write(changes, saved());
     pager.update(changes, state);
     if (changes.length === 0) return;
     // Formatting the first lines takes longer than sending the alert.
@@ -174,21 +169,10 @@ export async function startExporter(
       for (const change of changes) logChange(log, change);
     }, LOG_DELAY_MS);
   });
-  const saveTimer = setInterval(saveNow, SAVE_INTERVAL_MS);
+  const saveTimer = setInterval(persistence.refresh, SAVE_INTERVAL_MS);
   const corosync = (deps.watchCorosync ?? watchCorosync)(
     { ...config, ...deps },
     { apply: (events) => store.apply(events), log, now },
-  );
-  journal.restored.then(
-    (restored) => {
-      const { alert, state } = savedParts(restored);
-      const options = { isStale: journal.wasStale() };
-      names.restore(restored);
-      pager.restore(alert, options);
-      store.restore(parseSavedState(state, options));
-    },
-    // Not a journal: main.ts exits.
-    () => undefined,
   );
 
   const routeDeps: RouteDeps = {
@@ -231,7 +215,7 @@ export async function startExporter(
         version: build.version,
         hostname: deps.hostname,
         state: store.state(),
-        isRestored: store.isRestored(),
+        isRestored: persistence.areCountersKnown(),
         history: journal.history(),
         alertmanagers: pager.alertmanagers(),
         receivers: pager.receivers(),
@@ -247,17 +231,6 @@ export async function startExporter(
       },
       now(),
     );
-  }
-  function saved(): Saved {
-    return {
-      state: save(store.state(), now(), isStopping),
-      alert: pager.saved(),
-      ...names.saved(),
-    };
-  }
-  function saveNow(): void {
-    // Do not overwrite the journal before it was read.
-    if (store.isRestored()) journal.write([], saved());
   }
 
   return {
@@ -279,7 +252,7 @@ export async function startExporter(
       preparation.close();
       await corosync.close();
       await pager.close();
-      saveNow();
+      persistence.save();
       await Promise.all([journal.close(), server.close(), reloader.close()]);
     },
   };

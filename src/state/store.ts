@@ -1,59 +1,151 @@
 // Holds the state of the process. It changes only here.
+//
+// What has changed depends on the last state of the previous process, so listeners wait until the journal has been read.
+// If they cannot wait, they get provisional changes, which are revised when the journal arrives.
 import { apply } from "./quorum/apply.ts";
 import type { Change } from "./quorum/change.ts";
 import type { CorosyncEvent } from "./quorum/corosync-event.ts";
-import { resume, type SavedState, type State } from "./quorum/state.ts";
+import { rebase } from "./quorum/counters.ts";
+import {
+  resume,
+  type SavedState,
+  type State,
+  type Transition,
+} from "./quorum/state.ts";
 
 export interface Store {
   readonly state: () => State;
-  /** False until the journal has been read, or reading it has failed. Until then the counters are not known. */
+  /** False until the journal has been read. Until then the counters are not known. */
   readonly isRestored: () => boolean;
   /** Applies a batch, oldest event first, in one tick. */
   readonly apply: (events: readonly CorosyncEvent[]) => void;
-  /** Continues from the state of an earlier process, if any. */
+  /** Continues from the state of an earlier process, if any, as if it had been known from the start. */
   readonly restore: (saved: SavedState | undefined) => void;
+  /** Calls the listeners from now on, even without the journal. A quorum loss has the same effect. */
+  readonly stopWaiting: () => void;
   /** Calls `listener` after each batch, even if nothing changed. It must not throw or block. */
   readonly subscribe: (listener: Listener) => void;
 }
 
-export type Listener = (changes: readonly Change[], state: State) => void;
+/** @param revised set once after provisional changes: all changes since the start, of which `changes` are the new ones */
+export type Listener = (
+  changes: readonly Change[],
+  state: State,
+  revised?: readonly Change[],
+) => void;
+
+/** What has happened before the journal was read. */
+interface Backlog {
+  /** These are applied again to the restored state. */
+  readonly firstEvents: CorosyncEvent[];
+  /** What they have led to without it. */
+  first: Transition;
+  laterChanges: readonly Change[];
+}
+
+/** This is some minutes. Only corosync's first answers are compared with the saved state, so later changes stay valid. */
+const MAX_REPLAYED_EVENTS = 500;
+/** A journal holds no more either. */
+const MAX_LATER_CHANGES = 10_000;
 
 export function createStore(initial: State): Store {
   let state = initial;
-  // Events before the journal was read. They are applied again to the restored state.
-  let early: CorosyncEvent[] | undefined = [];
+  let isWaiting = true;
+  let backlog: Backlog | undefined = {
+    firstEvents: [],
+    first: { state, changes: resume(initial).changes },
+    laterChanges: [],
+  };
   const listeners: Listener[] = [];
 
-  function applyAll(events: readonly CorosyncEvent[]): readonly Change[] {
-    return events.flatMap((event) => {
-      const applied = apply(state, event);
-      state = applied.state;
-      return applied.changes;
-    });
+  function notify(
+    changes: readonly Change[],
+    revised?: readonly Change[],
+  ): void {
+    for (const listener of listeners) listener(changes, state, revised);
   }
-  function notify(changes: readonly Change[]): void {
-    for (const listener of listeners) listener(changes, state);
+  function stopWaiting(): void {
+    if (!isWaiting || backlog === undefined) return;
+    isWaiting = false;
+    notify([...backlog.first.changes, ...backlog.laterChanges]);
   }
 
   return {
     state: () => state,
-    isRestored: () => early === undefined,
+    isRestored: () => backlog === undefined,
     apply(events) {
-      const changes = applyAll(events);
-      // Listeners wait for the journal, because changes depend on the last state of the earlier process.
-      if (early === undefined) notify(changes);
-      else early.push(...events);
+      const applied = applyAll({ state, changes: [] }, events);
+      state = applied.state;
+      if (backlog !== undefined) remember(backlog, events, applied);
+      if (!isWaiting) notify(applied.changes);
+      else if (applied.changes.some(({ kind }) => kind === "quorum-lost"))
+        stopWaiting();
     },
     restore(saved) {
-      if (early === undefined) return;
-      const events = early;
-      early = undefined;
-      const resumed = resume(initial, saved);
-      state = resumed.state;
-      notify([...resumed.changes, ...applyAll(events)]);
+      if (backlog === undefined) return;
+      const { firstEvents, first, laterChanges } = backlog;
+      const replayed = applyAll(resume(initial, saved), firstEvents);
+      const all = [...replayed.changes, ...laterChanges];
+      state =
+        state === first.state
+          ? replayed.state
+          : {
+              ...state,
+              config: state.config ?? replayed.state.config,
+              counters: rebase(
+                state.counters,
+                first.state.counters,
+                replayed.state.counters,
+              ),
+            };
+      const hasNotified = !isWaiting;
+      backlog = undefined;
+      isWaiting = false;
+      if (hasNotified) notify(newAmong(replayed.changes, first.changes), all);
+      else notify(all);
     },
+    stopWaiting,
     subscribe(listener) {
       listeners.push(listener);
     },
   };
+}
+
+function applyAll(
+  from: Transition,
+  events: readonly CorosyncEvent[],
+): Transition {
+  let { state } = from;
+  const changes = [...from.changes];
+  for (const event of events) {
+    const applied = apply(state, event);
+    state = applied.state;
+    changes.push(...applied.changes);
+  }
+  return { state, changes };
+}
+
+function remember(
+  backlog: Backlog,
+  events: readonly CorosyncEvent[],
+  { state, changes }: Transition,
+): void {
+  if (backlog.firstEvents.length < MAX_REPLAYED_EVENTS) {
+    backlog.firstEvents.push(...events);
+    backlog.first = { state, changes: [...backlog.first.changes, ...changes] };
+  } else if (changes.length > 0) {
+    backlog.laterChanges = [...backlog.laterChanges, ...changes].slice(
+      -MAX_LATER_CHANGES,
+    );
+  }
+}
+
+/** The saved state can add details to a change, such as the name of a node, which do not make it another one. */
+function newAmong(
+  changes: readonly Change[],
+  reported: readonly Change[],
+): readonly Change[] {
+  const keyOf = ({ kind, at }: Change) => `${kind} ${at.monotonicMs}`;
+  const reportedKeys = new Set(reported.map(keyOf));
+  return changes.filter((change) => !reportedKeys.has(keyOf(change)));
 }

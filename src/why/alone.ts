@@ -1,6 +1,12 @@
 // What a node can say by itself: the same rules, as if no other exporter answered. This runs in the service, so it reads
-// only the newest events.
+// only some of the events.
 import type { Cause } from "../api/incidents.ts";
+import {
+  evict,
+  type EvictionLimits,
+  hasLostBeginning,
+} from "../state/history/eviction.ts";
+import { ownEvents } from "../state/history/identity.ts";
 import { totemSettings } from "../state/cmap/cluster-config.ts";
 import { displayName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
@@ -26,8 +32,8 @@ import {
 } from "./text/text.ts";
 import { buildTimeline } from "./timeline/build.ts";
 
-const MAX_EVENTS_FOR_ALERTS = 300;
-const MAX_EVENTS_FOR_PAGE = 500;
+const FOR_ALERTS: EvictionLimits = { maxEvents: 500, newestKept: 300 };
+const FOR_PAGE: EvictionLimits = { maxEvents: 1_000, newestKept: 300 };
 
 /** One node cannot conclude more than this about another. */
 const causesSeenFromOutside: readonly Cause[] = [
@@ -60,7 +66,7 @@ export function missingFaults(
   changes: NodeJournal,
 ): readonly MissingFault[] {
   if (missing.length === 0 || !areLinksRead(state, changes)) return [];
-  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  const { cluster, nameOf } = ownRecords(state, changes, FOR_ALERTS);
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
     (causesSeenFromOutside.includes(cause) &&
@@ -84,7 +90,7 @@ export function explainReset(
   state: State,
   changes: NodeJournal,
 ): readonly string[] {
-  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  const { cluster, nameOf } = ownRecords(state, changes, FOR_ALERTS);
   // A journal has only the resets of its own host.
   const fault = faultsIn(cluster).findLast(({ downtimes }) =>
     downtimes.some(({ kind }) => kind === "reset"),
@@ -92,12 +98,12 @@ export function explainReset(
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
 
-/** The incidents in the newest of `changes`, oldest first. */
+/** The incidents in the newest and the most significant of `changes`, oldest first. */
 export function ownIncidents(
   state: State,
   changes: NodeJournal,
 ): readonly ExplainedIncident[] {
-  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_PAGE);
+  const { cluster, nameOf } = ownRecords(state, changes, FOR_PAGE);
   return findIncidents(cluster).map((incident) =>
     explainIncident(incident, nameOf),
   );
@@ -127,7 +133,7 @@ interface OwnRecords {
 function ownRecords(
   state: State,
   changes: NodeJournal,
-  limit: number,
+  limits: EvictionLimits,
 ): OwnRecords {
   const { config, infos } = state;
   const nodes = config?.discoveredNodes ?? config?.nodes ?? [];
@@ -137,10 +143,11 @@ function ownRecords(
     countedUntil.monotonicMs > connectedAt.monotonicMs
       ? countedUntil
       : connectedAt;
-  const used = changes.filter(isUsed);
+  const used = ownEvents(changes, ownId).filter(isUsed);
+  const journal = evict(used, limits);
   const record = {
-    journal: used.slice(-limit),
-    isTruncated: used.length > limit,
+    journal,
+    isTruncated: journal[0] !== used[0] || hasLostBeginning(used),
     clockOffsetMs: 0,
     monotonicZeroMs: now.realtimeMs - now.monotonicMs,
     view: currentView(state),

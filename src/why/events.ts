@@ -23,6 +23,7 @@ const usedKinds = [
   "exporter-started",
   "observation-started",
   "totem-configured",
+  "events-evicted",
   "token-late",
   "token-lost",
   "token-back",

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import {
   appendFileSync,
   closeSync,
+  createReadStream,
   existsSync,
   fstatSync,
   mkdtempSync,
@@ -22,10 +23,12 @@ import { test, type TestContext } from "node:test";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/runtime/clock.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
+import { parseContent } from "../../src/journal/content.ts";
 import type { Lock } from "../../src/journal/file.ts";
 import { type Journal, openJournal } from "../../src/journal/journal.ts";
 import type { Change } from "../../src/state/quorum/change.ts";
 
+const MIB = 1024 * 1024;
 const lost = (): Change => ({ kind: "quorum-lost", at: now() });
 
 function folder(context: TestContext): string {
@@ -67,12 +70,22 @@ test("a restart restores the last state and the events", async (context) => {
   assert.deepEqual([a, b], first.history());
   assert.ok(a && b && c && a.id < b.id && b.id < c.id);
   await second.close();
-  assert.deepEqual([first.errors(), first.logged], [0, []]);
+  assert.deepEqual([first.errors(), first.logged, second.logged], [0, [], []]);
+});
+
+test("a new journal is created and locked at the start, before anything is written", async (context) => {
+  const path = join(folder(context), "journal");
+  const lock = context.mock.fn(() => true);
+  const journal = openAt(path, lock);
+  await journal.flushed();
+  assert.deepEqual([existsSync(path), lock.mock.callCount()], [true, 1]);
+  await journal.close();
 });
 
 test("a truncated line loses only its own entry", async (context) => {
   const path = join(folder(context), "journal");
   const first = openAt(path);
+  await first.restored;
   first.write([lost()], 1);
   await first.close();
   const wholeBytes = statSync(path).size;
@@ -191,6 +204,10 @@ test("a journal whose first sector is zeroes is kept aside, and goes on with wha
     writeFileSync(path, damaged);
     const journal = openAt(path);
     assert.equal(await journal.restored, saved);
+    assert.equal(
+      journal.logged[0],
+      "warn: The start of the journal is damaged",
+    );
     journal.write([], 8);
     await until("it is replaced", () =>
       readFileSync(path, "utf8").startsWith(HEADER),
@@ -205,11 +222,25 @@ test("a file that is not a journal is refused and not changed", async (context) 
   const other = join(path, "important.json");
   writeFileSync(other, '{"journal":"of somebody else"}\n');
   for (const wrong of [path, "/dev/null", other]) {
-    await assert.rejects(openAt(wrong).restored, (error: Error) => {
+    await assert.rejects(openAt(wrong).ready, (error: Error) => {
       return error instanceof UsageError && error.message.includes(wrong);
     });
   }
   assert.equal(readFileSync(other, "utf8"), '{"journal":"of somebody else"}\n');
+});
+
+test("a file that starts with zeroes is refused if it is as large as a disk image, or has other bytes among them", async (context) => {
+  const path = join(folder(context), "image");
+  for (const [start, size] of [
+    ["", 33 * MIB],
+    ["\0\0\0ftyp", 512],
+  ] as const) {
+    writeFileSync(path, start);
+    truncateSync(path, size);
+    await assert.rejects(openAt(path).ready, UsageError);
+    assert.equal(statSync(path).size, size);
+    assert.equal(existsSync(`${path}.damaged`), false);
+  }
 });
 
 test("a second exporter runs without the journal, also after the file was replaced", async (context) => {
@@ -222,15 +253,17 @@ test("a second exporter runs without the journal, also after the file was replac
     return true;
   };
   const first = openAt(path, lock);
+  await first.restored;
   for (const files of [1, 2]) {
-    // Large enough that the next write replaces the file.
-    first.write([], "s".repeat(files === 1 ? 17 * 1024 * 1024 : 1));
-    await until(
-      "the file is locked",
-      () => locked.size === files && existsSync(path),
-    );
+    // Large enough that the file is replaced by the write after the second.
+    for (const state of ["s", "s".repeat(MIB)]) {
+      first.write([], state);
+      await first.flushed();
+    }
+    assert.equal(locked.size, files);
     const second = openAt(path, lock);
-    assert.equal(await second.restored, undefined);
+    await second.ready;
+    assert.ok(second.isUnreadable());
     assert.equal(second.errors() > 0, true);
     second.write([lost()], 0);
     await second.close();
@@ -245,21 +278,18 @@ test("a second exporter runs without the journal, also after the file was replac
 test("the file and the events in memory are bounded", async (context) => {
   const path = join(folder(context), "journal");
   const journal = openAt(path);
-  let largest = 0;
-  for (let index = 1; index <= 40; index += 1) {
-    const state = `${index}`.padEnd(1024 * 1024);
-    journal.write(Array.from({ length: 300 }, lost), state);
-    await until(
-      "the state is on disk",
-      () => existsSync(path) && readFileSync(path).includes(state),
+  await journal.restored;
+  for (let index = 1; index <= 100; index += 1) {
+    journal.write(Array.from({ length: 300 }, lost), `${index}`.padEnd(50_000));
+    await journal.flushed();
+    assert.ok(
+      statSync(path).size < JSON.stringify(journal.events()).length + MIB,
     );
-    largest = Math.max(largest, statSync(path).size);
   }
-  assert.ok(largest > 16 * 1024 * 1024 && largest < 20 * 1024 * 1024);
   assert.equal(journal.history().length, 10_000);
   await journal.close();
   const next = openAt(path);
-  assert.match(String(await next.restored), /^40 /);
+  assert.match(String(await next.restored), /^100 /);
   assert.deepEqual(next.history(), journal.history());
   await next.close();
 });
@@ -267,6 +297,11 @@ test("the file and the events in memory are bounded", async (context) => {
 test("a full disk is logged once and counted, and nothing is lost once there is space again", async (context) => {
   const path = join(folder(context), "journal");
   const journal = openAt(path);
+  await journal.flushed();
+  // A file that was deleted is replaced by the write after the next.
+  rmSync(path);
+  journal.write([], 0);
+  await journal.flushed();
   for (const failures of [1, 2, 3]) {
     symlinkSync("/dev/full", `${path}.tmp`);
     journal.write([lost()], failures);
@@ -287,12 +322,14 @@ test("a full disk is logged once and counted, and nothing is lost once there is 
   await next.close();
 });
 
-test("an exporter that gets no CPU time at its start still restores its counters", async (context) => {
+test("an exporter that gets no CPU time at its start does not blame the disk", async (context) => {
   const path = join(folder(context), "journal");
   writeFileSync(path, `${HEADER}\n{"saved":1}`);
   const journal = openAt(path);
   // Longer than it waits for a disk.
   execFileSync("sleep", ["5.5"]);
+  await journal.ready;
+  assert.deepEqual(journal.logged, []);
   assert.equal(await journal.restored, 1);
   await journal.close();
 });
@@ -301,6 +338,7 @@ test("a stuck disk delays neither start nor exit, and its journal is not overwri
   const directory = folder(context);
   const path = join(directory, "journal");
   const before = openAt(path);
+  await before.restored;
   before.write([lost()], "old");
   await before.close();
 
@@ -311,19 +349,96 @@ test("a stuck disk delays neither start nor exit, and its journal is not overwri
   const journal = openAt(path);
   journal.write([lost()], "new");
   assert.equal(journal.history().length, 1);
-  assert.equal(await journal.restored, undefined);
+  await journal.ready;
+  assert.equal(journal.isUnreadable(), false);
   await journal.close();
-  assert.deepEqual(journal.logged, [
-    "error: Cannot read the journal, counters begin at 0",
-  ]);
+  assert.deepEqual(journal.logged, ["error: Cannot read the journal yet"]);
 
   closeSync(openSync(fifo, "w"));
   for (const handle of await Promise.all(stuck)) await handle.close();
   await until("both lines are logged", () => journal.logged.length === 2);
-  assert.equal(journal.history().length, 2);
+  assert.equal(await journal.restored, "old");
+  assert.deepEqual(journal.history(), before.history());
   await journal.close();
   const next = openAt(path);
-  assert.equal(await next.restored, "new");
+  assert.equal(await next.restored, "old");
   assert.deepEqual(next.history(), journal.history());
   await next.close();
+});
+
+test("a sign of life takes a short line, and is restored as part of the whole state", async (context) => {
+  const path = join(folder(context), "journal");
+  const config = "c".repeat(2_000);
+  const journal = openAt(path);
+  await journal.restored;
+  journal.write([], { state: { config, savedAtMs: 0 } });
+  await journal.flushed();
+  const { size } = statSync(path);
+  for (const savedAtMs of [10_000, 20_000]) {
+    journal.refresh({ state: { config, savedAtMs } });
+    await journal.flushed();
+  }
+  await journal.close();
+  assert.ok(statSync(path).size < size + 100);
+  const next = openAt(path);
+  assert.deepEqual(await next.restored, {
+    state: { config, savedAtMs: 20_000 },
+  });
+  assert.equal(next.wasStale(), false);
+  await next.close();
+});
+
+test("a refresh saves any state, also one that gains keys, loses them or changes back", async (context) => {
+  const path = join(folder(context), "journal");
+  const journal = openAt(path);
+  await journal.restored;
+  const states = [
+    { a: { b: 1 } },
+    { a: { b: 2 } },
+    { a: { b: 1 } },
+    { a: { b: 1, c: [1] } },
+    { a: { b: null, c: [] } },
+    { a: {} },
+    [1],
+  ];
+  for (const state of states) {
+    journal.refresh(state);
+    await journal.flushed();
+    const { saved } = await parseContent(createReadStream(path, "utf8"));
+    assert.deepEqual(saved, state);
+  }
+  const { size } = statSync(path);
+  journal.refresh([1]);
+  await journal.close();
+  assert.equal(
+    statSync(path).size,
+    size,
+    "the same state is not written again",
+  );
+});
+
+test("a sign of life after a damaged state is not applied to an older one", async (context) => {
+  const path = join(folder(context), "journal");
+  writeFileSync(
+    path,
+    [HEADER, '{"saved":{"at":1}}', '{"saved":{"at', '{"patch":{"at":3}}'].join(
+      "\n",
+    ),
+  );
+  const journal = openAt(path);
+  assert.deepEqual(await journal.restored, { at: 1 });
+  assert.equal(journal.wasStale(), true);
+  await journal.close();
+});
+
+test("the idle lines that an earlier version left are compacted", async (context) => {
+  const path = join(folder(context), "journal");
+  writeFileSync(
+    path,
+    HEADER + `\n{"saved":"${"s".repeat(2_000)}"}`.repeat(1_000),
+  );
+  const journal = openAt(path);
+  await journal.flushed();
+  await journal.close();
+  assert.ok(statSync(path).size < 3_000);
 });

@@ -1,8 +1,8 @@
 // Kills a real process.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { until } from "../../lab/until.ts";
+import { readJournal } from "../../src/journal/file.ts";
 
 const child = fileURLToPath(new URL("child.ts", import.meta.url));
 
@@ -76,4 +77,41 @@ test("every quorum loss is written without waiting for a timer, and counted once
     if (changesWhileDown) flip();
     if (racing === 0) certainLosses = losses;
   }
+});
+
+test("a kill at any step of a compaction leaves the old or the new journal", async (context) => {
+  const directory = mkdtempSync(join(tmpdir(), "journal-"));
+  context.after(() => rmSync(directory, { recursive: true, force: true }));
+  const path = join(directory, "journal");
+  const compacting = fileURLToPath(
+    new URL("compacting-child.ts", import.meta.url),
+  );
+  const events = Array.from({ length: 600 }, (_, id) => ({
+    id,
+    time: "2030-01-01T00:00:00.000Z",
+    kind: "quorum-lost",
+  }));
+  const afterKills = new Set<unknown>();
+  for (let step = 1; ; step += 1) {
+    writeFileSync(
+      path,
+      `{"journal":"votequorum-exporter"}\n${JSON.stringify({ events, saved: "old" })}`,
+    );
+    const { signal } = spawnSync(process.execPath, [
+      "--import",
+      "tsx",
+      compacting,
+      path,
+      String(step),
+    ]);
+    const found = await readJournal(path, () => true);
+    await found.file?.close();
+    assert.deepEqual(
+      [found.events, found.damaged, found.isStale],
+      [events, 0, false],
+    );
+    if (signal === null) break;
+    afterKills.add(found.saved);
+  }
+  assert.deepEqual([...afterKills], ["old", "new"]);
 });

@@ -198,12 +198,12 @@ async function startQnetd(t: TestContext) {
       const clock = { ms: 0 };
       const logger = { debug: write, info: write, warn: write, error: write };
       const device = createDevice({
-        known: parseSavedClusters(JSON.parse(qnetd.stored)).clusters,
         store: (known) => (qnetd.stored = JSON.stringify(known)),
         ask: () => askQnetd(path),
         log: logger,
         nowMs: () => clock.ms,
       });
+      device.restore(parseSavedClusters(JSON.parse(qnetd.stored)).clusters);
       const scrape = async () => parseSamples(await render(device.clusters()));
       return { device, scrape, log, clock };
     },

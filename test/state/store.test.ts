@@ -5,6 +5,7 @@ import fc from "fast-check";
 import type { Change } from "../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import {
+  resume,
   SAVE_INTERVAL_MS,
   type SavedState,
 } from "../../src/state/quorum/state.ts";
@@ -19,6 +20,7 @@ import {
   kinds,
   membership,
   poll,
+  run,
   saved,
   shownCounters,
   started,
@@ -46,6 +48,43 @@ test("changes are reported once, after the journal was read", () => {
   assert.equal(reported.length, 6);
   assert.equal(store.state().counters.quorumLost, 1);
 });
+
+for (const polls of [1, 2_000]) {
+  test(`a journal that is read after ${polls} polls delays no loss, and leaves the same counters and changes as one read at once`, () => {
+    const before = saved(
+      run([...membership(2_000, [1]), ...membership(3_000, [1, 2, 3])], healthy)
+        .state,
+      3_000,
+    );
+    const endMs = 10_000 + 1_000 * polls;
+    const events = [
+      connected(9_000, "next boot/1"),
+      ...membership(9_000, [1, 2, 3]),
+      ...Array.from({ length: polls }, (_, index) =>
+        poll(10_000 + 1_000 * index, [1, 2, 3]),
+      ),
+      ...membership(endMs, [1]),
+      poll(endMs + 1_000, [1]),
+    ];
+    const resumed = resume(started(8_000, "next boot"), before);
+    const atOnce = run(events, resumed.state);
+
+    const store = createStore(started(8_000, "next boot"));
+    const reported: Change[] = [];
+    let all: readonly Change[] | undefined;
+    store.subscribe((changes, _state, revised) => {
+      reported.push(...changes);
+      all = revised;
+    });
+    for (const event of events) store.apply([event]);
+    assert.ok(kinds(reported.splice(0)).includes("quorum-lost"));
+    store.restore(before);
+    assert.deepEqual(kinds(reported), ["host-booted"]);
+    assert.deepEqual(all, [...resumed.changes, ...atOnce.changes]);
+    assert.equal(store.state().counters.quorumLost, 2);
+    assert.deepEqual(store.state().counters, atOnce.state.counters);
+  });
+}
 
 const steps = fc.array(
   fc.record({

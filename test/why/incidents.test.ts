@@ -6,12 +6,15 @@ import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import {
   absence,
   clusterOf,
+  cutOff,
   ended,
   faultLines,
   hung,
   type Lines,
+  merged,
   type Nodes,
   stall,
+  START_MS,
   timeOf,
   totemOf,
 } from "./journals.ts";
@@ -468,4 +471,16 @@ test("corosync that refuses the exporter has not exited", () => {
     [100, "corosync-lost", { ...ended, code: "CS_ERR_ACCESS" }],
   ];
   assert.deepEqual(causes({ n1, n2: [] }), []);
+});
+
+test("a start without a saved state does not move the end of an earlier incident", () => {
+  const n1 = merged(cutOff(100, "n2", "n3"), [
+    [0, "exporter-started"],
+    [1_000, "ring-renewed", { ringId: "1.9" }],
+    [9_000, "exporter-started"],
+  ]);
+  const [incident] = findIncidents(
+    clusterOf({ n1, n2: null, n3: null }, totemOf(3)),
+  );
+  assert.equal(incident?.endMs, START_MS + 160_000);
 });

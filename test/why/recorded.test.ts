@@ -5,6 +5,8 @@ import { test } from "node:test";
 import { parse } from "yaml";
 import type { FaultDocument } from "../../src/api/incidents.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
+import { evict } from "../../src/state/history/eviction.ts";
+import type { RecordedEvent } from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { judge } from "../chains/judge.ts";
@@ -54,6 +56,31 @@ for (const file of readdirSync(new URL("open-chains/", folder))) {
     const { wrong } = judge(recording.truth, await replayIncidents(recording));
     assert.deepEqual(wrong, []);
   });
+}
+
+for (const file of readdirSync(new URL("chains/", folder))) {
+  test(`nothing false is told after a full journal has evicted the links: ${file}`, async () => {
+    const { truth, answers } = readRecording(new URL(`chains/${file}`, folder));
+    const thinned = answers.map((answer) => ({
+      ...answer,
+      events: withoutLinks(answer.events as readonly RecordedEvent[]),
+    }));
+    const { wrong } = judge(
+      truth,
+      await replayIncidents({ truth, answers: thinned }),
+    );
+    assert.deepEqual(wrong, []);
+  });
+}
+
+/** What is left just before eviction reaches the first event. */
+function withoutLinks(
+  events: readonly RecordedEvent[],
+): readonly RecordedEvent[] {
+  const fewer = evict(events, { maxEvents: events.length - 1, newestKept: 0 });
+  return fewer.length > 1 && fewer[0] === events[0]
+    ? withoutLinks(fewer)
+    : events;
 }
 
 const expectations = parse(read("expected.yml")) as Record<string, Expectation>;

@@ -8,6 +8,7 @@ import {
 import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
 import { type DueMessage, dueMessage, isStillTrue } from "../messages/due.ts";
 import {
+  addRestored,
   emptyLog,
   exportLog,
   mergeLog,
@@ -48,7 +49,7 @@ export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
   readonly update: (view: View, warnings: readonly Warning[]) => void;
   readonly report: () => Report;
   readonly saved: () => SavedLog;
-  /** Call before the first `update`. */
+  /** Adds to what has happened since the start. */
   readonly restore: (saved: SavedLog | undefined) => void;
 }
 
@@ -272,7 +273,7 @@ export function startNotifyReceiver(
     }),
     saved: () => saveLog(log, now()),
     restore(saved) {
-      log = restoreLog(saved, now());
+      log = addRestored(log, restoreLog(saved, now()));
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),

@@ -66,6 +66,21 @@ export const emptyOutbox: Outbox = {
   resolved: [],
 };
 
+/** If the journal was read late, what this process has recorded about an alert meanwhile is newer, and stays. */
+export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
+  const ownKeys = [...present.announced, ...present.resolved].map(
+    ({ key }) => key,
+  );
+  const isOther = ({ key }: { readonly key: string }) => !ownKeys.includes(key);
+  return {
+    announced: [...saved.announced.filter(isOther), ...present.announced],
+    attempted: [...new Set([...saved.attempted, ...present.attempted])],
+    resolved: [...saved.resolved.filter(isOther), ...present.resolved].slice(
+      -MAX_RESOLVED,
+    ),
+  };
+}
+
 /** The most urgent first. */
 export function dueMessages(
   outbox: Outbox,

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
 import { type Explainer, failSafe } from "../rules/explainer.ts";
 import { markAccepted, noAlerts, evaluate } from "../rules/evaluation.ts";
-import { saveEvaluation } from "../rules/saved.ts";
+import { mergeEvaluations, saveEvaluation } from "../rules/saved.ts";
 import { nodeLabels, testText } from "../rules/text.ts";
 import type { Report } from "../../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
@@ -58,7 +58,7 @@ export interface Pager {
   readonly reloadTargets: () => Promise<readonly Target[]>;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager;
-  /** Call before the first `update`, with whatever the journal holds. */
+  /** Call once, with whatever the journal holds. After an `update`, it adds to what has happened since the start. */
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
   /** For peers: what each `--notify.url` has been told. */
@@ -259,7 +259,7 @@ export function createPager(
     }),
     restore(saved, options) {
       const restored = restorePager(saved, options, now());
-      evaluation = restored.evaluation;
+      evaluation = mergeEvaluations(evaluation, restored.evaluation);
       running = restoreReceivers(running, restored.records);
       peerWatch.restore(restored.answeringPeerIds);
     },

@@ -52,7 +52,7 @@ export function createRelabelling(
     unpin: (own) => void pinned.delete(subjectOf(own)),
     saved: () => Object.fromEntries(pinned),
     restore(saved) {
-      pinned = new Map(Object.entries(saved));
+      pinned = new Map([...Object.entries(saved), ...pinned]);
     },
   };
 }

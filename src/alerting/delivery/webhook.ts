@@ -25,6 +25,7 @@ import {
   isWorking,
   markAttempted,
   markDone,
+  mergeOutboxes,
   type Outbox,
   prune,
   type ResolvedMessage,
@@ -190,7 +191,10 @@ export function startWebhook(
     // If this process is killed during a test, the next one resolves it.
     saved: () => [...tests.values()].reduce(enqueue, outbox),
     restore(saved) {
-      outbox = sendResolved ? saved : { ...saved, resolved: [] };
+      outbox = mergeOutboxes(
+        outbox,
+        sendResolved ? saved : { ...saved, resolved: [] },
+      );
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),

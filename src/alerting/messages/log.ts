@@ -24,7 +24,7 @@ export function updateLog(
   nowMs: number,
 ): MessageLog {
   // Prune first, or a new failure would keep alive the announcement of one that may have had its all-clear.
-  const log = prune(before, nowMs);
+  const log = view.isClone === true ? emptyLog : prune(before, nowMs);
   return { ...log, problems: followProblems(log.problems, view, nowMs) };
 }
 
@@ -137,6 +137,17 @@ export function resumeLog(
     problems: log.problems.map((problem) => afterGap(problem, nowMs)),
     sent: log.sent.filter(isKept),
     unconfirmed: log.unconfirmed.filter(isKept),
+  };
+}
+
+/** If the journal was read late, what this process knows about a subject is newer, and stays. */
+export function addRestored(log: MessageLog, restored: MessageLog): MessageLog {
+  const isOther = ({ subject }: Problem) =>
+    !log.problems.some((each) => each.subject === subject);
+  return {
+    problems: [...restored.problems.filter(isOther), ...log.problems],
+    sent: latest([...restored.sent, ...log.sent]),
+    unconfirmed: latest([...restored.unconfirmed, ...log.unconfirmed]),
   };
 }
 

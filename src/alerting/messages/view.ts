@@ -11,7 +11,7 @@ import { keepsFailing } from "../rules/corosync-failures.ts";
 import type { Departures } from "../rules/departures.ts";
 import { CALM_MS } from "../rules/flapping.ts";
 import { lacksQdevice } from "../rules/qdevice.ts";
-import { isReset } from "../rules/rules.ts";
+import { isReset, revealsClone } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { Problem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
@@ -54,6 +54,8 @@ export interface View {
   readonly stopped: readonly string[];
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
+  /** Whether it has just turned out that the journal, and so the log of messages, is that of another node. */
+  readonly isClone?: boolean;
   readonly symptoms: readonly Symptom[];
 }
 
@@ -108,6 +110,7 @@ export function viewOf(sources: Sources): View | undefined {
       ({ subject }) => subject,
     ),
     stopped: stoppedIdsOf(ownId, sources).map((id) => nodeOf(id).subject),
+    isClone: sources.changes.some(revealsClone),
   };
   const symptoms = alerts
     .filter(isOpen)

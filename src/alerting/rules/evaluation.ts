@@ -24,7 +24,13 @@ import {
 } from "./availability.ts";
 import { lacksQdevice } from "./qdevice.ts";
 import { followRoutes, routeOf, type AlertRoutes } from "./routes.ts";
-import { alertOf, type Observation, observe, type RuleInput } from "./rules.ts";
+import {
+  alertOf,
+  type Observation,
+  observe,
+  revealsClone,
+  type RuleInput,
+} from "./rules.ts";
 import { type Facts, textOf } from "./text.ts";
 
 export interface Evaluation {
@@ -74,13 +80,16 @@ export function evaluate(before: Evaluation, update: Update): Updated {
     quorum,
     now,
   );
+  const known = changes.some(revealsClone)
+    ? before.alerts.filter(({ life }) => life === state.life)
+    : before.alerts;
   const input = {
     quorum,
     availability,
     corosyncFailures: availability.failures.inARow,
     vanished,
-    alerts: before.alerts,
-    alertsByKey: new Map(before.alerts.map((alert) => [keyOf(alert), alert])),
+    alerts: known,
+    alertsByKey: new Map(known.map((alert) => [keyOf(alert), alert])),
     ...update,
   };
   if (isAtRest(input)) {

@@ -25,6 +25,8 @@ import { describeReset, type Facts } from "./text.ts";
 /** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
 const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
+/** The clone of a running VM seems to have been reset. So that alert waits this long for corosync to say which node this is. */
+const IDENTIFIED_WITHIN_MS = 60_000;
 
 const LOSS: Subject = { name: "CorosyncQuorumLost", peers: [] };
 const STUCK: Subject = { name: "CorosyncMembershipStuck", peers: [] };
@@ -108,9 +110,9 @@ function membershipStuck(input: RuleInput): Observation {
 }
 
 function nodeReset(input: RuleInput): Observation {
-  const { changes, now } = input;
+  const { changes, state, now } = input;
   const subject = { name: "CorosyncNodeReset", peers: [] } as const;
-  const boot = changes.find(isReset);
+  const boot = changes.some(revealsClone) ? undefined : changes.find(isReset);
   const alert = alertOf(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
   // The start is restored from the wall clock, so the age is negative if that was set back before a restart.
@@ -119,11 +121,16 @@ function nodeReset(input: RuleInput): Observation {
     Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
     (boot === undefined && alert?.phase.kind === "resolved");
   const loss = alertOf(LOSS, input);
-  const lostAtMs = loss && isOpen(loss) ? loss.beganAt.realtimeMs : undefined;
+  // If the journal was read late, an open loss can be one of this boot.
+  const wasLost = loss && isOpen(loss) && loss.life !== state.life;
+  const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
+  const mayBeClone =
+    state.configAt === undefined && Math.abs(ageMs) < IDENTIFIED_WITHIN_MS;
+  const condition = mayBeClone ? "unknown" : "present";
   return {
     ...subject,
     beganAt: boot?.at,
-    condition: isOver ? "gone" : "present",
+    condition: isOver ? "gone" : condition,
     isEvent: true,
     details: boot && describeReset(boot, lostAtMs, input),
   };
@@ -131,6 +138,15 @@ function nodeReset(input: RuleInput): Observation {
 
 export function isReset(change: Change): boolean {
   return change.kind === "host-booted" && !change.wasStopped;
+}
+
+/** Whether the journal was written by another node, whose alerts this one must neither send nor resolve. */
+export function revealsClone(change: Change): boolean {
+  return (
+    change.kind === "identity-changed" &&
+    change.isFromJournal &&
+    change.previous.nodeId !== change.current.nodeId
+  );
 }
 
 /** Nodes that vanish together are one alert. A node without quorum names them in CorosyncQuorumLost instead. */

@@ -6,6 +6,7 @@ import {
   type Alert,
   alertNames,
   idleAlert,
+  isOpen,
   keyOf,
   type Subject,
 } from "./alert.ts";
@@ -133,6 +134,29 @@ export function restoreEvaluation(input: unknown, now: Instant): Evaluation {
     alerts: restored.map(({ alert }) => alert),
     routes: new Map(restored.map(({ key, route }) => [key, route])),
     missed,
+  };
+}
+
+/** Adds what a previous process left open. If the journal was read late, what this process has opened meanwhile stays. */
+export function mergeEvaluations(
+  present: Evaluation,
+  restored: Evaluation,
+): Evaluation {
+  const alerts = new Map(present.alerts.map((alert) => [keyOf(alert), alert]));
+  const routes = new Map(present.routes);
+  for (const alert of restored.alerts) {
+    const key = keyOf(alert);
+    const own = alerts.get(key);
+    if (own !== undefined && (isOpen(own) || alert.phase.kind === "idle"))
+      continue;
+    alerts.set(key, alert);
+    routes.set(key, routeOf(alert, restored.routes));
+  }
+  return {
+    ...present,
+    alerts: [...alerts.values()],
+    routes,
+    missed: present.missed + restored.missed,
   };
 }
 

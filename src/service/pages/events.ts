@@ -129,6 +129,14 @@ function detailsOf(change: RecordedChange, nodes: Nodes): string {
       return change.quorate ? "quorate" : "no quorum";
     case "totem-configured":
       return `${change.transport}, token ${change.tokenTimeoutSeconds} s, consensus ${change.consensusTimeoutSeconds} s`;
+    case "identity-changed": {
+      const { previous, current } = change;
+      return `from node ${previous.nodeId} of "${previous.clusterName}" to node ${current.nodeId} of "${current.clusterName}"`;
+    }
+    case "events-evicted":
+      return change.scope === "links"
+        ? "links, also during incidents"
+        : "links and token, between incidents";
     case "token-late":
       return `${change.count}×, at worst ${change.gapSeconds.toFixed(1)} of ${change.tokenTimeoutSeconds.toFixed(1)} s`;
     case "token-back":

@@ -5,6 +5,8 @@ import { type Html, html } from "./html.ts";
 import { clockText, renderPastTime, renderTime } from "./time.ts";
 
 const MAX_INCIDENTS = 8;
+/** So many of the newest incidents are shown even if they are only about links or the token. */
+const NEWEST_SHOWN = 3;
 /** A flapping network makes one incident of hundreds of faults. */
 const MAX_FAULTS = 6;
 const MAX_SUMMARIES = 2;
@@ -15,12 +17,17 @@ export function renderIncidents(
   { time, counters }: StatusDocument,
 ): Html {
   const nowMs = Date.parse(time);
-  // A night of near misses must not push out the last quorum loss.
+  // A rolling reboot must not push out the last quorum loss.
   const lossMs = Date.parse(counters?.lastQuorumLoss ?? "");
   const lastLoss = incidents.findLast(({ startMs }) => startMs <= lossMs);
-  const firstShown = incidents.length - MAX_INCIDENTS;
+  const older = incidents.slice(0, -NEWEST_SHOWN);
+  const shown = [
+    ...older.filter(isNoise),
+    ...older.filter((incident) => !isNoise(incident)),
+    ...incidents.slice(-NEWEST_SHOWN),
+  ].slice(-MAX_INCIDENTS);
   const items = incidents
-    .filter((incident, index) => index >= firstShown || incident === lastLoss)
+    .filter((incident) => shown.includes(incident) || incident === lastLoss)
     .reverse()
     .map((incident, index) => renderIncident(incident, nowMs, index === 0));
   return html`<h2>Incidents</h2>
@@ -30,6 +37,15 @@ export function renderIncidents(
       <a href="docs/why"><code>votequorum-exporter why</code></a> asks all nodes
       and looks further back.
     </p>`;
+}
+
+function isNoise({ affectsQuorum, faults }: ExplainedIncident): boolean {
+  return (
+    !affectsQuorum &&
+    faults.every(({ cause }) =>
+      ["link", "stalled", "interrupted"].includes(cause),
+    )
+  );
 }
 
 function renderIncident(

@@ -2,6 +2,7 @@
 // about the time in which corosync was not observed.
 import type { StatusDocument } from "../../api/status.ts";
 import { journalUpgrade } from "../../api/upgrade-journal.ts";
+import { ownEvents } from "../../state/history/identity.ts";
 import {
   isKnownChange,
   type RecordedChange,
@@ -64,10 +65,14 @@ const EVENTS_PER_STEP = 500;
 
 /** @param window ends at the time of `status` */
 export async function replayJournal(
-  events: readonly RecordedEvent[],
+  journal: readonly RecordedEvent[],
   status: StatusDocument,
   window: Period,
 ): Promise<Past> {
+  const events = ownEvents(
+    journal.filter(isKnownChange),
+    status.nodeId ?? undefined,
+  );
   const nodes = status.quorum?.nodes ?? status.config?.nodes ?? [];
   const replay: Replay = {
     window,
@@ -82,8 +87,7 @@ export async function replayJournal(
   };
   const upgrade = journalUpgrade();
   for await (const batch of inSteps(events, EVENTS_PER_STEP)) {
-    for (const change of batch.filter(isKnownChange))
-      apply(replay, upgrade(change));
+    for (const change of batch) apply(replay, upgrade(change));
   }
   if (status.quorum === null) {
     skip(replay, Date.parse(events.at(-1)?.time ?? status.time), window.endMs);
@@ -163,6 +167,8 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "expected-votes-changed":
       if (change.to > change.from) forgetAbsenceOfNewNodes(replay, atMs);
       break;
+    case "identity-changed":
+    case "events-evicted":
     case "corosync-exited":
     case "corosync-paused":
     case "ring-renewed":

@@ -7,7 +7,13 @@ import type { ShownNode } from "./nodes.ts";
 import { type Past, type Period, replayJournal } from "./replay.ts";
 import { inSteps } from "./steps.ts";
 import { durationText } from "../../text.ts";
-import { clockText, DAY_MS, HOUR_MS, MINUTE_MS } from "./time.ts";
+import {
+  clockText,
+  DAY_MS,
+  HOUR_MS,
+  MINUTE_MS,
+  renderPastTime,
+} from "./time.ts";
 
 export interface Range {
   /** The value of the parameter `range`. */
@@ -81,7 +87,24 @@ export async function renderTimeline(
       <li class="bad">No quorum, missing</li>
       <li class="warning">Blocked, token late, link down</li>
       <li class="unknown">Not observed, out of reach</li>
-    </ul>`;
+    </ul>
+    ${renderEviction(events, window)}`;
+}
+
+/** Without it, the time from which flaps were evicted would look healthy. */
+function renderEviction(
+  events: readonly RecordedEvent[],
+  window: Period,
+): Html | false {
+  const marker = events.findLast(({ kind }) => kind === "events-evicted");
+  const untilMs = marker === undefined ? -Infinity : Date.parse(marker.time);
+  return (
+    untilMs > window.startMs &&
+    html`<p class="quiet">
+      The journal is full, and lacks link failures and late tokens up to
+      ${renderPastTime(untilMs, window.endMs)}.
+    </p>`
+  );
 }
 
 function quorumRow(

@@ -11,7 +11,7 @@ import { followExit } from "./exit.ts";
 import { applyStats, statsChanges } from "./links.ts";
 import { followChange } from "./member-change.ts";
 import { nodeName } from "./names.ts";
-import { addedNodes, applyConfig } from "./node-list.ts";
+import { applyConfig, configChanges } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
 import { followRing } from "./ring.ts";
 import { nothingKnown, type State, type Transition } from "./state.ts";
@@ -22,7 +22,7 @@ export function apply(before: State, event: CorosyncEvent): Transition {
   const after = ring.state;
   const changes = [
     ...settingsChanges(before, after, event.at),
-    ...addedNodes(before, after, event.at),
+    ...configChanges(before, after, event.at),
     ...ring.changes,
     ...findChanges(before, after, event),
     ...observationChanges(before, after, event),

@@ -65,6 +65,16 @@ export type ChangeFacts =
     }
   /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
   | ({ readonly kind: "totem-configured" } & TotemSettings)
+  /** The corosync to which the exporter connected at `since` is another node, or belongs to another cluster. */
+  | {
+      readonly kind: "identity-changed";
+      readonly previous: NodeIdentity;
+      readonly current: NodeIdentity;
+      /** Whether `previous` is known only from the journal, which may have been copied from another host. */
+      readonly isFromJournal: boolean;
+    }
+  /** Stands in a full journal where the last evicted event was. */
+  | { readonly kind: "events-evicted"; readonly scope: EvictionScope }
   | TokenFacts
   /** Signs of a bad network in the minute before an incident, which began at `since`. */
   | {
@@ -74,6 +84,15 @@ export type ChangeFacts =
       /** Only the worst ones. */
       readonly links: readonly DegradedLink[];
     };
+
+/** Whose journal it is. The name of the node is no part of that, because a node can be renamed. */
+export interface NodeIdentity {
+  readonly clusterName: string;
+  readonly nodeId: number;
+}
+
+/** `noise`: events about links and the token between incidents. `links`: link events during incidents too. */
+export type EvictionScope = "noise" | "links";
 
 interface Peer {
   readonly nodeId: number;
@@ -131,6 +150,11 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
   "exporter-started": { level: "debug", message: "Exporter started" },
   "observation-started": { level: "debug", message: "Observing corosync" },
   "totem-configured": { level: "debug", message: "Totem settings" },
+  "identity-changed": {
+    level: "warn",
+    message: "Cluster name or node ID changed",
+  },
+  "events-evicted": { level: "debug", message: "Older events were evicted" },
   "token-late": { level: "warn", message: "Token late" },
   "token-lost": { level: "warn", message: "Token lost" },
   "token-back": { level: "info", message: "Token back" },

@@ -44,6 +44,39 @@ export function count(counters: Counters, change: Change): Counters {
   return { ...counters, ...countsAfter(counters, change) };
 }
 
+/** What the counters would be if they had gone on from `to` instead of `from`. */
+export function rebase(
+  counters: Counters,
+  from: Counters,
+  to: Counters,
+): Counters {
+  type Name = Exclude<keyof Counters, "nodes">;
+  const shifted = (read: (each: Counters) => number) =>
+    Math.max(0, read(counters) - read(from) + read(to));
+  const sum = (name: Name) => shifted((each) => each[name]);
+  const latest = (name: Name) =>
+    counters[name] === from[name] ? to[name] : counters[name];
+  const ofNode = (nodeId: number): NodeCounters => ({
+    joins: shifted(({ nodes }) => nodes[nodeId]?.joins ?? 0),
+    leaves: shifted(({ nodes }) => nodes[nodeId]?.leaves ?? 0),
+  });
+  const nodeIds = Object.keys({ ...to.nodes, ...counters.nodes }).map(Number);
+  return {
+    quorumLost: sum("quorumLost"),
+    quorumGained: sum("quorumGained"),
+    expectedVotesUp: sum("expectedVotesUp"),
+    expectedVotesDown: sum("expectedVotesDown"),
+    totalVotesUp: sum("totalVotesUp"),
+    totalVotesDown: sum("totalVotesDown"),
+    nodes: Object.fromEntries(nodeIds.map((id) => [id, ofNode(id)])),
+    lastQuorumLossMs: latest("lastQuorumLossMs"),
+    lastQuorumGainMs: latest("lastQuorumGainMs"),
+    lastResetMs: latest("lastResetMs"),
+    inquorateMs: sum("inquorateMs"),
+    unobservedMs: sum("unobservedMs"),
+  };
+}
+
 function countsAfter(before: Counters, change: Change): Partial<Counters> {
   const { quorumLost, quorumGained, nodes } = before;
   const { realtimeMs } = change.at;
@@ -75,6 +108,9 @@ function countsAfter(before: Counters, change: Change): Partial<Counters> {
       const lastResetMs = change.since?.realtimeMs ?? realtimeMs;
       return change.wasStopped ? {} : { lastResetMs };
     }
+    case "identity-changed":
+      return noCounts;
+    case "events-evicted":
     case "ring-renewed":
     case "qdevice-vote-gained":
     case "qdevice-vote-lost":

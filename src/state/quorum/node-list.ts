@@ -1,7 +1,7 @@
 // Follows corosync's node list while nodes are added, replaced and removed, and while a reload is refused.
 import type { Instant } from "../../instant.ts";
 import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
-import type { Change } from "./change.ts";
+import type { Change, NodeIdentity } from "./change.ts";
 import type { State } from "./state.ts";
 
 export function applyConfig(
@@ -10,12 +10,14 @@ export function applyConfig(
   at: Instant,
 ): State {
   const config = runningConfig(state.config, read);
+  const isSame = changedIdentity(state.config, config) === undefined;
   // The node was removed from its cluster while running. Keep the last known names.
   const isUnlisted =
+    isSame &&
     listsOwnNode(state.config) &&
     config.ownNodeId !== undefined &&
     !listsOwnNode(config);
-  const names: Record<number, string> = { ...state.names };
+  const names: Record<number, string> = { ...(isSame && state.names) };
   for (const { nodeId, name } of config.nodes) names[nodeId] = name;
   return {
     ...state,
@@ -29,8 +31,45 @@ export function applyConfig(
   };
 }
 
-/** The first node list is no change. */
-export function addedNodes(
+/** The first configuration is no change. */
+export function configChanges(
+  before: State,
+  after: State,
+  at: Instant,
+): readonly Change[] {
+  const identities = changedIdentity(before.config, after.config);
+  if (identities === undefined) return addedNodes(before, after, at);
+  const isFromJournal = before.configAt === undefined;
+  return [
+    {
+      kind: "identity-changed",
+      ...identities,
+      isFromJournal,
+      at,
+      since: after.connectedAt,
+    },
+  ];
+}
+
+function changedIdentity(
+  from: ClusterConfig | undefined,
+  to: ClusterConfig | undefined,
+):
+  | { readonly previous: NodeIdentity; readonly current: NodeIdentity }
+  | undefined {
+  if (from?.ownNodeId === undefined || to?.ownNodeId === undefined)
+    return undefined;
+  // A reload can delete the name from cmap, while corosync keeps running with it.
+  const areNamed = from.clusterName !== "" && to.clusterName !== "";
+  const isOtherCluster = areNamed && from.clusterName !== to.clusterName;
+  if (!isOtherCluster && from.ownNodeId === to.ownNodeId) return undefined;
+  return {
+    previous: { clusterName: from.clusterName, nodeId: from.ownNodeId },
+    current: { clusterName: to.clusterName, nodeId: to.ownNodeId },
+  };
+}
+
+function addedNodes(
   before: State,
   after: State,
   at: Instant,

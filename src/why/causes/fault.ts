@@ -41,6 +41,8 @@ export type Doubt =
   | "may-have-left"
   /** The clock of the node was wrong by an unknown amount. */
   | "undated"
+  /** Running nodes lost each other, and a full journal has evicted the link events that would show how. */
+  | "links-evicted"
   /** Nobody saw it begin. */
   | "found-late";
 

@@ -19,7 +19,7 @@ import {
 
 interface NetworkEvidence {
   /** Of how many of the separated pairs a link stayed up. */
-  readonly linksUp: "all" | "some" | "none";
+  readonly linksUp: "all" | "some" | "none" | "evicted";
   /** Undefined if the nodes did not fall into sides. */
   readonly suspect: Suspect["kind"] | undefined;
   readonly haveVotesFallen: boolean;
@@ -47,6 +47,12 @@ export const sideRules: RuleTable<Pick<NetworkEvidence, "suspect">> = {
 
 const networkRules: RuleTable<NetworkEvidence> = {
   rules: [
+    {
+      name: "links-evicted",
+      when: ({ linksUp }) => linksUp === "evicted",
+      cause: "vanished",
+      doubt: "links-evicted",
+    },
     {
       name: "all-links-up",
       when: ({ linksUp }) => linksUp === "all",
@@ -104,7 +110,10 @@ export function networkFaults(
     const own = separations.filter((each) =>
       nodes.some((node) => each.nodes.includes(node)),
     );
-    const extent: Extent = { ...timedOutExtent(own, timeline), nodes };
+    const extent: Extent = {
+      ...timedOutExtent(own, timeline),
+      nodes: linksUp === "evicted" ? droppedSide(nodes, own) : nodes,
+    };
     const evidence = {
       linksUp,
       suspect: kind,
@@ -116,9 +125,25 @@ export function networkFaults(
   });
 }
 
+/** Without links, all that is known is who was dropped: the suspects, or else those whom they dropped. */
+function droppedSide(
+  suspects: readonly NodeId[],
+  separations: readonly Separation[],
+): readonly NodeId[] {
+  const dropped = nodesOf(separations).filter((node) =>
+    separations.some(
+      ({ nodes, reports }) =>
+        nodes.includes(node) && reports.some(({ by }) => by !== node),
+    ),
+  );
+  return suspects.every((node) => dropped.includes(node)) ? suspects : dropped;
+}
+
 function shareWithLinkUp(
   separations: readonly Separation[],
 ): NetworkEvidence["linksUp"] {
+  if (separations.some(({ links }) => links.kind === "evicted"))
+    return "evicted";
   if (separations.every(hadLinkUp)) return "all";
   return separations.some(hadLinkUp) ? "some" : "none";
 }

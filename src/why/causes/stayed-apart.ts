@@ -185,8 +185,8 @@ function outlastsLinkUp(
 }
 
 /**
- * The sides depend on all pairs, so this adds the other losses between the same nodes that lasted all that time. Nodes with
- * a working link are left out: they are only slow to join.
+ * The sides depend on all pairs, so this adds the other losses between the same nodes that lasted all that time. Nodes that
+ * may have a working link are left out: they are only slow to join.
  */
 function alsoApart(
   pairs: readonly Period[],
@@ -205,6 +205,6 @@ function alsoApart(
       (loss) =>
         loss.endMs > untilMs &&
         loss.nodes.every((node) => nodes.includes(node)) &&
-        linksOf(loss.nodes).at(untilMs).kind !== "up",
+        !["up", "evicted"].includes(linksOf(loss.nodes).at(untilMs).kind),
     );
 }

@@ -226,6 +226,12 @@ export const doubtWordings: Readonly<
       detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong`,
     };
   },
+  "links-evicted": (subject) => ({
+    summary: wordings.vanished(subject).summary,
+    detail:
+      ", probably because of the ring network. The journals no longer have the link events that would show where it failed",
+    nextSteps: [`"journalctl -u corosync" on ${subject.nodes}`],
+  }),
   "found-late": foundLate,
 };
 

@@ -51,7 +51,11 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
       !isOfFrozenNode(stall, downtimes) &&
       !beginsInUndatedPause({ undatedPauses }, stall),
   );
-  const linksOf = indexLinks(observed.linkLosses, timersAt);
+  const linksOf = indexLinks(
+    observed.linkLosses,
+    observed.linksEvictedUntil,
+    timersAt,
+  );
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],

@@ -32,6 +32,8 @@ export interface PairLinks {
 export type LinkState =
   /** The transport has no link state. */
   | { readonly kind: "unknown" }
+  /** No failure is recorded, but a full journal has evicted link events of that time. */
+  | { readonly kind: "evicted" }
   /** At least one was up, and stayed up. */
   | { readonly kind: "up" }
   | LinksDown;
@@ -57,9 +59,13 @@ export const LINK_READ_MS = 700;
 /** The losses of one pair, by link number. */
 type LossesByLink = ReadonlyMap<number, PeriodIndex<Loss>>;
 
-/** @param histories by link number */
+/**
+ * @param histories by link number
+ * @param evictedUntil by node
+ */
 export function indexLinks(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
+  evictedUntil: ReadonlyMap<NodeId, number>,
   timersAt: TimersAt,
 ): (pair: readonly NodeId[]) => PairLinks {
   const byPair = new Map<string, Map<number, PeriodIndex<Loss>>>();
@@ -75,10 +81,23 @@ export function indexLinks(
   }
   return (pair) => {
     const byLink: LossesByLink = byPair.get(pair.join()) ?? new Map();
+    const evictedMs = maxOf(
+      pair,
+      (node) => evictedUntil.get(node) ?? -Infinity,
+    );
+    // A failure that has ended can still be why a node is dropped, until corosync's timeouts have run out.
+    const unlessEvicted = (state: LinkState, atMs: number): LinkState =>
+      state.kind === "up" &&
+      atMs - timersAt(atMs).detectionMs - SKEW_MS <= evictedMs
+        ? { kind: "evicted" }
+        : state;
     return {
-      at: (atMs) => stateAt(byLink, atMs, timersAt(atMs)),
+      at: (atMs) => unlessEvicted(stateAt(byLink, atMs, timersAt(atMs)), atMs),
       beforeDrop: (dropMs, token) =>
-        stateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)),
+        unlessEvicted(
+          stateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)),
+          dropMs,
+        ),
     };
   };
 }

@@ -27,6 +27,8 @@ export interface Observations {
   readonly qdeviceLosses: readonly LossHistory[];
   /** By link number. */
   readonly linkLosses: ReadonlyMap<number, readonly LossHistory[]>;
+  /** By node: until when its journal lacks link events even during incidents. */
+  readonly linksEvictedUntil: ReadonlyMap<NodeId, number>;
 }
 
 type Open<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
@@ -35,6 +37,7 @@ type Open<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
 interface NodeReading {
   /** When corosync or the exporter started. */
   readonly starts: number[];
+  lastEntryMs?: number;
   /** Set while corosync does not answer. */
   silence?: Open<Period> & { hasCrashed?: boolean | undefined };
   /** Set from the start of the exporter until it has reached corosync. */
@@ -53,6 +56,7 @@ interface Reading {
   readonly stalls: Stall[];
   readonly degradations: Degradation[];
   readonly expectedVotes: VotesChange[];
+  readonly linksEvictedUntil: Map<NodeId, number>;
   readonly contact: LossTracker;
   readonly quorum: LossTracker;
   readonly qdevice: LossTracker;
@@ -90,6 +94,7 @@ export function observe(
     stalls: [],
     degradations: [],
     expectedVotes: [],
+    linksEvictedUntil: new Map(),
     contact: track(),
     quorum: track(),
     qdevice: track(),
@@ -115,6 +120,7 @@ export function observe(
       pauses.pop();
     }
     readEntry(reading, entry);
+    node(entry.by).lastEntryMs = entry.atMs;
   }
   for (const pause of pauses) addPause(reading, pause);
   for (const [id, { view, isTruncated }] of records) {
@@ -133,6 +139,7 @@ export function observe(
     stalls,
     degradations,
     expectedVotes,
+    linksEvictedUntil: reading.linksEvictedUntil,
     contactLosses: reading.contact.histories(),
     quorumLosses: reading.quorum.histories(),
     qdeviceLosses: reading.qdevice.histories(),
@@ -186,6 +193,9 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
     case "link-up":
       reading.link(change.link).end(entry, change.nodeId);
       break;
+    case "events-evicted":
+      if (change.scope === "links") reading.linksEvictedUntil.set(by, atMs);
+      break;
     case "quorum-lost":
       reading.quorum.begin(entry);
       break;
@@ -220,7 +230,8 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       restart(node, entry);
       break;
     case "exporter-started":
-      reading.gaps.push(endingAt(entry, sinceMs ?? 0));
+      // If the last sign of life is lost, as after a full disk, the last event takes its place.
+      reading.gaps.push(endingAt(entry, sinceMs ?? node.lastEntryMs ?? 0));
       if (isMonotonic(entry)) node.waitingSinceMs ??= atMs;
       restart(node, entry);
       break;

@@ -441,3 +441,19 @@ test("an exporter that connects during a sync shows no state until corosync decl
   const withoutSync = run([cmap(5010), poll(6000, [1])], waiting).state;
   assert.equal(current(withoutSync, at(6000))?.isSyncing, false);
 });
+
+test("a corosync that has never answered is not reported as lost, and one that has is reported once", () => {
+  const timeout = { kind: "timeout", at: at(5000) } as const;
+  for (const failure of [disconnected(5000), timeout]) {
+    assert.deepEqual(run([failure, failure]).changes, []);
+    assert.deepEqual(kinds(run([failure, failure], healthy).changes), [
+      "corosync-lost",
+    ]);
+  }
+});
+
+test("a corosync that was lost before a reboot is not back until it answers", () => {
+  const lost = run([disconnected(2000)], healthy).state;
+  const booted = resume(started(9000, "next boot"), saved(lost)).state;
+  assert.deepEqual(run([disconnected(9000)], booted).changes, []);
+});

@@ -1,0 +1,190 @@
+// Decides which events go when there are too many. A flapping link must not push out a quorum loss, so they go in this
+// order, each time the oldest first:
+//
+//   1. noise, such as links and late tokens, at times when nothing else happened
+//   2. link events around other events, from which `why` tells a failed network from a failed node
+//   3. everything else
+//
+// The last event that step 1 or 2 has removed is replaced by `events-evicted`, so that readers know what is missing.
+import {
+  type ChangeKind,
+  type EvictionScope,
+  isKnownChange,
+  type RecordedChange,
+  type RecordedEvent,
+} from "../quorum/change.ts";
+
+export interface EvictionLimits {
+  /** How many events may remain. */
+  readonly maxEvents: number;
+  /** So many of the newest events stay in any case, because they may be the beginning of an incident. */
+  readonly newestKept: number;
+}
+
+/** Events that go together, such as a failure and its end. Either of them alone would tell of something else. */
+interface Episode {
+  /** The positions of its events. */
+  readonly indexes: readonly number[];
+  readonly isOfLink: boolean;
+  readonly isNearIncident: boolean;
+}
+
+const noiseKinds: ReadonlySet<string> = new Set<ChangeKind>([
+  "link-down",
+  "link-up",
+  "token-late",
+  "token-lost",
+  "token-back",
+  "ring-renewed",
+  "ring-degraded",
+  "corosync-paused",
+]);
+
+/** corosync drops a node within this time after its links have failed, even with the timeouts that clouds recommend. */
+const NEAR_MS = 120_000;
+/** Noise is evicted down to this share of the limit, so that not every new event starts another search for it. */
+const SHARE_AFTER_EVICTION = 0.9;
+
+/** @param events oldest first */
+export function evict<Event extends RecordedEvent>(
+  events: readonly Event[],
+  { maxEvents, newestKept }: EvictionLimits,
+): readonly (Event | RecordedChange)[] {
+  if (events.length <= maxEvents) return events;
+  const excess = events.length - maxEvents * SHARE_AFTER_EVICTION;
+  const episodes = findEpisodes(events, events.length - newestKept);
+  const noise = oldest(
+    episodes.filter(({ isNearIncident }) => !isNearIncident),
+    excess,
+  );
+  const rest = without(events, noise, "noise");
+  if (rest.length <= maxEvents) return rest;
+
+  const ofLinks = findEpisodes(rest, rest.length - newestKept).filter(
+    ({ isOfLink }) => isOfLink,
+  );
+  return without(rest, oldest(ofLinks, excess - noise.size), "links").slice(
+    -maxEvents,
+  );
+}
+
+/** Whether a journal from which noise was evicted has also lost its beginning. */
+export function hasLostBeginning(events: readonly RecordedEvent[]): boolean {
+  const [first] = events;
+  const isFirstStart =
+    first?.kind === "exporter-started" && first.since === undefined;
+  return !isFirstStart && events.some(({ kind }) => kind === "events-evicted");
+}
+
+/** The episodes that have ended before the position `end`, in the order of their ends. */
+function findEpisodes(
+  events: readonly RecordedEvent[],
+  end: number,
+): readonly Episode[] {
+  const isNearIncident = indexIncidents(events);
+  const episodes: Episode[] = [];
+  /** The position of each failure that has not ended, by what has failed. */
+  const open = new Map<string, number>();
+  events.slice(0, end).forEach((event, index) => {
+    if (!isKnownChange(event) || !noiseKinds.has(event.kind)) return;
+    const isOfLink = event.kind === "link-down" || event.kind === "link-up";
+    const add = (indexes: readonly number[], from: number) =>
+      episodes.push({
+        indexes,
+        isOfLink,
+        isNearIncident: isNearIncident(from, index),
+      });
+    const subject = isOfLink ? `${event.nodeId}/${event.link}` : "token";
+    const start = open.get(subject);
+    if (event.kind === "link-down" || event.kind === "token-lost") {
+      // A restart has hidden the end of the previous failure.
+      if (start !== undefined) add([start], start);
+      open.set(subject, index);
+    } else if (event.kind === "link-up" || event.kind === "token-back") {
+      // An end without a beginning is that of a failure that has lasted since some start.
+      add(start === undefined ? [index] : [start, index], start ?? 0);
+      open.delete(subject);
+    } else {
+      add([index], index);
+    }
+  });
+  return episodes;
+}
+
+/** The result tells whether anything but noise lies between two positions, or shortly before or after them. */
+function indexIncidents(
+  events: readonly RecordedEvent[],
+): (from: number, to: number) => boolean {
+  const significant: RecordedEvent[] = [];
+  const countsBefore = events.map((event) => {
+    const count = significant.length;
+    if (!noiseKinds.has(event.kind) && event.kind !== "events-evicted")
+      significant.push(event);
+    return count;
+  });
+  return (from, to) => {
+    const count = countsBefore[from] ?? 0;
+    return (
+      count !== countsBefore[to] ||
+      areNear(significant[count - 1], events[from]) ||
+      areNear(events[to], significant[count])
+    );
+  };
+}
+
+/** Asks both clocks, because one can be set and the other starts anew with each boot. */
+function areNear(
+  earlier: RecordedEvent | undefined,
+  later: RecordedEvent | undefined,
+): boolean {
+  if (earlier === undefined || later === undefined) return false;
+  const realtimeMs =
+    Date.parse(later.since ?? later.time) - Date.parse(earlier.time);
+  const monotonicMs =
+    1000 *
+    ((later.monotonicSeconds ?? Infinity) - (earlier.monotonicSeconds ?? 0));
+  return Math.abs(realtimeMs) < NEAR_MS || Math.abs(monotonicMs) < NEAR_MS;
+}
+
+/** The positions of whole episodes, until there are at least `count`. */
+function oldest(
+  episodes: readonly Episode[],
+  count: number,
+): ReadonlySet<number> {
+  const chosen = new Set<number>();
+  for (const { indexes } of episodes) {
+    if (chosen.size >= count) break;
+    for (const index of indexes) chosen.add(index);
+  }
+  return chosen;
+}
+
+/** Leaves one marker for this scope, which also stands for the earlier ones. */
+function without<Event extends RecordedEvent>(
+  events: readonly Event[],
+  evicted: ReadonlySet<number>,
+  scope: EvictionScope,
+): readonly (Event | RecordedChange)[] {
+  const isGone = (event: RecordedEvent, index: number) =>
+    evicted.has(index) ||
+    (isKnownChange(event) &&
+      event.kind === "events-evicted" &&
+      event.scope === scope);
+  const last = events.findLast(isGone);
+  return events
+    .filter((event, index) => event === last || !isGone(event, index))
+    .map((event) => (event === last ? markerFor(event, scope) : event));
+}
+
+function markerFor(
+  { id, time, monotonicSeconds }: RecordedEvent,
+  scope: EvictionScope,
+): RecordedChange {
+  return {
+    id,
+    time,
+    ...(monotonicSeconds !== undefined && { monotonicSeconds }),
+    kind: "events-evicted",
+    scope,
+  };
+}

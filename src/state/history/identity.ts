@@ -1,0 +1,87 @@
+// A journal belongs to one node of one cluster. A host can have been something else before: a cluster of its own with the
+// distribution's corosync.conf, or the node from which it was cloned. That part is stored, but is no evidence.
+import { isDeepStrictEqual } from "node:util";
+import type { RecordedChange } from "../quorum/change.ts";
+
+/** The positions from `start` to just before `end`. */
+interface Range {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Replaces each time under another cluster name or node ID by a gap, as if the exporter had not run then. */
+export function ownEvents(
+  events: readonly RecordedChange[],
+  nodeId: number | undefined,
+): readonly RecordedChange[] {
+  const own = withGaps(events, underOtherIdentities(events));
+  return nodeId === undefined
+    ? own
+    : withGaps(own, underOtherNodeId(own, nodeId));
+}
+
+function underOtherIdentities(
+  events: readonly RecordedChange[],
+): readonly Range[] {
+  const changes = events.filter((event) => event.kind === "identity-changed");
+  const ranges: Range[] = [];
+  let start = 0;
+  for (const change of changes) {
+    // corosync's first answers are recorded before its configuration is read, and belong to the new identity.
+    const { since = change.time } = change;
+    const position = events.indexOf(change);
+    const end =
+      1 +
+      events.findLastIndex(
+        ({ time }, index) => index < position && time < since,
+      );
+    if (!isDeepStrictEqual(change.previous, changes.at(-1)?.current))
+      ranges.push({ start, end });
+    start = end;
+  }
+  return ranges;
+}
+
+/** Older versions do not record `identity-changed`. But a node is always among the members that it sees. */
+function underOtherNodeId(
+  events: readonly RecordedChange[],
+  nodeId: number,
+): readonly Range[] {
+  const starts = events.filter((event) => event.kind === "observation-started");
+  const lastForeign = starts.findLastIndex(
+    ({ members }) => members.length > 0 && !members.includes(nodeId),
+  );
+  const firstOwn = starts[lastForeign + 1];
+  return lastForeign < 0 || firstOwn === undefined
+    ? []
+    : [{ start: 0, end: events.indexOf(firstOwn) }];
+}
+
+function withGaps(
+  events: readonly RecordedChange[],
+  ranges: readonly Range[],
+): readonly RecordedChange[] {
+  if (ranges.length === 0) return events;
+  const isForeign = (index: number) =>
+    ranges.some(({ start, end }) => index >= start && index < end);
+  const kept: RecordedChange[] = [];
+  for (const [index, event] of events.entries()) {
+    if (isForeign(index)) continue;
+    if (isForeign(index - 1)) kept.push(gapBetween(kept.at(-1), event));
+    kept.push(event);
+  }
+  return kept;
+}
+
+function gapBetween(
+  last: RecordedChange | undefined,
+  { id, time, monotonicSeconds }: RecordedChange,
+): RecordedChange {
+  return {
+    id: id - 1,
+    time,
+    ...(last && { since: last.time }),
+    ...(monotonicSeconds !== undefined && { monotonicSeconds }),
+    kind: "exporter-started",
+  };
+}

@@ -1,0 +1,85 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
+import { ownEvents } from "../../../src/state/history/identity.ts";
+import { record } from "../../../src/state/quorum/change.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { identity } from "../../../src/state/quorum/names.ts";
+import { recorded } from "../../why/journals.ts";
+import {
+  cmap,
+  config,
+  connected,
+  disconnected,
+  membership,
+  run,
+} from "../quorum/events.ts";
+
+const prod = config([1, 2, 3]);
+const debian = config([1], "debian");
+
+/** corosync runs with each configuration in turn, from second 10, 20 and so on, and loses quorum a second later. */
+function runWith(...configs: readonly ClusterConfig[]) {
+  const events = configs.flatMap((config, index): CorosyncEvent[] => {
+    const ms = 10_000 * (index + 1);
+    return [
+      connected(ms, `boot/${index}`),
+      ...membership(ms, [1, 2, 3]),
+      { ...cmap(ms + 100), config },
+      ...membership(ms + 1_000, [1]),
+      disconnected(ms + 2_000),
+    ];
+  });
+  const { state, changes } = run(events);
+  const own = ownEvents(changes.map(record), undefined);
+  const secondsOf = (wanted: string) =>
+    own
+      .filter(({ kind }) => kind === wanted)
+      .map((each) => each.monotonicSeconds);
+  return { state, secondsOf };
+}
+
+test("what was recorded under another cluster name or node ID is neither evidence nor counted", () => {
+  for (const earlier of [debian, { ...prod, ownNodeId: 3 }]) {
+    const { state, secondsOf } = runWith(earlier, prod);
+    assert.deepEqual(secondsOf("quorum-lost"), [21]);
+    assert.deepEqual(secondsOf("observation-started"), [20]);
+    assert.deepEqual(secondsOf("node-added"), []);
+    assert.equal(state.counters.quorumLost, 1);
+  }
+});
+
+test("a node that is only renamed keeps its past", () => {
+  const nodes = prod.nodes.map((node) => ({
+    ...node,
+    name: `new-${node.name}`,
+  }));
+  const { state, secondsOf } = runWith(prod, { ...prod, nodes });
+  assert.deepEqual(secondsOf("quorum-lost"), [11, 21]);
+  assert.equal(state.counters.quorumLost, 2);
+});
+
+test("a node that once started with the wrong corosync.conf gets its events back, with a gap", () => {
+  const { secondsOf } = runWith(prod, debian, prod);
+  assert.deepEqual(secondsOf("quorum-lost"), [11, 31]);
+  assert.deepEqual(secondsOf("exporter-started"), [30]);
+});
+
+test("corosync restarts with another cluster name and without node IDs: the new configuration is shown", () => {
+  const { state } = runWith(prod, config([], "other"));
+  assert.equal(state.isUnlisted, false);
+  assert.deepEqual(identity(state), { clusterName: "other", nodeName: "1" });
+});
+
+test("in the journal of an older version, the members show the time under another node ID", () => {
+  const events = recorded([
+    [0, "observation-started", { quorate: true, members: [1] }],
+    [10, "quorum-lost"],
+    [20, "observation-started", { quorate: true, members: [1, 4] }],
+  ]);
+  assert.deepEqual(
+    ownEvents(events, 4).map(({ kind }) => kind),
+    ["exporter-started", "observation-started"],
+  );
+  assert.deepEqual(ownEvents(events, 1), events);
+});
