@@ -142,6 +142,8 @@ or group by (node_name) (last_over_time(votequorum_up{${THIS_CLUSTER}}[$__range]
   ],
 });
 
+const FEWEST_VOTES = lowest("votequorum_total_votes");
+
 const votes = chart({
   title: "Votes",
   description:
@@ -150,7 +152,8 @@ const votes = chart({
   softMax: 3,
   lines: [
     {
-      expr: `max${lowest("votequorum_total_votes")}`,
+      // A node that was off for a while never saw the votes without its own.
+      expr: `max${ofUninterruptedNodes(FEWEST_VOTES)} or max${FEWEST_VOTES}`,
       legend: "Present",
       look: { colour: colours.neutral, style: "filled" },
     },

@@ -116,6 +116,8 @@ export function timeline(options: TimelineOptions): Panel {
   const { expr, legend, states } = options;
   return {
     ...panel("state-timeline", options),
+    // By default a step is one pixel wide, in which a short outage is easy to overlook.
+    maxDataPoints: 300,
     targets: [target(expr, { range: true, legendFormat: legend })],
     fieldConfig: {
       defaults: {

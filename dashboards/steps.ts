@@ -21,17 +21,24 @@ export function rise(metric: string, matchers = THIS_CLUSTER): string {
 /** A restart of the exporter takes less than this, and a reboot more. */
 const RESTART_SECONDS = 15;
 
+const RESPONDS = `votequorum_up{${THIS_CLUSTER}}`;
+
+/** Nodes that were known before the step, and did not respond at its beginning or its end. */
+const ABSENT_AT_AN_END = `present_over_time(${RESPONDS}[$__range] offset $__interval)
+    unless on (node_name) (${current("votequorum_up", THIS_CLUSTER)} and ${RESPONDS} offset $__interval)`;
+
+/** Nodes with fewer samples than in the step before. One fewer is normal, because scrapes and steps are not aligned. */
+const LACK_SAMPLES = `sum by (node_name) (count_over_time(${RESPONDS}[$__interval]))
+    < sum by (node_name) (count_over_time(${RESPONDS}[$__interval] offset $__interval)) - 1`;
+
 /**
- * The nodes that did not respond for a part of the step. `up` cannot tell, because it has no node_name, and a node that
- * pushes sends none when it is down. So the first part counts the times at which a node had a sample, unless the node is
- * new in this step. The second part finds an outage between two samples, which the exporter has counted.
+ * The nodes that did not respond for a part of the step, or whose exporter counted an outage between two samples.
+ * `up` cannot tell, because it has no node_name, and a node that pushes sends none when it is down. A subquery over
+ * every scrape of a long range has more points than VictoriaMetrics allows.
  */
 const INTERRUPTED_NODES = `(
-  (
-    count_over_time(group by (node_name) ${current("votequorum_up", THIS_CLUSTER)}[$__interval:15s])
-    < scalar(count_over_time(vector(1)[$__interval:15s]))
-    and on (node_name) present_over_time(votequorum_up{${THIS_CLUSTER}}[$__range] offset $__interval)
-  )
+  (${ABSENT_AT_AN_END})
+  or ${LACK_SAMPLES}
   or ${rise("votequorum_unobserved_seconds_total")} > ${RESTART_SECONDS}
 )`;
 

@@ -54,6 +54,11 @@ test("the documented federation has every series of the fleet dashboard", () => 
   );
 });
 
+test("no subquery has a fixed step, for which VictoriaMetrics would refuse a long time range", () => {
+  for (const expr of [cluster, fleet].flatMap(queriesOf))
+    assert.doesNotMatch(expr, /:(\d+[a-z]+)?\]/);
+});
+
 test("panels have unique IDs and places", () => {
   for (const { panels, rows } of [cluster, fleet]) {
     const ids = [...panels, ...rows].map(({ id }) => id);

@@ -13,7 +13,7 @@ import { cluster, interpolate, queryOf } from "./shipped.ts";
 
 const NODES = ["n1", "n2", "n3"];
 const SCRAPE_SECONDS = [15, 60];
-/** Grafana's steps for an hour, 7 days and 30 days. */
+/** The steps of views from an hour to a week. */
 const STEP_SECONDS = [15, 600, 1800];
 
 const QUORUM = "Quorum on each node";
@@ -60,6 +60,13 @@ test("a whole cluster that was off is shown, whether it is scraped or pushes", (
   }
 });
 
+test("an outage across a point is shown in the steps on both sides of it", () => {
+  const history: History = (_, minute) => (minute === 30 ? "stale" : {});
+  assertPoints(QUORUM, history, (query, points) => [
+    [`group(count_over_time(((${query}) != 1)${points}) >= 2)`, { "{}": 1 }],
+  ]);
+});
+
 test("an outage between two samples is shown, because the exporters have counted it", () => {
   assertFaults(
     QUORUM,
@@ -86,11 +93,25 @@ test("a node that was off is down, and one whose exporter was off is not monitor
   assertFaults(QUORUM, without3({}), { "not monitored": ["n3"] });
 });
 
+test("the votes dip while a node is off, although that node itself never reported fewer", () => {
+  const history: History = (node, minute) => {
+    if (!isFault(minute)) return {};
+    return node === "n3" ? "stale" : { votequorum_total_votes: 2 };
+  };
+  assertPoints("Votes", history, (query, points) => [
+    [`min_over_time((${query})${points})`, { "{}": 2 }],
+  ]);
+});
+
 test("nodes that were rebooted in turn within one step are each down", () => {
   const history: History = (node, minute) => {
-    const off = NODES[(Math.floor(minute) - 32) / 2];
-    if (off === undefined) return {};
-    return node === off ? "stale" : { [sees(off)]: 0 };
+    const rebootOf = (name: string) => 32 + 2 * NODES.indexOf(name);
+    const off = NODES.find((name) => rebootOf(name) === Math.floor(minute));
+    if (node === off) return "stale";
+    return {
+      votequorum_unobserved_seconds_total: minute > rebootOf(node) ? 60 : 0,
+      ...(off !== undefined && { [sees(off)]: 0 }),
+    };
   };
   assertFaults(QUORUM, history, { down: NODES }, ON_RETURN);
 });
@@ -269,6 +290,7 @@ function seriesOf(
 function healthy(node: string): Samples {
   return {
     votequorum_up: 1,
+    votequorum_total_votes: 3,
     votequorum_quorate: 1,
     votequorum_sync_blocked_seconds: 0,
     votequorum_unobserved_seconds_total: 0,
