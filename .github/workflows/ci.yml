@@ -28,6 +28,10 @@ jobs:
       - name: Get the libstdc++ of RHEL 9
         run: docker run --rm almalinux:9 cat /usr/lib64/libstdc++.so.6 >"$RUNNER_TEMP/libstdc++.so.6"
 
+      # Some tests run the demo without root. Ubuntu's restriction applies inside a privileged container too.
+      - name: Allow user namespaces without root
+        run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
+
       # The tests install Debian packages, create network namespaces and boot systemd.
       - name: Run .ci/run on Debian 12
         run: |

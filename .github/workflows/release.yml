@@ -1,5 +1,5 @@
 # A tag v1.2.3 publishes the packages with their SBOMs and checksums, their repository (GitHub Pages) and the image.
-# package.json has the version.
+# The tag has to name the version in package.json.
 name: release
 on:
   push:
@@ -9,7 +9,16 @@ permissions:
   contents: read
 
 jobs:
+  tag:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: sh scripts/check-tag.sh "$GITHUB_REF_NAME"
+
   test:
+    needs: tag
     uses: ./.github/workflows/ci.yml
 
   # The addons are compiled on each architecture. A quorum device is often a Raspberry Pi.
