@@ -41,6 +41,12 @@ test("with TLS and a password, the second node finds out that the first has deli
     );
   }
 
+  // On a busy host node1 can answer so late that node2 rightly sends a duplicate. Without a way to the receiver, node2
+  // has to ask until it gets the answer.
+  await cluster.node(2).run(`nft add table inet receiver
+    nft add chain inet receiver out '{ type filter hook output priority 0; }'
+    nft add rule inet receiver out tcp dport ${new URL(receiver.url).port} reject with tcp reset`);
+
   await cluster.node(3).powerOff();
   await Promise.all(exporters.slice(0, 2).map(untilAnnounced));
 

@@ -1,12 +1,21 @@
 // Starts processes for which the test plays corosync: it answers each call of libvotequorum and libcmap.
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { until } from "../../lab/until.ts";
 
 /** Returns a `cs_error_t` and the other results of the C function, or undefined if the call hangs. */
 export type Answer = (argument: string) => string | undefined;
@@ -35,6 +44,8 @@ export interface Child {
   /** Its standard output. */
   readonly lines: readonly string[];
   readonly kill: (signal: NodeJS.Signals) => void;
+  /** Resolves when all of its threads sleep, so that it has sent whatever it was going to send, and that has arrived. */
+  readonly untilIdle: () => Promise<void>;
   readonly exited: Promise<{
     readonly code: number | null;
     readonly signal: NodeJS.Signals | null;
@@ -160,12 +171,27 @@ export function follow(child: ChildProcess): Child {
   return {
     lines,
     kill: (signal) => child.kill(signal),
+    async untilIdle() {
+      // Each call lets this process read its sockets, and a request takes one turn to be accepted and one to be read.
+      let idleTurns = 0;
+      await until("all threads of the child sleep", () => {
+        idleTurns = isAsleep(child) ? idleTurns + 1 : 0;
+        return idleTurns > 2;
+      });
+    },
     exited: new Promise((resolve) => {
       child.once("close", (code, signal) => {
         resolve({ code, signal, stderr });
       });
     }),
   };
+}
+
+function isAsleep({ pid }: ChildProcess): boolean {
+  const threads = `/proc/${String(pid)}/task`;
+  return readdirSync(threads).every((id) =>
+    /^State:\s+S/m.test(readFileSync(`${threads}/${id}/status`, "utf8")),
+  );
 }
 
 /** Builds standin.cc if it has changed. */

@@ -229,13 +229,29 @@ async function assertNotSpinning(
       ),
     20_000,
   );
-  const [watched, control] = await Promise.all([
-    busyPercent(cluster.node(1)),
-    busyPercent(cluster.node(2)),
-  ]);
-  const text = `${watched.toFixed(1)}% of a core, ${control.toFixed(1)}% without the exporter`;
-  t.diagnostic(text);
-  assert.ok(watched - control < 20, text);
+  // A corosync that spins does so until the sync ends, so one calm period proves that it does not. On a busy host, the
+  // CPU times of two calm ones can differ for a while.
+  await until(
+    "corosync is as idle as one without the exporter",
+    async () => {
+      const [watched, control] = await Promise.all([
+        busyPercent(cluster.node(1)),
+        busyPercent(cluster.node(2)),
+      ]);
+      t.diagnostic(
+        `${watched.toFixed(1)}% of a core, ${control.toFixed(1)}% without the exporter`,
+      );
+      return watched - control < 20;
+    },
+    20_000,
+  );
+  // However little CPU time it gets, a thread that spins is never asleep.
+  const status = `/proc/${String(cluster.node(1).corosync.pid)}/status`;
+  await until(
+    "corosync sleeps",
+    () => /^State:\s+S/m.test(readFileSync(status, "utf8")),
+    20_000,
+  );
 }
 
 /** Of corosync's main thread. */
@@ -246,8 +262,9 @@ async function busyPercent({ corosync }: ClusterNode): Promise<number> {
       10,
     ) / 1e6;
   const beforeMs = usedMs();
+  const startMs = performance.now();
   await sleep(MEASURED_MS);
-  return (100 * (usedMs() - beforeMs)) / MEASURED_MS;
+  return (100 * (usedMs() - beforeMs)) / (performance.now() - startMs);
 }
 
 type Logs = (nodeId: number) => string;
