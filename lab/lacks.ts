@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { SEARCH_PATH } from "./process.ts";
+import { PYTHON } from "./smtp.ts";
 
 export type Need =
   /** Not the root of a user namespace, who cannot become another user. */
@@ -19,6 +20,8 @@ export type Need =
   | "corosync"
   | "prometheus"
   | "journal-remote"
+  /** The mail server of the tests. */
+  | "aiosmtpd"
   | "openssl";
 
 /** A shell script that runs its arguments as root, if need be of a user namespace. */
@@ -57,6 +60,10 @@ const probes: Readonly<Record<Need, () => string | undefined>> = {
     ),
   "journal-remote": () =>
     missingProgram("journalctl", "systemd-journal-remote"),
+  aiosmtpd: () =>
+    succeeds([PYTHON, "-c", "import aiosmtpd"])
+      ? undefined
+      : "python3-aiosmtpd",
   openssl: () => missingProgram("openssl"),
 };
 

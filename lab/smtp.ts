@@ -7,7 +7,7 @@ import { until } from "./until.ts";
 
 const SERVER = fileURLToPath(new URL("smtp.py", import.meta.url));
 /** Another Python in the PATH does not find Debian's modules. */
-const PYTHON = "/usr/bin/python3";
+export const PYTHON = "/usr/bin/python3";
 
 export interface MailServerOptions {
   /** Default: any free one. */

@@ -1,11 +1,18 @@
 // main.ts SUITE [FILE...]: runs what this machine can run of a suite in selection.ts, or only these files. It ends with the
 // failures, and a line on what was skipped. With TEST_STRICT=1, a skip is a failure.
 import { execFile, spawnSync } from "node:child_process";
+import { delimiter, resolve } from "node:path";
 import { run } from "node:test";
 import { spec } from "node:test/reporters";
 import { lacks, PRIVILEGED } from "../../lab/lacks.ts";
 import { skipReason } from "../needs.ts";
-import { needsOfFile, type Stage, type Suite, suites } from "./selection.ts";
+import {
+  hasShortWaits,
+  needsOfFile,
+  type Stage,
+  type Suite,
+  suites,
+} from "./selection.ts";
 
 interface Tally {
   passed: number;
@@ -94,7 +101,14 @@ async function runStage(
 
   // In Node.js 20, run() gives its processes no other environment than ours.
   const ownEnvironment = process.env;
-  process.env = { ...ownEnvironment, ...prepare?.() };
+  const shortWaits = runnable
+    .filter(hasShortWaits)
+    .map((file) => resolve(file));
+  process.env = {
+    ...ownEnvironment,
+    TEST_SHORT_WAITS: shortWaits.join(delimiter),
+    ...prepare?.(),
+  };
   const tests = run({ files: runnable, concurrency, timeout: timeoutMs });
   tests.on("test:fail", ({ name, details }) => {
     tally.failures.push(`${name}\n  ${details.error.message}`);

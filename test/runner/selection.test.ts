@@ -1,17 +1,31 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { fileNeeds, groupPatterns, suites, testFiles } from "./selection.ts";
+import {
+  fileNeeds,
+  groupPatterns,
+  hasShortWaits,
+  suites,
+  testFiles,
+} from "./selection.ts";
 
-test("`npm test` and `npm run test:all` together run each test file once, apart from the sanitizers", () => {
+test("`npm run test:all` runs each test file once, apart from the sanitizers, and so do `npm test` and `npm run test:long` together", () => {
   const found = execFileSync("find", ["test", "-name", "*.test.ts"], {
     encoding: "utf8",
   });
-  const selected = ["quick", "long"]
-    .flatMap((name) => suites[name]?.stages ?? [])
-    .filter(({ prepare }) => prepare === undefined)
-    .flatMap(({ files }) => files);
-  assert.deepEqual(selected.sort(), found.trim().split("\n").sort());
+  for (const names of [["all"], ["quick", "long"]]) {
+    const selected = names
+      .flatMap((name) => suites[name]?.stages ?? [])
+      .filter(({ prepare }) => prepare === undefined)
+      .flatMap(({ files }) => files);
+    assert.deepEqual(selected.sort(), found.trim().split("\n").sort());
+  }
+});
+
+test("waits are short in a unit test, but not where a file or one of its tests needs a cluster", () => {
+  assert.ok(hasShortWaits("test/runner/selection.test.ts"));
+  assert.ok(!hasShortWaits("test/corosync/cluster.test.ts"));
+  assert.ok(!hasShortWaits("test/dashboards/dashboards.test.ts"));
 });
 
 test("no pattern and no stage is left without files after a move", () => {

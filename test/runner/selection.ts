@@ -1,5 +1,5 @@
 // Which test files each command runs, in which order, and what they need. Nothing else selects tests.
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import type { Need } from "../../lab/lacks.ts";
 import { type Environment, sanitizers, valgrind } from "./instruments.ts";
 
@@ -30,7 +30,7 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   },
   { need: "lab", files: /^test\/journal\/size\./ },
   { need: "addon", files: /^test\/native\// },
-  { need: "addon", files: /^test\/corosync\/(versions|watch)\.test/ },
+  { need: "addon", files: /^test\/corosync\/(cmap|versions|watch)\.test/ },
   { need: "addon", files: /^test\/process\/(launcher|main)\.test/ },
   { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
   {
@@ -40,6 +40,7 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   },
   { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
   { need: "prometheus", files: /^test\/dashboards\/(queries|steps)\./ },
+  { need: "aiosmtpd", files: /^test\/alerting\/delivery\/mail\./ },
   { need: "openssl", files: /^test\/e2e\/messages\./ },
   { need: "openssl", files: /^test\/alerting\/delivery\/mail\./ },
   { need: "openssl", files: /^test\/service\/http\/tls\./ },
@@ -73,36 +74,38 @@ export const testFiles = readdirSync("test", {
   .map((path) => `test/${path}`)
   .sort();
 
+const quickStages: readonly Stage[] = [
+  // Those that mostly wait come first, so that the others compute meanwhile.
+  { files: filesOf("clusters", "realTime", "unit"), concurrency: 4 },
+];
+
+const longStages: readonly Stage[] = [
+  { files: filesOf("slow"), concurrency: 3 },
+  {
+    files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/),
+    concurrency: 2,
+    prepare: sanitizers,
+  },
+  // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
+  { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
+  // Alone, because its rules allow a node only four seconds to boot.
+  { files: filesOf("incidents"), concurrency: 1 },
+  // One after the other, because they build the same packages.
+  { files: filesOf("packaging"), concurrency: 1 },
+];
+
 export const suites: Readonly<Record<string, Suite>> = {
   unit: {
     timeoutMs: 5 * MINUTE_MS,
     isUnit: true,
     stages: [{ files: filesOf("unit"), concurrency: 4 }],
   },
-  quick: {
-    timeoutMs: 5 * MINUTE_MS,
-    // Those that mostly wait come first, so that the others compute meanwhile.
-    stages: [
-      { files: filesOf("clusters", "realTime", "unit"), concurrency: 4 },
-    ],
-  },
-  long: {
+  quick: { timeoutMs: 5 * MINUTE_MS, stages: quickStages },
+  long: { timeoutMs: 20 * MINUTE_MS, hasChecks: true, stages: longStages },
+  all: {
     timeoutMs: 20 * MINUTE_MS,
     hasChecks: true,
-    stages: [
-      { files: filesOf("slow"), concurrency: 3 },
-      {
-        files: matching(/^test\/(native\/|corosync\/(watch|versions)\.test)/),
-        concurrency: 2,
-        prepare: sanitizers,
-      },
-      // Apart from the tests that keep the processors busy, because a late token changes what a cluster reports.
-      { files: largestFirst(filesOf("longClusters")), concurrency: 3 },
-      // Alone, because its rules allow a node only four seconds to boot.
-      { files: filesOf("incidents"), concurrency: 1 },
-      // One after the other, because they build the same packages.
-      { files: filesOf("packaging"), concurrency: 1 },
-    ],
+    stages: [...quickStages, ...longStages],
   },
   valgrind: {
     timeoutMs: 60 * MINUTE_MS,
@@ -120,6 +123,15 @@ export function needsOfFile(path: string): readonly Need[] {
   return fileNeeds
     .filter(({ files }) => files.test(path))
     .map(({ need }) => need);
+}
+
+/** Whether this is a unit test that needs only Node.js, and so waits for nothing slow. */
+export function hasShortWaits(path: string): boolean {
+  return (
+    filesOf("unit").includes(path) &&
+    needsOfFile(path).length === 0 &&
+    !/\bneeds\(/.test(readFileSync(path, "utf8"))
+  );
 }
 
 function filesOf(...groups: readonly Group[]): readonly string[] {
