@@ -7,8 +7,8 @@ import { after, test } from "node:test";
 import {
   alertmanagerFromUrl,
   readAlertmanagerFile,
-} from "../../src/config/receivers/alertmanager-config.ts";
-import { UsageError } from "../../src/config/usage-error.ts";
+} from "../../../src/config/receivers/alertmanager-config.ts";
+import { UsageError } from "../../../src/config/usage-error.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-config-"));
 after(() => rmSync(folder, { recursive: true }));

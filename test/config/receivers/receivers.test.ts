@@ -1,9 +1,9 @@
 // Receivers from flags and files. Nothing is sent.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readExporterFlags, settingsOf } from "../../src/config/config.ts";
-import { notifyUrl } from "../../src/config/receivers/notify-config.ts";
-import { folderOf } from "../service/http/serve.ts";
+import { readExporterFlags, settingsOf } from "../../../src/config/config.ts";
+import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import { folderOf } from "../../service/http/serve.ts";
 
 const read = (...flags: readonly string[]) => readExporterFlags(flags, {});
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import {
   parseEnvironmentFile,
   splitWords,
-} from "../../src/config/flags/environment-file.ts";
+} from "../../../src/config/flags/environment-file.ts";
 
 const cases: readonly (readonly [file: string, words: readonly string[]])[] = [
   ['ARGS=""\n', []],

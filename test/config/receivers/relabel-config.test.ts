@@ -1,10 +1,10 @@
 // Rules that a node cannot apply as Prometheus does are refused, and none can stall it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { externalLabelWarnings } from "../../src/config/receivers/relabel-config.ts";
-import { relabel } from "../../src/config/receivers/relabel.ts";
-import { UsageError } from "../../src/config/usage-error.ts";
-import { readRules } from "./relabel-rules.ts";
+import { externalLabelWarnings } from "../../../src/config/receivers/relabel-config.ts";
+import { relabel } from "../../../src/config/receivers/relabel.ts";
+import { UsageError } from "../../../src/config/usage-error.ts";
+import { readRules } from "../relabel-rules.ts";
 
 const refusals: readonly (readonly [rule: string, reason: RegExp])[] = [
   ["action: rename", /"rename" is not accepted, expected replace, keep/],

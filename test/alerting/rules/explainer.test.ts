@@ -10,8 +10,8 @@ import {
   membership,
   run,
 } from "../../state/quorum/events.ts";
-import { realDeps } from "./receivers.ts";
-import { startRecorder } from "./recorder.ts";
+import { realDeps } from "../delivery/receivers.ts";
+import { startRecorder } from "../delivery/recorder.ts";
 
 test("a bug in the explanation costs no page, and is logged once", async (t) => {
   using alertmanager = await startRecorder();

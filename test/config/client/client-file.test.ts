@@ -5,9 +5,9 @@ import { test } from "node:test";
 import {
   ClientFileError,
   readClientFile,
-} from "../../src/config/client/client-file.ts";
-import { netrcLogin } from "../../src/config/client/client-netrc.ts";
-import { folderOf } from "../service/http/serve.ts";
+} from "../../../src/config/client/client-file.ts";
+import { netrcLogin } from "../../../src/config/client/client-netrc.ts";
+import { folderOf } from "../../service/http/serve.ts";
 
 test("a peer is a host, a host with a port, or a URL", async (t) => {
   const file = `peers:

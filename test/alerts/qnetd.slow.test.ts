@@ -7,7 +7,7 @@ import { parse } from "yaml";
 test("one ticket for a host with a quorum device, one for a lost cluster, and none from the nodes about the same", () => {
   const rules = "alerts/qnetd.rules.yml";
   execFileSync("promtool", ["check", "rules", "--lint-fatal", rules]);
-  execFileSync("promtool", ["test", "rules", "test/qnetd/rules.test.yml"]);
+  execFileSync("promtool", ["test", "rules", "test/alerts/qnetd.test.yml"]);
 });
 
 test("each alert about a quorum device links to its runbook, and the links in the rules of 0.1.0 still lead to a section", () => {

@@ -1,5 +1,5 @@
 # For each alert about a quorum device: what fires it, and beside it what looks alike and must not.
-# promtool test rules test/qnetd/rules.test.yml
+# promtool test rules test/alerts/qnetd.test.yml
 rule_files: [../../alerts/qnetd.rules.yml, ../../alerts/votequorum.rules.yml]
 evaluation_interval: 15s
 tests:

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Config, readExporterFlags } from "../../src/config/config.ts";
-import { UsageError } from "../../src/config/usage-error.ts";
+import { type Config, readExporterFlags } from "../../../src/config/config.ts";
+import { UsageError } from "../../../src/config/usage-error.ts";
 
 function configOf(argv: readonly string[], env = {}): Promise<Config> {
   return readExporterFlags(argv, env);

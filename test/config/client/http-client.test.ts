@@ -9,10 +9,10 @@ import { type AddressInfo, connect, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { readAlertmanagerFile } from "../../src/config/receivers/alertmanager-config.ts";
-import { createClient, type HttpResponse } from "../../src/net/client.ts";
-import { folderOf, makeCertificate } from "../service/http/serve.ts";
-import { needs } from "../needs.ts";
+import { readAlertmanagerFile } from "../../../src/config/receivers/alertmanager-config.ts";
+import { createClient, type HttpResponse } from "../../../src/net/client.ts";
+import { folderOf, makeCertificate } from "../../service/http/serve.ts";
+import { needs } from "../../needs.ts";
 
 async function listen(t: TestContext, server: Server): Promise<number> {
   await once(server.listen(0, "127.0.0.1"), "listening");
