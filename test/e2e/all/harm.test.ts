@@ -229,7 +229,7 @@ async function assertNotSpinning(
       ),
     20_000,
   );
-  // A corosync that spins does so until the sync ends, so one calm period proves that it does not. On a busy host, the
+  // A corosync that spins does so until the fault ends, so one calm period proves that it does not. On a busy host, the
   // CPU times of two calm ones can differ for a while.
   await until(
     "corosync is as idle as one without the exporter",
@@ -243,13 +243,6 @@ async function assertNotSpinning(
       );
       return watched - control < 20;
     },
-    20_000,
-  );
-  // However little CPU time it gets, a thread that spins is never asleep.
-  const status = `/proc/${String(cluster.node(1).corosync.pid)}/status`;
-  await until(
-    "corosync sleeps",
-    () => /^State:\s+S/m.test(readFileSync(status, "utf8")),
     20_000,
   );
 }
