@@ -16,6 +16,7 @@ import {
   type NetworkName,
   startNetwork,
 } from "./network.ts";
+import { createQdevice, type Qdevice } from "./qdevice.ts";
 import { createService, type Service } from "./service.ts";
 import { until } from "./until.ts";
 
@@ -51,7 +52,9 @@ export interface Cluster extends Network, AsyncDisposable {
 export interface ClusterNode extends Machine, Cables {
   /** The path of its corosync.conf on this host. */
   readonly configFile: string;
+  /** `stop()` follows the order of the units: corosync-qdevice first. */
   readonly corosync: Service;
+  readonly qdevice: Qdevice;
   /** Sends 20 messages per second through corosync, once started. Exits with corosync. */
   readonly traffic: Service;
   readonly quorumtool: () => Promise<QuorumStatus>;
@@ -139,22 +142,6 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   };
 }
 
-/**
- * Keeps corosync-qdevice running, as systemd does: it ends with corosync. If it registers just as its node first joins,
- * the peers abort with "Assertion `sender_node != NULL'". So it waits for all nodes, or until they are evidently away.
- */
-function qdeviceScript(nodes: number): string {
-  return `
-    waited=0
-    while sleep 0.5; do
-      members=$(corosync-quorumtool -si | sed -n 's/^Nodes: *//p')
-      [ -n "$members" ] && waited=$((waited + 1)) || waited=0
-      [ "$members" = ${nodes} ] || [ $waited -gt 20 ] || continue
-      setpriv --pdeathsig KILL corosync-qdevice -f
-      waited=0
-    done`;
-}
-
 async function untilQdeviceRegistered(node: ClusterNode): Promise<void> {
   await until(`${node.name} has registered its quorum device`, async () =>
     (await node.quorumtool()).flags.includes("Qdevice"),
@@ -174,16 +161,20 @@ async function createNode(
     const command = "timeout 5 corosync-quorumtool -s || [ $? = 2 ]";
     return parseQuorumtool(await machine.run(command));
   }
+  const device = createQdevice(machine, nodes);
   const corosync = createService(
     machine,
     corosyncCommand(),
     async () => (await quorumtool()).totalVotes > 0,
+    "corosync",
+    qdevice === false ? undefined : device.stop,
   );
   return {
     ...machine,
     ...cables,
     configFile: machine.path("/etc/corosync/corosync.conf"),
     corosync,
+    qdevice: device,
     traffic: createService(
       machine,
       ["python3", TRAFFIC_SCRIPT],
@@ -200,8 +191,7 @@ async function createNode(
         throw new Error(`${machine.name} is already on`);
       await machine.reset();
       await cables.heal();
-      if (qdevice !== false)
-        machine.spawn(["sh", "-c", qdeviceScript(nodes)], { stdio: "ignore" });
+      if (qdevice !== false) device.enable();
       await corosync.start();
     },
   };

@@ -23,12 +23,16 @@ export interface Service {
 
 const SENT_SIGNALS: readonly NodeJS.Signals[] = ["SIGKILL", "SIGTERM"];
 
-/** @param isReady throws or returns false until the daemon answers */
+/**
+ * @param isReady throws or returns false until the daemon answers
+ * @param stopDependents stops what systemd would stop before it
+ */
 export function createService(
   machine: Pick<Machine, "name" | "spawn">,
   command: readonly string[],
   isReady: () => Promise<boolean>,
   name = command[0],
+  stopDependents?: () => Promise<void>,
 ): Service {
   const title = `${name} on ${machine.name}`;
   let child: ChildProcess | undefined;
@@ -78,10 +82,15 @@ export function createService(
     kill: () => kill(get()),
     async stop(): Promise<number | null> {
       const stopped = get();
+      const exit = once(stopped, "exit");
+      if (stopDependents !== undefined) {
+        stopped.kill("SIGCONT");
+        await stopDependents();
+      }
       stopped.kill("SIGTERM");
       // Like systemd: a frozen process would never exit.
       stopped.kill("SIGCONT");
-      await once(stopped, "exit");
+      await exit;
       return stopped.exitCode;
     },
   };
