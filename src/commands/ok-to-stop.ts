@@ -10,6 +10,8 @@ import {
 } from "./cluster/ok-to-stop.ts";
 import { askNodes } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
+import { findStandalone } from "./doctor/standalone.ts";
+import type { Environment } from "../config/flags/command-line.ts";
 import { paragraph } from "./help/layout.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
@@ -26,7 +28,11 @@ export const command: Command<"ok-to-stop"> = {
   isPlugin: true,
   async run(line, { env, print }) {
     const found = await findExporter(line, env);
-    const { code, reason, advice, notes } = await decide(found, line.words);
+    const { code, reason, advice, notes } = await decide(
+      found,
+      line.words,
+      env,
+    );
     const answer = stopAnswers[code];
     const details = advice === undefined ? notes : [advice, ...notes];
     if (line.flags.json) {
@@ -43,6 +49,7 @@ export const command: Command<"ok-to-stop"> = {
 async function decide(
   { exporter, failures }: Found,
   words: readonly string[],
+  env: Environment,
 ): Promise<Result> {
   if (exporter === undefined) {
     return {
@@ -56,6 +63,9 @@ async function decide(
   const asked =
     words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   const verdict = okToStop(nodes, asked);
+  const standalone = await findStandalone(exporter, env);
+  if (verdict.code === "no-state" && standalone !== undefined)
+    return { code: verdict.code, reason: `${standalone}.`, notes: [] };
   const warnings =
     stopAnswers[verdict.code] === "yes" ? stopWarnings(nodes) : [];
   return { ...verdict, notes: [...warnings, ...explainFailures(nodes)] };

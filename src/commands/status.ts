@@ -9,6 +9,7 @@ import { flagTable } from "../config/flags/flag-table.ts";
 import { checkRingAddresses } from "./doctor/ring-addresses.ts";
 import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
 import { thisHost } from "./doctor/host.ts";
+import { findStandalone } from "./doctor/standalone.ts";
 import { bullets } from "./help/layout.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
@@ -45,7 +46,8 @@ export const command: Command<"status"> = {
     if (line.flags.json) {
       print(printable(JSON.stringify(report.json)));
     } else {
-      print(`VOTEQUORUM ${report.health}: ${printable(report.headline)}`);
+      const headline = (await findStandalone(exporter, env)) ?? report.headline;
+      print(`VOTEQUORUM ${report.health}: ${printable(headline)}`);
       report.details.forEach(print);
     }
     return exitCodes[report.health];

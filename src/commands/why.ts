@@ -18,6 +18,7 @@ import { nodeLabels, nodeNames } from "../why/names.ts";
 import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
+import { findStandalone } from "./doctor/standalone.ts";
 import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { debugLines, reportLines } from "./why-report.ts";
@@ -34,7 +35,14 @@ export const command: Command<"why"> = {
         `no exporter answers: ${failures.map(failureText).join(" ")}`,
       );
     }
-    refuseEarly(namedNodes(exporter.status), word);
+    const known = namedNodes(exporter.status);
+    if (known.length === 0) {
+      throw new UsageError(
+        (await findStandalone(exporter, env)) ??
+          'the exporter does not know the nodes of the cluster yet: run "votequorum-exporter doctor"',
+      );
+    }
+    refuseEarly(known, word);
     const answers = await askNodes(exporter);
     const nodes = nodesMeant(answers, word);
     const journals = await readJournals(answers, lookBackMs);
@@ -91,11 +99,6 @@ export const command: Command<"why"> = {
 
 /** A typing error should not have to wait for peers that are down. Only nodes without a name need their answers. */
 function refuseEarly(nodes: readonly NamedNode[], word: string): void {
-  if (nodes.length === 0) {
-    throw new UsageError(
-      'the exporter does not know the nodes of the cluster yet: run "votequorum-exporter doctor"',
-    );
-  }
   if (nodes.every(({ nodeId, label }) => label !== String(nodeId)))
     nodesMeant(nodes, word);
 }

@@ -5,6 +5,7 @@ import { type NodeStatus, type View, viewsOf } from "../cluster/compare.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
 import type { Host } from "./host.ts";
+import { whyStandalone } from "./standalone.ts";
 
 const MIB = 1024 * 1024;
 /** libqb creates three ring buffers of just over 1 MiB for each connection. */
@@ -15,25 +16,11 @@ export async function checkCorosyncStart(
   host: Host,
   nodes: readonly NodeStatus[] = [],
 ): Promise<readonly Check[]> {
-  const { state, text } = await host.read(COROSYNC_CONF);
-  // Administrators of Proxmox VE remove the file to separate a node from its cluster.
-  if (state === "missing") {
-    return [
-      failed(
-        "corosync-conf",
-        `${COROSYNC_CONF} does not exist: this node is not part of a cluster.`,
-      ),
-    ];
-  }
-  if (state === "read" && !text.includes("{")) {
-    return [
-      failed(
-        "corosync-conf",
-        `${COROSYNC_CONF} is empty: this node was removed from its cluster.`,
-      ),
-    ];
-  }
-  const { logFile } = parseCorosyncConf(text);
+  const file = await host.read(COROSYNC_CONF);
+  const standalone = whyStandalone(file);
+  if (standalone !== undefined)
+    return [failed("corosync-conf", `${standalone}.`)];
+  const { logFile } = parseCorosyncConf(file.text);
   const showLog = logFile ? `tail ${logFile}` : "journalctl -eu corosync";
   return [
     ...(await testConfiguration(host)),

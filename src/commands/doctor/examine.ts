@@ -24,6 +24,7 @@ import type { Host } from "./host.ts";
 import { checkOtherNetwork } from "./other-network.ts";
 import { checkPeers } from "./peers.ts";
 import { checkQnetd, isOnlyQnetdHost } from "./qnetd.ts";
+import { checkQnetdRoute } from "./qnetd-route.ts";
 import { checkRingAddresses } from "./ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
 import { checkWatchdogs } from "./watchdogs.ts";
@@ -76,6 +77,7 @@ async function checkHost(
           checkNodeList(host, status),
           checkWatchdogs(host, status),
           checkBonds(host, status),
+          checkQnetdRoute(host, status),
         ]
       : [checkCorosyncStart(host, nodes)]),
     checkServiceFiles(host, nodeUnit, configReport),

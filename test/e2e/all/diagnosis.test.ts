@@ -2,7 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
-import { startExporter, startExporters } from "../../../lab/exporter.ts";
+import {
+  startExporter,
+  startExporters,
+  untilConfigured,
+} from "../../../lab/exporter.ts";
+import { runCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 import { assertExample } from "../../docs/example.ts";
 import { says } from "../../commands/doctor/says.ts";
@@ -183,4 +188,38 @@ test("doctor names the node with a smaller MTU", async () => {
     "doctor",
     /WARN The MTUs of link 0 differ: 14\d\d .* on node1, node2; 11\d\d .* on node3\..* 0$/,
   );
+});
+
+for (const qnetdNetwork of ["ring0", "management"] as const) {
+  test(`doctor notes a quorum device only if it is reached over the only ring: ${qnetdNetwork}`, async () => {
+    await using cluster = await startCluster({
+      nodes: 2,
+      qdevice: true,
+      qnetdNetwork,
+    });
+    await untilConfigured(await startExporter(cluster.node(1)));
+    const { stdout } = await runCommand(cluster.node(1), ["doctor"]);
+    assert.equal(
+      /like\s+the\s+only\s+ring/.test(stdout),
+      qnetdNetwork === "ring0",
+      stdout,
+    );
+  });
+}
+
+test("on a host without corosync.conf, every command says that it is not part of a cluster", async () => {
+  await using cluster = await startCluster({ nodes: 1, start: false });
+  const node = cluster.node(1);
+  await node.run("rm /etc/corosync/corosync.conf");
+  await startExporter(node);
+  for (const command of [
+    "status",
+    "status --cluster",
+    "ok-to-stop",
+    "why",
+    "doctor",
+  ]) {
+    const { stdout } = await runCommand(node, command.split(" "));
+    assert.match(stdout, /not\s+part\s+of\s+a\s+cluster/, command);
+  }
 });

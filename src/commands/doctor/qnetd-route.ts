@@ -1,0 +1,54 @@
+// Whether the quorum device fails together with the ring. Then it cannot decide between the nodes when it is needed.
+import * as v from "valibot";
+import { ownNodeId } from "../../api/node-names.ts";
+import type { StatusDocument } from "../../api/status.ts";
+import { type Check, warning } from "./check.ts";
+import type { Host } from "./host.ts";
+
+/** The output of `ip -json route get`. */
+const routesSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.array(v.object({ dev: v.string() })),
+);
+
+export async function checkQnetdRoute(
+  host: Host,
+  status: StatusDocument,
+): Promise<readonly Check[]> {
+  const qnetd = status.config?.quorum["quorum.device.net.host"];
+  const peer = status.config?.nodes.find(
+    ({ nodeId }) => nodeId !== ownNodeId(status),
+  );
+  const [ringAddress, secondLink] = peer?.addresses ?? [];
+  if (
+    qnetd === undefined ||
+    ringAddress === undefined ||
+    secondLink !== undefined
+  )
+    return [];
+  const [toQnetd, toPeer] = await Promise.all([
+    interfaceTo(host, String(qnetd)),
+    interfaceTo(host, ringAddress),
+  ]);
+  if (toQnetd === undefined || toQnetd !== toPeer) return [];
+  return [
+    warning(
+      "qnetd-on-ring",
+      `corosync-qnetd on ${qnetd} is reached over ${toQnetd}, like the only ring. If that network fails, the nodes lose each other and the quorum device at once. Reach it over another network, or add a second link.`,
+    ),
+  ];
+}
+
+/** Only looks up the route, and sends nothing. undefined if there is none, or `ip` cannot print JSON. */
+async function interfaceTo(
+  host: Host,
+  name: string,
+): Promise<string | undefined> {
+  const [address] = await host.resolve(name);
+  if (address === undefined) return undefined;
+  const result = await host.run("ip", ["-json", "route", "get", address]);
+  if (result.state !== "succeeded") return undefined;
+  const parsed = v.safeParse(routesSchema, result.output);
+  return parsed.success ? parsed.output[0]?.dev : undefined;
+}

@@ -1,0 +1,27 @@
+// A host that is in no cluster. To the service, that looks like a corosync that is stopped: only a command on the host can
+// see corosync.conf.
+import type { Environment } from "../../config/flags/command-line.ts";
+import type { FirstExporter } from "../../peers/find-exporter.ts";
+import { COROSYNC_CONF } from "./corosync-conf.ts";
+import { type FileContent, thisHost } from "./host.ts";
+
+/** Resolves with a clause for people if the exporter runs on this host, and this host is in no cluster. */
+export async function findStandalone(
+  { isLocal, status }: FirstExporter,
+  env: Environment,
+): Promise<string | undefined> {
+  if (!isLocal || status.up) return undefined;
+  return whyStandalone(await thisHost(env).read(COROSYNC_CONF));
+}
+
+export function whyStandalone({
+  state,
+  text,
+}: FileContent): string | undefined {
+  // Administrators of Proxmox VE remove the file to separate a node from its cluster.
+  if (state === "missing")
+    return `${COROSYNC_CONF} does not exist: this node is not part of a cluster`;
+  if (state === "read" && !text.includes("{"))
+    return `${COROSYNC_CONF} is empty: this node was removed from its cluster`;
+  return undefined;
+}
