@@ -948,6 +948,9 @@ components:
                   - type: integer
                     minimum: 0
                   - type: "null"
+              qdeviceVoting:
+                type: boolean
+                description: Whether the quorum device votes for it. Only for members, and if there is a device
               stopped:
                 type: boolean
                 description: Set if it is missing, and left as after a clean stop
@@ -1055,6 +1058,9 @@ components:
               description: "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot"
             kind:
               const: quorum-lost
+            mayBeQdeviceStop:
+              type: boolean
+              description: Set if the quorum device voted until then and no member left, as when a shutdown stops corosync-qdevice
           required:
             - id
             - time

@@ -161,20 +161,17 @@ class Connection {
                        votequorum_node_t list[]) {
     // During a sync, new members are listed as dead or not at all.
     auto unheard = current->members_;
-    bool is_qdevice_registered = false;
     for (std::uint32_t i = 0; i < count; i++) {
       current->node_ids_.insert(list[i].nodeid);
-      is_qdevice_registered |= list[i].nodeid == VOTEQUORUM_QDEVICE_NODEID;
       if (list[i].state != VOTEQUORUM_NODESTATE_DEAD)
         unheard.erase(list[i].nodeid);
     }
     // Only the answer to trackstart can come during a sync.
     const bool is_first = !std::exchange(current->has_called_back_, true);
     const bool is_provisional = is_first && !unheard.empty();
-    current->Report("quorum", [=](Napi::Object& event) {
+    current->Report("quorum", [quorate, is_provisional](Napi::Object& event) {
       event["quorate"] = quorate != 0;
       event["isProvisional"] = is_provisional;
-      event["isQdeviceRegistered"] = is_qdevice_registered;
     });
   }
   static void OnNodeList(votequorum_handle_t, std::uint64_t,

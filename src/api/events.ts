@@ -104,7 +104,14 @@ type EventSchemas = {
 };
 
 export const eventSchemas: EventSchemas = {
-  "quorum-lost": event("quorum-lost", {}),
+  "quorum-lost": event("quorum-lost", {
+    mayBeQdeviceStop: v.exactOptional(
+      described(
+        "Set if the quorum device voted until then and no member left, as when a shutdown stops corosync-qdevice",
+        v.boolean(),
+      ),
+    ),
+  }),
   "quorum-gained": event("quorum-gained", {}),
   "expected-votes-changed": event("expected-votes-changed", votes),
   "total-votes-changed": event("total-votes-changed", votes),

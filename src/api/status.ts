@@ -39,6 +39,12 @@ const nodeSchema = v.looseObject({
   state: oneOf(["member", "dead", "leaving", "unknown"], "unknown"),
   votes: v.nullable(count),
   expectedVotes: v.nullable(count),
+  qdeviceVoting: v.exactOptional(
+    described(
+      "Whether the quorum device votes for it. Only for members, and if there is a device",
+      v.boolean(),
+    ),
+  ),
   stopped: v.exactOptional(
     described(
       "Set if it is missing, and left as after a clean stop",

@@ -45,7 +45,7 @@ export const quorum: Section = {
       read: ({ quorum }) => quorum?.quorumVotes,
     },
     votequorum_node_failures_tolerated: {
-      help: "How many of the nodes with the most votes can fail at once without losing quorum; 0 without quorum (computed from votequorum_info).",
+      help: "How many nodes can fail at once, whichever they are, with every survivor keeping quorum; 0 without quorum (computed from votequorum_info).",
       read: ({ quorum }) => quorum?.nodeFailuresTolerated,
     },
     votequorum_missing_voters: {

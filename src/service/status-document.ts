@@ -165,6 +165,7 @@ function statusQuorum(
   absences: readonly Absence[],
 ): StatusQuorum {
   const { qdevice, ringNodeId, flags } = quorum;
+  const hasQdevice = qdevice.isRegistered || state.config?.hasQdevice === true;
   return {
     quorate: quorum.quorate,
     expectedVotes: quorum.expectedVotes,
@@ -176,10 +177,9 @@ function statusQuorum(
     flags: (Object.keys(flagBits) as Flag[]).filter((flag) =>
       hasFlag(flags, flag),
     ),
-    qdevice:
-      qdevice.isRegistered || state.config?.hasQdevice === true
-        ? { votes: qdevice.votes, voting: qdevice.castsVote }
-        : null,
+    qdevice: hasQdevice
+      ? { votes: qdevice.votes, voting: qdevice.castsVote }
+      : null,
     ringRepresentative:
       ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
     syncInProgress: quorum.isSyncing,
@@ -192,6 +192,8 @@ function statusQuorum(
       state: nodeState(node),
       votes: node.votes ?? null,
       expectedVotes: node.expectedVotes ?? null,
+      ...(hasQdevice &&
+        isMember(node) && { qdeviceVoting: node.hasQdeviceVote }),
       ...(!isMember(node) &&
         isStopped(absences, node.nodeId) && { stopped: true }),
     })),

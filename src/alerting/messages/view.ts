@@ -174,8 +174,16 @@ function symptomsOf(
       return outageOf(alert, view, sources);
     case "CorosyncNodeReset":
       return changes.some(isReset) ? [past("reset", view)] : [];
-    case "CorosyncPeerVanished":
-      return hasQuorum ? firing(alert, "vanished", away) : [];
+    case "CorosyncPeerVanished": {
+      const stoppedIds = [
+        ...(alert.stoppedIds ?? []),
+        ...sources.departures.stoppedIds,
+      ];
+      const vanished = away.filter(
+        ({ nodeId }) => !stoppedIds.includes(nodeId),
+      );
+      return hasQuorum ? firing(alert, "vanished", vanished) : [];
+    }
     case "CorosyncNodeLost":
       return hasQuorum ? firing(alert, "absent", away) : [];
     case "CorosyncQdeviceNotVoting":

@@ -85,6 +85,8 @@ export interface Alert extends Subject {
   readonly details?: string | undefined;
   /** Those of `peers` that have come back while others are still away. */
   readonly returnedIds?: readonly number[] | undefined;
+  /** Those of `peers` that have come back, and were then stopped cleanly. */
+  readonly stoppedIds?: readonly number[] | undefined;
   /** Set once an Alertmanager has accepted it. It resolves with these labels even if cluster or node are renamed. */
   readonly acceptedLabels?: Labels | undefined;
 }

@@ -88,6 +88,7 @@ export function evaluate(before: Evaluation, update: Update): Updated {
     availability,
     corosyncFailures: availability.failures.inARow,
     vanished,
+    stoppedIds: departures.stoppedIds,
     alerts: known,
     alertsByKey: new Map(known.map((alert) => [keyOf(alert), alert])),
     ...update,
@@ -158,6 +159,7 @@ function updateAlert(observation: Observation, input: RuleInput): Alert {
     ...alert,
     peers: isOpen(known) ? known.peers : observation.peers,
     returnedIds: observation.returnedIds,
+    stoppedIds: observation.stoppedIds,
     phase,
     condition,
   };

@@ -18,3 +18,9 @@ export function lacksQdevice(state: State): boolean {
     state.config?.hasQdevice === true && membersWithoutQdevice(state).length > 0
   );
 }
+
+export function hasPeerWithQdevice({ infos: [, ...peers] }: State): boolean {
+  return peers.some(
+    ({ state, flags }) => state === MEMBER && isQdeviceVoting(flags),
+  );
+}

@@ -70,18 +70,19 @@ function widen(before: AlertRoute, alert: Alert, input: RuleInput): AlertRoute {
 }
 
 function isForAlertmanagers(
-  { name }: Alert,
+  alert: Alert,
   isInIncident: boolean,
   input: RuleInput,
 ): boolean {
   const { changes, quorum } = input;
-  switch (name) {
+  switch (alert.name) {
     case "CorosyncQuorumLost":
       // Prometheus' rule reports a node that has had no quorum since its start. Between incidents the alert is routed
       // so that whatever an earlier process has left open gets resolved.
       return (
         !isInIncident ||
         changes.some(({ kind }) => kind === "quorum-lost") ||
+        alertOf(alert, input)?.phase.kind === "pending" ||
         isBlocked(input)
       );
     case "CorosyncMembershipStuck":

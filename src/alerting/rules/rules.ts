@@ -13,13 +13,14 @@ import {
   awaitedPeers,
   type Condition,
   hasJustEnded,
+  hasLasted,
   isOpen,
   keyOf,
   type Peer,
   type Subject,
 } from "./alert.ts";
 import { type Availability } from "./availability.ts";
-import { lacksQdevice } from "./qdevice.ts";
+import { hasPeerWithQdevice, lacksQdevice } from "./qdevice.ts";
 import { describeReset, type Facts } from "./text.ts";
 
 /** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
@@ -27,6 +28,8 @@ const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
 /** The clone of a running VM seems to have been reset. So that alert waits this long for corosync to say which node this is. */
 const IDENTIFIED_WITHIN_MS = 60_000;
+/** A shutdown stops corosync within this time after corosync-qdevice. It is just under the default poll interval. */
+const SHUTDOWN_STEP_MS = 900;
 
 const LOSS: Subject = { name: "CorosyncQuorumLost", peers: [] };
 const STUCK: Subject = { name: "CorosyncMembershipStuck", peers: [] };
@@ -36,6 +39,8 @@ export interface RuleInput extends Facts {
   readonly changes: readonly Change[];
   /** Nodes that have just left without a clean stop. */
   readonly vanished: readonly Peer[];
+  /** Nodes that are away after a clean stop. */
+  readonly stoppedIds: readonly number[];
   readonly availability: Availability;
   /** Whether this node sends pages to webhooks in place of the members with lower IDs, whose exporters do not. */
   readonly isStandIn?: boolean;
@@ -54,6 +59,7 @@ export interface Observation extends Subject {
   readonly isEvent?: boolean;
   readonly details?: string | undefined;
   readonly returnedIds?: Alert["returnedIds"];
+  readonly stoppedIds?: Alert["stoppedIds"];
 }
 
 type Rule = (input: RuleInput) => Observation | readonly Observation[];
@@ -91,7 +97,24 @@ function quorumLost(input: RuleInput): Observation {
     peers: [],
     beganAt: lostAt ?? (isUntold ? availability.downSince : undefined),
     condition: isLost || isStuck || availability.isLasting ? "present" : "gone",
+    ...(!wasOpen && !isUntold && mayBeShutdown(input) && { forMs: Infinity }),
   };
+}
+
+/**
+ * A shutdown stops corosync-qdevice first, so a node that needs its vote loses quorum just before it leaves. While other
+ * members have that vote, such a loss stays pending until corosync has answered another poll.
+ */
+function mayBeShutdown(input: RuleInput): boolean {
+  const { changes, state } = input;
+  if (!hasPeerWithQdevice(state)) return false;
+  const loss = changes.findLast((change) => change.kind === "quorum-lost");
+  if (loss !== undefined) return loss.mayBeQdeviceStop === true;
+  const phase = alertOf(LOSS, input)?.phase;
+  return (
+    phase?.kind === "pending" &&
+    !hasLasted(phase, SHUTDOWN_STEP_MS, state.polledAt ?? phase.since)
+  );
 }
 
 function membershipStuck(input: RuleInput): Observation {
@@ -183,7 +206,20 @@ function peerVanished(input: RuleInput): readonly Observation[] {
     })),
     ...partners.map((node) => observation([peerOf(node)])),
     ...(hasBegun ? [observation(vanished, now)] : []),
-  ]);
+  ]).map((each) => ({ ...each, stoppedIds: followStops(each, input) }));
+}
+
+/** A node can come back and be stopped cleanly before its alert has resolved. What counts is the way it left last. */
+function followStops(subject: Subject, input: RuleInput): Alert["stoppedIds"] {
+  const { stoppedIds, vanished } = input;
+  const known = [...(alertOf(subject, input)?.stoppedIds ?? []), ...stoppedIds];
+  const ids = subject.peers
+    .map(({ nodeId }) => nodeId)
+    .filter(
+      (id) =>
+        known.includes(id) && !vanished.some(({ nodeId }) => nodeId === id),
+    );
+  return ids.length > 0 ? ids : undefined;
 }
 
 /** If a node comes back before the others, its next absence is an incident of its own. */
@@ -207,7 +243,11 @@ function nodeLost(input: RuleInput): readonly Observation[] {
   const name = "CorosyncNodeLost";
   const reportedIds = alerts
     .filter((alert) => alert.name === "CorosyncPeerVanished" && isOpen(alert))
-    .flatMap((alert) => awaitedPeers(alert).map(({ nodeId }) => nodeId));
+    .flatMap((alert) =>
+      awaitedPeers(alert)
+        .map(({ nodeId }) => nodeId)
+        .filter((id) => !alert.stoppedIds?.includes(id)),
+    );
   const isUnreported = ({ nodeId }: { readonly nodeId: number }) =>
     !reportedIds.includes(nodeId);
   const known = alerts.filter(

@@ -45,6 +45,7 @@ const savedAlertSchema = v.object({
   isForAlertmanagers: v.optional(v.boolean()),
   isForWebhooks: v.optional(v.boolean()),
   returnedIds: v.optional(v.array(count)),
+  stoppedIds: v.optional(v.array(count)),
   coveredBy: v.optional(v.picklist(["reset", "peers"])),
 });
 
@@ -106,6 +107,7 @@ function saveAlert(alert: Alert, route: AlertRoute): SavedAlert {
     openedAtMs: alert.openedAtMs,
     peers: alert.peers,
     returnedIds: alert.returnedIds,
+    stoppedIds: alert.stoppedIds,
     isForAlertmanagers: route.toAlertmanagers,
     isForWebhooks: route.toWebhooks,
     coveredBy: route.coveredBy,
@@ -200,6 +202,7 @@ function restoreAlert(
     life,
     details,
     returnedIds: saved.returnedIds,
+    stoppedIds: saved.stoppedIds,
   };
 }
 

@@ -255,14 +255,24 @@ export function describeReset(
 function describeVanished(
   alert: Alert,
   names: Names,
-  { quorum }: Facts,
+  { state, quorum }: Facts,
 ): string {
   if (isOver(alert)) return describeReturn(alert, names, quorum);
+  const stopped = awaitedPeers(alert)
+    .filter(({ nodeId }) => alert.stoppedIds?.includes(nodeId))
+    .map(({ nodeName }) => nodeName);
   const sentences = [
     `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, without a clean stop.`,
+    ...(stopped.length > 0
+      ? [`Back since, and then stopped cleanly: ${listNodes(stopped, state)}.`]
+      : []),
     statusSentence(quorum),
   ];
-  if (quorum !== undefined && hasFlag(quorum.flags, "two_node")) {
+  if (
+    stopped.length === 0 &&
+    quorum !== undefined &&
+    hasFlag(quorum.flags, "two_node")
+  ) {
     sentences.push(
       `With two_node, ${names.peers} also keeps quorum if it is only cut off: make sure that it is off or fenced.`,
     );

@@ -1,11 +1,12 @@
 // May these nodes be stopped? YES needs proof: whatever no exporter can confirm counts against it.
 import { findNodes, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { listNames, listText } from "../../text.ts";
+import { listNames } from "../../text.ts";
 import { hasCode, hasEffect, meaningOf } from "../../state/health/table.ts";
 import { viewsOf } from "./compare.ts";
 import { findingNotes } from "./findings.ts";
-import { memberIds } from "../../api/members.ts";
+import { memberIds, stoppedIds } from "../../api/members.ts";
+import { adviseOnNo, listAbsent } from "./stop-advice.ts";
 import {
   couldBeQuorate,
   countRemainingVotes,
@@ -89,11 +90,9 @@ export function okToStop(
   }
   if (obstacle) return obstacle;
 
-  const leaving = stopping.filter(({ isMember }) => isMember);
-  const verdict =
-    leaving.length > 0
-      ? judgeVotes(reports, partition, leaving)
-      : judgeNonMembers(views, partition, stopping);
+  const verdict = stopping.some(({ isMember }) => isMember)
+    ? judgeVotes(reports, partition, stopping)
+    : judgeNonMembers(views, partition, stopping);
   // A further failure cannot turn a NO into a YES.
   if (stopAnswers[verdict.code] === "no") return verdict;
   return (
@@ -131,8 +130,11 @@ function findPartition(
     .map(({ status }) => status?.config?.quorum ?? {})
     .find((each) => Object.keys(each).length > 0);
   if (quorum === undefined || settings === undefined) return undefined;
+  const stopped = stoppedIds(reports);
   const nodes = quorum.nodes.map(
-    ({ nodeId, name: label, state, votes }): Voter => {
+    ({ nodeId, name: label, state, votes, qdeviceVoting }): Voter => {
+      const own = all.find((view) => view.nodeId === nodeId)?.quorum;
+      const hasDeviceVote = own ? own.qdevice?.voting === true : qdeviceVoting;
       const { name = label, aliases = [] } =
         reports.find((node) => node.nodeId === nodeId) ?? {};
       return {
@@ -142,6 +144,11 @@ function findPartition(
         aliases,
         votes: votes ?? 1,
         isMember: state === "member",
+        isStopped: own === undefined && stopped.includes(nodeId),
+        lacksDeviceVote:
+          hasDeviceVote === undefined
+            ? undefined
+            : state === "member" && quorum.qdevice !== null && !hasDeviceVote,
       };
     },
   );
@@ -222,14 +229,6 @@ function requireQuorum(
     silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
   const reason = `there is no quorum${where}. Missing: ${listAbsent(partition, missing) || "no node"}.`;
   return { code: "no-quorum", reason };
-}
-
-/** These nodes, and those that corosync expects but does not know. */
-function listAbsent({ quorum }: Partition, nodes: readonly Voter[]): string {
-  const unknown = quorum.unknownVotes
-    ? ["the nodes that have not joined yet"]
-    : [];
-  return listText([...nodes.map(({ name }) => name), ...unknown]);
 }
 
 /** corosync counts a failed member for token + consensus. Its links go down earlier. */
@@ -324,8 +323,9 @@ function mayBeJoining(view: View, members: readonly Voter[]): boolean {
 function judgeVotes(
   reports: readonly NodeReport[],
   partition: Partition,
-  leaving: readonly Voter[],
+  stopping: readonly Voter[],
 ): Verdict {
+  const leaving = stopping.filter(({ isMember }) => isMember);
   const count = countRemainingVotes(partition, leaving);
   const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } =
     count;
@@ -338,7 +338,7 @@ function judgeVotes(
     return {
       code: "too-few-votes",
       reason,
-      advice: adviseOnNo(partition, leaving, count),
+      advice: adviseOnNo(partition, stopping),
     };
   }
   if (confirmedVotes < neededVotes) {
@@ -355,30 +355,6 @@ function judgeVotes(
     reason,
     advice: "The next failure can then stop the cluster.",
   };
-}
-
-function adviseOnNo(
-  partition: Partition,
-  leaving: readonly Voter[],
-  { possibleVotes, neededVotes }: VoteCount,
-): string {
-  const { nodes, views, quorum } = partition;
-  const missing = nodes.filter(({ isMember }) => !isMember);
-  if (sumVotes(missing) + (quorum.unknownVotes ?? 0) > 0) {
-    const enough = missing.filter(
-      ({ votes }) => possibleVotes + votes >= neededVotes,
-    );
-    return `First bring back ${listNames(enough, "or") || listAbsent(partition, missing)}.`;
-  }
-  const withoutDevice = views.filter(
-    ({ quorum }) => quorum.qdevice?.voting === false,
-  );
-  if (withoutDevice.length > 0) {
-    return `The quorum device does not vote on ${listNames(withoutDevice)}.`;
-  }
-  return leaving.length > 1
-    ? "Ask about fewer nodes at once."
-    : "Plan a downtime, or add nodes or a quorum device.";
 }
 
 function explainDoubt(
@@ -403,6 +379,8 @@ function explainDoubt(
   if (mayHoldLastVote(partition)) {
     return 'With lms and wait_for_all, the quorum device keeps its last vote even if qnetd is gone. Check that "corosync-qnetd-tool -l" on the qnetd host lists the remaining nodes.';
   }
-  const missing = partition.nodes.filter(({ isMember }) => !isMember);
-  return `qnetd may vote for ${listAbsent(partition, missing)}.`;
+  const rivals = partition.nodes.filter(
+    ({ isMember, isStopped }) => !isMember && !isStopped,
+  );
+  return `qnetd may vote for ${listAbsent(partition, rivals)}.`;
 }

@@ -10,6 +10,10 @@ import type {
 export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly votes: number;
   readonly isMember: boolean;
+  /** Whether it left with a clean stop, and is not known to run again. */
+  readonly isStopped: boolean;
+  /** As its own exporter reports it, or else as the other members see it. undefined if they are too old to say. */
+  readonly lacksDeviceVote: boolean | undefined;
 }
 
 /** What the exporter of a node reports while its corosync answers. */
@@ -67,11 +71,16 @@ export function countRemainingVotes(
     confirmed.length > 0
       ? views.filter((view) => hasNode(confirmed, view))
       : views;
-  const isDeviceVoting = deciding.every((view) => view.quorum.qdevice?.voting);
+  const known = remaining.filter((node) => node.lacksDeviceVote !== undefined);
+  const counting = [confirmed, known].find(({ length }) => length > 0) ?? nodes;
+  const isDeviceVoting = !counting.some((node) => node.lacksDeviceVote);
   const deviceVotes = isDeviceVoting ? (quorum.qdevice?.votes ?? 0) : 0;
-  // Any other node may be running in a rival partition.
-  const rivals = nodeCount(partition) - leaving.length - confirmed.length;
+  // Any other node may be running in a rival partition, unless it was stopped.
+  const stopped = nodes.filter(({ isStopped }) => isStopped);
+  const rivals =
+    nodeCount(partition) - leaving.length - confirmed.length - stopped.length;
   const isDeviceSure =
+    !remaining.some((node) => node.lacksDeviceVote) &&
     !mayHoldLastVote(partition) &&
     winsDevice(partition, confirmed.length, rivals);
   const isDevicePossible = winsDevice(partition, remaining.length, 0);

@@ -6,6 +6,7 @@ import {
   currentConfig,
   currentStats,
   isMember,
+  lacksQdeviceVote,
 } from "../quorum/current.ts";
 import { type Finding, findingText } from "./finding.ts";
 import { displayName, distinctName } from "../quorum/names.ts";
@@ -103,7 +104,8 @@ function redundancyOf(
   return {
     quorate: quorum.quorate,
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-    isQdeviceMissing: config?.hasQdevice === true && !quorum.qdevice.castsVote,
+    isQdeviceMissing:
+      config?.hasQdevice === true && quorum.nodes.some(lacksQdeviceVote),
     nodes: quorum.nodes.map((node) => ({
       nodeId: node.nodeId,
       name: displayName(config, node.nodeId),

@@ -1,7 +1,8 @@
 // What this node can tell about membership, votes and configuration. One function for each finding.
+import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
-import { type Current, isMember } from "../quorum/current.ts";
+import { type Current, isMember, lacksQdeviceVote } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type Absence, isStopped } from "./redundancy-findings.ts";
 import { transportSteps } from "./transport.ts";
@@ -11,7 +12,11 @@ import {
   hasFlag,
   isQdeviceVoting,
 } from "../quorum/flags.ts";
-import { configuredVotes, listedVotes } from "../quorum/margin.ts";
+import {
+  configuredVotes,
+  listedVotes,
+  mayHoldLastVote,
+} from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
@@ -48,6 +53,8 @@ export function quorumFindings(facts: Facts): readonly Finding<FindingCode>[] {
     corosyncPaused(facts),
     waitingForAll(facts),
     qdeviceNotRunning(facts) ?? qdeviceNotVoting(facts),
+    qdeviceNotVotingForPeers(facts),
+    qdeviceUnconfirmed(facts),
     qdeviceNeeded(facts),
   ]);
 }
@@ -243,6 +250,34 @@ function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Found {
       'Run "corosync-qdevice-tool -s".',
       `If it is not connected, check corosync-qnetd on ${host}, TCP port ${port} and the certificates.`,
     ],
+  };
+}
+
+/** During a sync, the nodes get their votes one after the other. */
+function qdeviceNotVotingForPeers({ state, quorum }: Facts): Found {
+  if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
+  const peers = quorum.nodes.filter(lacksQdeviceVote);
+  if (peers.length === 0) return undefined;
+  const names = listText(
+    peers.map(({ nodeId }) => displayName(state.config, nodeId)),
+  );
+  return {
+    code: "qdevice-not-voting-for-peer",
+    message: `The quorum device does not vote for ${names}, so it cannot keep quorum there if other nodes fail.`,
+    nextSteps: [
+      `Check "systemctl status corosync-qdevice" and "corosync-qdevice-tool -s" on ${names}.`,
+    ],
+  };
+}
+
+function qdeviceUnconfirmed({ config, quorum: { flags } }: Facts): Found {
+  if (!isQdeviceVoting(flags) || !mayHoldLastVote(flags, config))
+    return undefined;
+  return {
+    code: "qdevice-unconfirmed",
+    message:
+      "With lms and wait_for_all, the quorum device keeps its last vote even if qnetd is gone, so that vote does not count towards the failures tolerated.",
+    nextSteps: [],
   };
 }
 

@@ -94,6 +94,11 @@ export const healthTable = {
     headline: "the quorum device does not vote",
     runbook: "CorosyncQdeviceNotVoting",
   },
+  "qdevice-not-voting-for-peer": {
+    effect: "fault",
+    headline: "the quorum device does not vote for every node",
+    runbook: "CorosyncQdeviceNotVoting",
+  },
   "node-missing": {
     effect: "risk",
     headline: "a node is missing",
@@ -204,6 +209,11 @@ export const healthTable = {
     effect: "none",
     headline: "quorum waits for all nodes",
     runbook: "CorosyncClusterDown",
+  },
+  "qdevice-unconfirmed": {
+    effect: "none",
+    headline: "the vote of the quorum device cannot be confirmed",
+    runbook: null,
   },
   "qdevice-needed": {
     effect: "none",

@@ -9,7 +9,7 @@ import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
 import { followExit } from "./exit.ts";
 import { applyStats, statsChanges } from "./links.ts";
-import { followChange } from "./member-change.ts";
+import { followChange, isChanging } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import { applyConfig, configChanges } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
@@ -152,7 +152,12 @@ function findChanges(
     ...connectionChanges(before, after, at),
     ...exitChanges(before, after, event),
     ...changed(from.quorate, to.quorate, (_, isQuorate) => {
-      return { kind: isQuorate ? "quorum-gained" : "quorum-lost", ...seen };
+      if (isQuorate) return { kind: "quorum-gained", ...seen };
+      return {
+        kind: "quorum-lost",
+        ...seen,
+        ...(mayBeQdeviceStop(before, event) && { mayBeQdeviceStop: true }),
+      };
     }),
     ...changed(from.expectedVotes, to.expectedVotes, (from, to) => {
       return { kind: "expected-votes-changed", from, to, ...seen };
@@ -167,6 +172,16 @@ function findChanges(
     ...memberChanges(before, after, event),
     ...statsChanges(before, after, at),
   ];
+}
+
+/** corosync-qdevice withdraws its vote before it unregisters, so at first a stop looks like the loss of qnetd. */
+function mayBeQdeviceStop(before: State, event: CorosyncEvent): boolean {
+  return (
+    before.known.isQdeviceVoting === true &&
+    !isChanging(before) &&
+    before.token.loss === undefined &&
+    isAnswering(before, event.at)
+  );
 }
 
 function connectionChanges(

@@ -11,7 +11,12 @@ export type Change = ChangeFacts & Observed;
 export type ChangeKind = ChangeFacts["kind"];
 
 export type ChangeFacts =
-  | { readonly kind: "quorum-lost" | "quorum-gained" }
+  | {
+      readonly kind: "quorum-lost";
+      /** Set if the quorum device voted until then and no member left, as when a shutdown stops corosync-qdevice. */
+      readonly mayBeQdeviceStop?: boolean;
+    }
+  | { readonly kind: "quorum-gained" }
   | {
       readonly kind: "expected-votes-changed" | "total-votes-changed";
       readonly from: number;

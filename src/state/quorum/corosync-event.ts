@@ -40,8 +40,6 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly quorate: boolean;
         /** Tracking has started during a sync, so corosync has not declared this state. */
         readonly isProvisional?: boolean;
-        /** Whether corosync-qdevice is registered on this node. */
-        readonly isQdeviceRegistered?: boolean;
       }
     /** Node list callback: a sync has begun, with these members. */
     | {

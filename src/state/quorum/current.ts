@@ -3,7 +3,7 @@ import { type ClusterConfig, totemTimers } from "../cmap/cluster-config.ts";
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
-import { hasFlag } from "./flags.ts";
+import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
 import { blockedSince, isChanging } from "./member-change.ts";
 import { displayName, nodeName } from "./names.ts";
@@ -56,6 +56,8 @@ export interface SeenNode {
   /** undefined if corosync has not seen the node since its start. */
   readonly votes: number | undefined;
   readonly expectedVotes: number | undefined;
+  /** Whether it is a member for which the quorum device votes. */
+  readonly hasQdeviceVote: boolean;
 }
 
 /** Returns undefined unless corosync answered a poll within `freshForMs`. */
@@ -78,7 +80,11 @@ export function current(state: State, now: Instant): Current | undefined {
       !quorate && hasFlag(own.flags, "wait_for_all")
         ? own.expectedVotes
         : own.quorum,
-    nodeFailuresTolerated: nodeFailuresTolerated([own, ...others], quorate),
+    nodeFailuresTolerated: nodeFailuresTolerated(
+      [own, ...others],
+      quorate,
+      state.config,
+    ),
     flags: own.flags,
     qdevice: {
       isRegistered: hasFlag(own.flags, "qdevice_registered"),
@@ -177,6 +183,7 @@ function nodes(state: State): readonly SeenNode[] {
         state: info?.state ?? DEAD,
         votes: info?.votes,
         expectedVotes: info?.expectedVotes,
+        hasQdeviceVote: info?.state === MEMBER && isQdeviceVoting(info.flags),
       };
     });
 }
@@ -189,6 +196,10 @@ function unknownVotes({ config, infos }: State, own: NodeInfo): number {
 
 export function isMember({ state }: SeenNode): boolean {
   return state === MEMBER;
+}
+
+export function lacksQdeviceVote(node: SeenNode): boolean {
+  return isMember(node) && !node.hasQdeviceVote;
 }
 
 function isCmapCurrent(

@@ -1,11 +1,11 @@
 // How many nodes may fail before quorum is lost.
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import { MEMBER, type NodeInfo } from "./corosync-event.ts";
-import { isQdeviceVoting } from "./flags.ts";
+import { hasFlag, isQdeviceVoting } from "./flags.ts";
 
 /**
- * Counts how many of the nodes with the most votes can fail at once without losing quorum. Returns 0 without quorum. The
- * quorum device is not a node: it keeps its votes.
+ * Counts how many nodes can fail at once, whichever they are, with every survivor keeping quorum. Returns 0 without
+ * quorum. The quorum device is not a node. Each node has its own connection to it, and counts only the vote that it gets.
  *
  * Ignores auto_tie_breaker, which keeps quorum only in the half with the tie breaker node, and last_man_standing, which
  * lowers quorum only after its window.
@@ -13,26 +13,77 @@ import { isQdeviceVoting } from "./flags.ts";
 export function nodeFailuresTolerated(
   nodes: readonly [NodeInfo, ...NodeInfo[]],
   quorate: boolean,
+  config?: ClusterConfig,
 ): number {
   if (!quorate) return 0;
   const [own] = nodes;
   const members = nodes.filter((node) => node.state === MEMBER);
-  const voters = members.map((node) => node.votes);
-  const qdeviceVotes = isQdeviceVoting(own.flags) ? own.qdeviceVotes : 0;
-  // Treat votes of unknown origin as one more node, so that the result is never too high.
-  voters.push(
-    voters.reduce((rest, votes) => rest - votes, own.totalVotes - qdeviceVotes),
+  const nodeVotes =
+    own.totalVotes - (isQdeviceVoting(own.flags) ? own.qdeviceVotes : 0);
+  const unknownVotes = members.reduce(
+    (rest, { votes }) => rest - votes,
+    nodeVotes,
   );
+  const fewestForQdevice = fewestNodesForQdevice(own, config);
 
-  const needed = Math.max(1, own.quorum);
-  let remaining = own.totalVotes;
-  let failures = 0;
-  for (const votes of voters.filter((each) => each > 0).sort((a, b) => b - a)) {
-    remaining -= votes;
-    if (remaining < needed) break;
-    failures += 1;
+  function toleratedBy(survivor: NodeInfo): number {
+    const others = members
+      .filter((node) => node !== survivor)
+      .map(({ votes }) => votes);
+    // Treat votes of unknown origin as one more node, so that the result is never too high.
+    if (unknownVotes > 0) others.push(unknownVotes);
+    let remaining = nodeVotes;
+    let failures = 0;
+    for (const votes of others.sort((a, b) => b - a)) {
+      remaining -= votes;
+      const survivors = others.length - failures;
+      const hasVote =
+        isQdeviceVoting(survivor.flags) && survivors >= fewestForQdevice;
+      if (
+        remaining + (hasVote ? own.qdeviceVotes : 0) <
+        Math.max(1, own.quorum)
+      )
+        break;
+      failures += 1;
+    }
+    return failures;
   }
-  return failures;
+
+  // The member with the fewest votes is worst off, unless another one lacks the vote of the device.
+  const lightestFirst = [...members].sort((a, b) => a.votes - b.votes);
+  const [lightest = own] = lightestFirst;
+  const withoutQdevice = lightestFirst.find(
+    ({ flags }) => !isQdeviceVoting(flags),
+  );
+  return Math.min(
+    toleratedBy(lightest),
+    toleratedBy(withoutQdevice ?? lightest),
+  );
+}
+
+/** How many nodes have to survive for the quorum device to go on voting for them. */
+function fewestNodesForQdevice(
+  { flags }: NodeInfo,
+  config: ClusterConfig | undefined,
+): number {
+  if (mayHoldLastVote(flags, config)) return Infinity;
+  return isLms(config) ? 1 : (config?.nodes.length ?? 0) / 2;
+}
+
+/** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
+export function mayHoldLastVote(
+  flags: number,
+  config: ClusterConfig | undefined,
+): boolean {
+  const waitsForAll =
+    hasFlag(flags, "wait_for_all") ||
+    Number(config?.quorum["quorum.wait_for_all"]) > 0;
+  return isLms(config) && waitsForAll;
+}
+
+/** The other algorithm, and the default, is ffsplit. */
+function isLms(config: ClusterConfig | undefined): boolean {
+  return config?.quorum["quorum.device.net.algorithm"] === "lms";
 }
 
 /** All votes in the node list of corosync.conf. */

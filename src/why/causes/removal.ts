@@ -1,24 +1,31 @@
-// The evidence that a node was removed from corosync.conf while it ran.
+// The evidence that a node was removed from corosync.conf.
 import type { NodeId } from "../records.ts";
-import { isReportedBy } from "../timeline/losses.ts";
+import { isReportedBy, tokenBefore } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import type { Extent } from "./extent.ts";
+
+/** "pcs cluster node remove" stops the node first, and has the others reload the shorter node list within this time. */
+const RELOAD_AFTER_STOP_MS = 60_000;
 
 /**
  * Whether a node lowered its expected votes just as it dropped these nodes. That counts only if it had quorum: without,
  * administrators lower them by hand to get it back.
  */
 export function haveVotesFallen(
-  { startMs, noticedMs, separations }: Extent,
-  { expectedVotes, quorumLosses }: Timeline,
+  { nodes, startMs, noticedMs, separations }: Extent,
+  { expectedVotes, quorumLosses, nodeIds }: Timeline,
 ): boolean {
   const hasDropped = (node: NodeId) =>
     separations.some((each) => isReportedBy(each, node));
   const wasQuorate = (node: NodeId, atMs: number) =>
     quorumLosses.of(node, atMs - QUORUM_LAG_MS, atMs).length === 0;
+  const wereStoppedForIt =
+    tokenBefore(separations) === "kept" &&
+    !nodes.some((node) => nodeIds.includes(node));
+  const delayMs = wereStoppedForIt ? RELOAD_AFTER_STOP_MS : RECORDING_LAG_MS;
   return expectedVotes
-    .during(startMs - RECORDING_LAG_MS, noticedMs + RECORDING_LAG_MS)
+    .during(startMs - RECORDING_LAG_MS, noticedMs + delayMs)
     .some(
       (change) =>
         change.isDecrease &&

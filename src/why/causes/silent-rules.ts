@@ -166,7 +166,10 @@ function ownJournalOf(
 function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
   const states = departure.drops.map(({ links }) => links.kind);
   // A corosync that fails to receive messages also leaves without a loss of the token, but its links stay up.
-  if (departure.token === "kept" && !states.includes("up")) return "clean-stop";
+  // The links of a removed node say nothing: a reload can delete them before they are read as down.
+  const haveLinksStayedUp =
+    states.includes("up") && timeline.nodeIds.includes(departure.node);
+  if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
   // Without a record of the token, a clean stop shows in that the node was dropped before its links went down.
   if (
     departure.token === "unknown" &&

@@ -114,9 +114,8 @@ export const wordings: Readonly<
     ],
   }),
   removed: ({ nodes }) => ({
-    summary: `${nodes} left, and expected votes fell at once`,
-    detail:
-      ': removed from corosync.conf while running, or stopped with "allow_downscale"',
+    summary: `${nodes} left, and expected votes fell`,
+    detail: ': removed from corosync.conf, or stopped with "allow_downscale"',
     nextSteps: [
       `corosync.conf on all nodes, and "systemctl status corosync" on ${nodes}`,
     ],

@@ -64,6 +64,8 @@ interface Reading {
   readonly node: (node: NodeId) => NodeReading;
   /** The other nodes that a node had in its list at the time of an entry. */
   readonly peersAt: (entry: JournalEntry) => readonly NodeId[];
+  /** Whether corosync exited on that node within seconds and without a crash, so that the entry can be a step of its shutdown. */
+  readonly isBeforeExit: (entry: JournalEntry) => boolean;
   readonly timersAt: TimersAt;
 }
 
@@ -101,6 +103,7 @@ export function observe(
     link: (link) => getOrAdd(links, link, track),
     node,
     peersAt: indexPeers(entries, nodeIds),
+    isBeforeExit: indexExits(entries),
     timersAt,
   };
   // A pause is read just before its end, so that it is known for whatever the node records when it runs again.
@@ -165,6 +168,24 @@ function indexPeers(
   };
 }
 
+function indexExits(entries: readonly JournalEntry[]): Reading["isBeforeExit"] {
+  const exits: JournalEntry[] = [];
+  for (const entry of entries) {
+    const { change, by } = entry;
+    if (change.kind === "corosync-lost" && change.code !== "TIMEOUT")
+      exits.push(entry);
+    if (change.kind !== "corosync-exited" || change.hasCrashed !== true)
+      continue;
+    const crash = exits.findLastIndex((exit) => exit.by === by);
+    if (crash >= 0) exits.splice(crash, 1);
+  }
+  return ({ by, atMs }) =>
+    exits.some(
+      (exit) =>
+        exit.by === by && exit.atMs >= atMs && exit.atMs < atMs + SKEW_MS,
+    );
+}
+
 function readEntry(reading: Reading, entry: JournalEntry): void {
   const { change, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
@@ -197,7 +218,9 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       if (change.scope === "links") reading.linksEvictedUntil.set(by, atMs);
       break;
     case "quorum-lost":
-      reading.quorum.begin(entry);
+      if (change.mayBeQdeviceStop && reading.isBeforeExit(entry))
+        reading.quorum.find(entry);
+      else reading.quorum.begin(entry);
       break;
     case "quorum-gained":
       reading.quorum.end(entry);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { namedNodes } from "../../../src/api/node-names.ts";
+import type { StatusNode } from "../../../src/api/status.ts";
 import {
   okToStop,
   stopAnswers,
@@ -202,6 +203,92 @@ test("the list of auto_tie_breaker_node decides a tie only until corosync reload
   assert.match(ask("1", seen(3, true)), /^yes:/);
   // Started with `lowest`.
   assert.match(ask("3 4", seen(1, true)), /^yes:/);
+});
+
+test("too few nodes are a no even while the links to a member are down in a sync", () => {
+  const failing = {
+    quorum: { syncInProgress: true },
+    status: { links: statusOf(1, { members: [1, 2] }).links },
+  };
+  assert.match(ask("1", {}, { 1: failing }), /^unknown: all links/);
+  assert.match(ask("1 2", {}, { 1: failing }), /^no: .*at most 1 of 3 votes/);
+  const alone = { members: [1] };
+  assert.match(
+    ask("1 2", alone, { 2: null, 3: null }),
+    /^no: there is no quorum/,
+  );
+});
+
+/** What all nodes report of a cluster in which one node differs. */
+function withNode(
+  seen: Seen,
+  nodeId: number,
+  fields: Partial<StatusNode>,
+): Seen {
+  const nodes = (statusOf(1, seen).quorum?.nodes ?? []).map((node) =>
+    node.nodeId === nodeId ? { ...node, ...fields } : node,
+  );
+  return { ...seen, quorum: { ...seen.quorum, nodes } };
+}
+
+test("a no has only advice that changes the answer", () => {
+  const fourOfFive = { size: 5, members: [1, 2, 3, 4] };
+  assert.match(ask("1 2", fourOfFive, { 5: null }), /First bring back #5\.$/);
+  assert.match(
+    ask("1 2 3", fourOfFive, { 5: null }),
+    /^no: .* Ask about fewer/,
+  );
+  assert.match(
+    ask("1 2 5", fourOfFive, { 5: null }),
+    /^no: .* Ask about fewer/,
+  );
+  const heavy = withNode({ members: [1, 2], quorum: { expectedVotes: 5 } }, 1, {
+    votes: 3,
+  });
+  assert.match(ask("1", heavy, { 3: null }), /^no: .* Plan a downtime/);
+  const lowered = {
+    size: 2,
+    members: [1],
+    quorum: { quorate: true, expectedVotes: 1, quorumVotes: 1 },
+  };
+  assert.match(ask("1", lowered, { 2: null }), /^no: .* Plan a downtime/);
+  const noDevice = {
+    size: 4,
+    members: [1, 2, 3],
+    quorum: { qdevice: { votes: 1, voting: false } },
+  };
+  assert.match(
+    ask("1 2", noDevice, { 4: null }),
+    /bring back #4, and the vote of the quorum device/,
+  );
+});
+
+test("corosync shows whether the device votes for a node whose exporter does not answer", () => {
+  const answer = (voting: boolean) =>
+    ask(
+      "1",
+      withNode({ size: 2, quorum: { qdevice: { votes: 1, voting } } }, 2, {
+        qdeviceVoting: !voting,
+      }),
+      { 2: null },
+    );
+  assert.match(answer(true), /^no: .*does not vote on #2/);
+  assert.match(answer(false), /^unknown:/);
+});
+
+test("with lms, a missing node is a rival for the vote unless it was stopped and does not run again", () => {
+  const lms = {
+    members: [1, 2],
+    quorum: { quorate: true, qdevice: { votes: 2, voting: true } },
+    config: { quorum: { "quorum.device.net.algorithm": "lms" } },
+  };
+  const stopped = withNode(lms, 3, { stopped: true });
+  assert.match(ask("2", lms, { 3: null }), /^unknown: .*may vote for #3/);
+  assert.match(ask("2", stopped, { 3: null }), /^yes:/);
+  assert.match(
+    ask("2", stopped, { 3: { members: [3], quorum: {} } }),
+    /^unknown:/,
+  );
 });
 
 test("two_node counts only on the node that remains", () => {

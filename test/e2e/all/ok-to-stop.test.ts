@@ -1,4 +1,5 @@
-// Asks `ok-to-stop`, then stops the nodes of a real cluster whatever the answer was, and compares. Prints a table.
+// corosync is the judge. Compares every node's view of every node with corosync-quorumtool, reads the margin and asks
+// `ok-to-stop`. Then it stops the nodes of a real cluster whatever the answer was, and compares. Prints a table.
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, test } from "node:test";
@@ -46,6 +47,7 @@ const modes: readonly Mode[] = [
         await ask(node, "node3 node4 node5", false),
       );
     },
+    tolerates(2),
     ["node5", "YES"],
     // It is off already.
     ["node5", "YES"],
@@ -57,6 +59,7 @@ const modes: readonly Mode[] = [
   [
     "two_node",
     { nodes: 2, quorum: { two_node: 1 } },
+    tolerates(1),
     ["node2", "YES"],
     ["node1", "NO"],
   ],
@@ -154,6 +157,7 @@ const modes: readonly Mode[] = [
   [
     "ffsplit",
     { nodes: 2, qdevice: "ffsplit" },
+    tolerates(1),
     ["node2", "YES"],
     ["node1", "NO"],
   ],
@@ -206,8 +210,66 @@ const modes: readonly Mode[] = [
     "lms",
     { nodes: 3, qdevice: "lms" },
     ["node3", "YES"],
-    // node3 might run and be cut off. Then it could get the vote.
+    ({ exporters }) =>
+      until(
+        "node3 is known to be stopped",
+        async () => (await statusOf(exporters[0])).quorum?.nodes[2]?.stopped,
+      ),
+    tolerates(1),
+    ["node2", "YES"],
+    async ({ cluster }) => {
+      const { stdout } = await runCommand(cluster.node(1), ["why"]);
+      assert.doesNotMatch(stdout, /lost quorum|device/);
+    },
+  ],
+  // node3 runs, and could get the vote.
+  [
+    "lms, node3 cut off",
+    { nodes: 3, qdevice: "lms" },
+    cutOff(3),
     ["node2", "UNKNOWN"],
+  ],
+  [
+    "ffsplit, corosync-qdevice dead on node1",
+    { nodes: 2, qdevice: "ffsplit" },
+    endsQdevice("stop", 1),
+    tolerates(0),
+    ({ cluster }) => cluster.node(1).qdevice.start(),
+    ({ cluster }) => cluster.untilComplete(),
+    tolerates(1),
+    endsQdevice("kill", 1),
+    tolerates(0),
+    ["node2", "NO"],
+  ],
+  [
+    "ffsplit, corosync-qdevice dead on the node that stops",
+    { nodes: 2, qdevice: "ffsplit" },
+    endsQdevice("kill", 1),
+    ["node1", "YES"],
+  ],
+  [
+    "ffsplit, corosync-qdevice dead on one of four",
+    { nodes: 4, qdevice: "ffsplit" },
+    tolerates(2),
+    endsQdevice("kill", 3),
+    tolerates(1),
+    ["node1", "YES"],
+    ["node2", "NO"],
+  ],
+  [
+    "lms, corosync-qdevice dead on node1",
+    { nodes: 3, qdevice: "lms" },
+    tolerates(2),
+    endsQdevice("kill", 1),
+    tolerates(0),
+    ["node3", "NO"],
+  ],
+  [
+    "lms, corosync-qdevice dead on all",
+    { nodes: 3, qdevice: "lms" },
+    endsQdevice("kill", 1, 2, 3),
+    tolerates(0),
+    ["node3", "NO"],
   ],
   ["lms, two at once", { nodes: 3, qdevice: "lms" }, ["node2 node3", "YES"]],
   [
@@ -242,12 +304,14 @@ const modes: readonly Mode[] = [
   [
     "votes 3, 1, 1",
     { nodes: 3, votes: [3, 1, 1] },
+    tolerates(0),
     ["node2", "YES"],
     ["node1", "NO"],
   ],
   [
     "votes 1, 1, 1, 0",
     { nodes: 4, votes: [1, 1, 1, 0] },
+    tolerates(1),
     ["node4", "YES"],
     ["node3", "YES"],
     ["node2", "NO"],
@@ -291,6 +355,55 @@ const modes: readonly Mode[] = [
   ],
 ];
 
+function tolerates(failures: number): Step {
+  return async (lab) => assert.deepEqual(await margins(lab), [failures]);
+}
+
+function endsQdevice(
+  how: "stop" | "kill",
+  ...numbers: readonly number[]
+): Step {
+  return async ({ cluster }) => {
+    await Promise.all(
+      numbers.map((number) => cluster.node(number).qdevice[how]()),
+    );
+    for (const node of cluster.nodes) {
+      await until(`${node.name} sees that the votes are gone`, async () => {
+        const { members } = await node.quorumtool();
+        return members.every(
+          ({ nodeId, qdevice }) =>
+            isVoting(qdevice) !== numbers.includes(nodeId),
+        );
+      });
+    }
+  };
+}
+
+/** @param flags as corosync-quorumtool prints them, such as "A,V,NMW" */
+function isVoting(flags = ""): boolean {
+  return flags.split(",").includes("V");
+}
+
+/** The different values of the metric on the nodes that have quorum and settled votes. */
+async function margins({
+  cluster,
+  exporters,
+}: Lab): Promise<readonly number[]> {
+  const values = new Set<number>();
+  for (const [index, exporter] of exporters.entries()) {
+    if (exporter.service.pid === undefined || !isOn(cluster.node(index + 1)))
+      continue;
+    const { quorum } = await statusOf(exporter);
+    if (!quorum?.quorate || quorum.syncInProgress) continue;
+    values.add(
+      Number(
+        (await exporter.scrape()).value("votequorum_node_failures_tolerated"),
+      ),
+    );
+  }
+  return [...values];
+}
+
 function needsVotes(votes: number): Step {
   return ({ cluster }) =>
     until(`${votes} votes are needed`, async () => {
@@ -322,37 +435,44 @@ function cutOff(number: number): Step {
   };
 }
 
-describe("the answer of ok-to-stop is what happens", { concurrency: 2 }, () => {
-  for (const [mode, options, ...steps] of modes) {
-    test(mode, async (t) => {
-      await using cluster = await startCluster(options);
-      const lab = { cluster, exporters: await startExporters(cluster) };
-      await settle(lab);
-      for (const node of options.start === false ? [] : cluster.nodes) {
-        assert.ok(isOn(node), `corosync has exited: ${node.corosync.stderr}`);
-      }
-      for (const step of steps) {
-        if (typeof step === "function") {
-          await step(lab);
-          if (mode !== BUSY) await settle(lab);
-          continue;
+describe(
+  "the margin and ok-to-stop are what happens",
+  { concurrency: 2 },
+  () => {
+    for (const [mode, options, ...steps] of modes) {
+      test(mode, async (t) => {
+        await using cluster = await startCluster(options);
+        const lab = { cluster, exporters: await startExporters(cluster) };
+        await settle(lab);
+        for (const node of options.start === false ? [] : cluster.nodes) {
+          assert.ok(isOn(node), `corosync has exited: ${node.corosync.stderr}`);
         }
-        const [asked, expected, on] = step;
-        const running = cluster.nodes.filter(isOn);
-        const node = on === undefined ? running[0] : cluster.node(on);
-        assert.ok(node);
-        const answer = await ask(node, asked, mode === BUSY);
-        const isKept = await stop(lab, asked.split(" "));
-        const happened = isKept ? "quorum kept" : "no quorum";
-        const up = running.map(({ name }) => name.slice(-1)).join("");
-        t.diagnostic([mode, up, asked, answer, happened].join(" | "));
-        const [word] = answer.split(":");
-        assert.equal(word, expected);
-        if (word !== "UNKNOWN") assert.equal(isKept, word === "YES");
-      }
-    });
-  }
-});
+        for (const step of steps) {
+          if (typeof step === "function") {
+            await step(lab);
+            if (mode !== BUSY) await settle(lab);
+            continue;
+          }
+          const [asked, expected, on] = step;
+          const running = cluster.nodes.filter(isOn);
+          const node = on === undefined ? running[0] : cluster.node(on);
+          assert.ok(node);
+          const answer = await ask(node, asked, mode === BUSY);
+          const margin = Math.max(0, ...(await margins(lab)));
+          const isKept = await stop(lab, asked.split(" "));
+          const happened = isKept ? "quorum kept" : "no quorum";
+          const up = running.map(({ name }) => name.slice(-1)).join("");
+          t.diagnostic([mode, up, margin, asked, answer, happened].join(" | "));
+          if (asked.split(" ").length <= margin)
+            assert.ok(isKept, `the margin of ${margin} was too high`);
+          const [word] = answer.split(":");
+          assert.equal(word, expected);
+          if (word !== "UNKNOWN") assert.equal(isKept, word === "YES");
+        }
+      });
+    }
+  },
+);
 
 test("there is no YES while corosync still counts a member whose ring cable is pulled", async () => {
   // The membership does not change before the test ends.
@@ -419,12 +539,22 @@ async function settle({ cluster, exporters }: Lab): Promise<void> {
         quorum?.totalVotes,
         // Without quorum, the exporter counts what wait_for_all needs.
         quorum?.quorate && quorum.quorumVotes,
-        members?.length,
+        members?.map(({ nodeId, votes, qdeviceVoting = false }) => [
+          nodeId,
+          votes,
+          qdeviceVoting,
+        ]),
       ];
       const { quorate, totalVotes, quorum: needed } = known;
       const expected = [
         ...[quorate, totalVotes, quorate && needed],
-        known.members.length,
+        known.members
+          .toSorted((a, b) => a.nodeId - b.nodeId)
+          .map(({ nodeId, votes, qdevice }) => [
+            nodeId,
+            votes,
+            isVoting(qdevice),
+          ]),
       ];
       assert.deepEqual(shown, [true, false, ...expected]);
       return true;

@@ -53,11 +53,16 @@ function said(facts: Facts): string {
       totem: { ...read.stats.totem, ...facts.totem },
     },
   };
+  const polled = poll(LOST_MS, members, facts.own);
+  const [own, ...peers] = polled.nodes;
   const { state } = run(
     [
       cmap(LOST_MS - 1),
       ...membership(LOST_MS, members),
-      poll(LOST_MS, members, facts.own),
+      {
+        ...polled,
+        nodes: [own, ...peers.map((peer) => ({ ...peer, flags: own.flags }))],
+      },
       later,
     ],
     healthy,
@@ -153,8 +158,17 @@ test("the quorum device is mentioned when it does not vote, or when quorum depen
   const flags = quorate | qdevice_registered | qdevice_cast_vote;
   const hasQdevice = { hasQdevice: true };
   const lms = { flags, qdeviceVotes: 2, totalVotes: 4, quorum: 3 };
+  const options = { "quorum.device.net.algorithm": "lms" };
   assert.match(
-    said({ members: [1, 3], own: lms, config: hasQdevice }),
+    said({
+      own: { ...lms, totalVotes: 5, flags: flags | flagBits.wait_for_all },
+      config: hasQdevice,
+      options,
+    }),
+    /tolerates no failure\..*keeps its last vote/,
+  );
+  assert.match(
+    said({ members: [1, 3], own: lms, config: hasQdevice, options }),
     /tolerates 1 failure\..*Without the quorum device/,
   );
   assert.match(said({ config: hasQdevice }), /does not vote/);

@@ -92,6 +92,16 @@ const cases: Readonly<Record<string, Case>> = {
     config: { hasQdevice: true },
     own: { flags: flagBits.quorate | flagBits.qdevice_registered },
   },
+  "qnetd votes only for this node": {
+    results: "WARNING WARNING failed warning",
+    config: { hasQdevice: true },
+    own: {
+      flags:
+        flagBits.quorate |
+        flagBits.qdevice_registered |
+        flagBits.qdevice_cast_vote,
+    },
+  },
   "a dead redundant link": {
     results: "WARNING WARNING warning warning",
     link: (link) => ({ connected: link === 0 }),

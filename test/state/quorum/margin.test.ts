@@ -9,7 +9,7 @@ import {
 } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import { nodeFailuresTolerated } from "../../../src/state/quorum/margin.ts";
-import { poll } from "./events.ts";
+import { config, poll } from "./events.ts";
 
 interface Voters {
   readonly votes: readonly number[];
@@ -82,6 +82,61 @@ test("node failures tolerated equals the result of an exhaustive search", () => 
       assert.ok(!isKeptWithout(failures + 1));
     }),
     { seed: 1 },
+  );
+});
+
+test("with a quorum device, no choice of that many nodes leaves a survivor without quorum, and one more does", () => {
+  const node = fc.record({ votes: fc.nat(3), hasVote: fc.boolean() });
+  const [template] = poll(0, [1]).nodes;
+  fc.assert(
+    fc.property(
+      node,
+      fc.array(node, { maxLength: 5 }),
+      fc.constantFrom("ffsplit", "lms"),
+      (own, others, algorithm) => {
+        const nodes = [own, ...others];
+        const ids = nodes.map((_, id) => id);
+        const qdeviceVotes = algorithm === "lms" ? others.length : 1;
+        const votesOf = (some: typeof nodes) =>
+          sum(some.map(({ votes }) => votes));
+        const quorum = Math.floor((votesOf(nodes) + qdeviceVotes) / 2) + 1;
+        const info = ({ votes, hasVote }: typeof own): NodeInfo => ({
+          ...template,
+          votes,
+          quorum,
+          qdeviceVotes,
+          totalVotes: votesOf(nodes) + (hasVote ? qdeviceVotes : 0),
+          flags:
+            flagBits.qdevice_registered |
+            (hasVote ? flagBits.qdevice_cast_vote : 0),
+        });
+        const isKeptWithout = (failures: number) =>
+          subsets(ids, failures).every((failed) => {
+            const left = nodes.filter((_, id) => !failed.includes(id));
+            const cast =
+              algorithm === "lms" || 2 * left.length >= nodes.length
+                ? qdeviceVotes
+                : 0;
+            return (
+              left.length > 0 &&
+              left.every(
+                ({ hasVote }) => votesOf(left) + (hasVote ? cast : 0) >= quorum,
+              )
+            );
+          });
+        const failures = nodeFailuresTolerated(
+          [info(own), ...others.map(info)],
+          true,
+          {
+            ...config(ids),
+            quorum: { "quorum.device.net.algorithm": algorithm },
+          },
+        );
+        assert.ok(failures === 0 || isKeptWithout(failures));
+        assert.ok(!isKeptWithout(failures + 1));
+      },
+    ),
+    { seed: 1, numRuns: 500 },
   );
 });
 

@@ -1,0 +1,180 @@
+// Planned steps that are seconds apart are no failure.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { viewOf } from "../../../src/alerting/messages/view.ts";
+import { isOpen } from "../../../src/alerting/rules/alert.ts";
+import { evaluate, noAlerts } from "../../../src/alerting/rules/evaluation.ts";
+import { routeOf } from "../../../src/alerting/rules/routes.ts";
+import {
+  restoreEvaluation,
+  saveEvaluation,
+} from "../../../src/alerting/rules/saved.ts";
+import { apply } from "../../../src/state/quorum/apply.ts";
+import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
+import { current } from "../../../src/state/quorum/current.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import {
+  cmap,
+  config,
+  disconnected,
+  healthy,
+  membership,
+  poll,
+  quorum,
+} from "../../state/quorum/events.ts";
+
+const ALL = [1, 2, 3];
+const VOTING = flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
+
+function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
+  let state = healthy;
+  let evaluation = noAlerts;
+  const facts = {
+    externalLabels: {},
+    hasAlertmanagers: true,
+    explainer: { whyMissing: () => [], whyReset: () => [] },
+  };
+
+  /** Returns the open alerts. @param isTokenLost for the nodes that leave in these events */
+  function play(
+    events: readonly CorosyncEvent[],
+    isTokenLost = false,
+  ): readonly string[] {
+    for (const event of events) {
+      const applied = apply(state, event);
+      ({ state } = applied);
+      const changes = applied.changes.map((change) =>
+        change.kind === "node-left" ? { ...change, isTokenLost } : change,
+      );
+      ({ evaluation } = evaluate(evaluation, {
+        ...facts,
+        changes,
+        state,
+        now: event.at,
+      }));
+    }
+    return evaluation.alerts.filter(isOpen).map(({ name }) => name);
+  }
+
+  play([{ ...cmap(1_000), config: { ...config(ALL), hasQdevice } }]);
+  return {
+    play,
+    evaluation: () => evaluation,
+    restart(): void {
+      evaluation = restoreEvaluation(
+        saveEvaluation(evaluation),
+        state.countedUntil,
+      );
+    },
+    symptoms() {
+      const now = state.countedUntil;
+      const view = viewOf({
+        ...facts,
+        ...evaluation,
+        changes: [],
+        state,
+        now,
+        quorum: current(state, now),
+      });
+      return view?.symptoms.map(({ name, kind }) => `${name} ${kind}`);
+    },
+  };
+}
+
+/** A poll in which the device votes for these nodes. Node 1 needs its vote. */
+function votesFor(ms: number, nodeIds: readonly number[]): CorosyncEvent {
+  const event = poll(ms, ALL, {
+    flags: nodeIds.includes(1) ? VOTING | flagBits.quorate : 0,
+  });
+  const [own, ...peers] = event.nodes;
+  return {
+    ...event,
+    nodes: [
+      own,
+      ...peers.map((peer) => ({
+        ...peer,
+        flags: nodeIds.includes(peer.nodeId) ? VOTING : 0,
+      })),
+    ],
+  };
+}
+
+function losesVote(peers = [2, 3]): readonly CorosyncEvent[] {
+  return [
+    votesFor(1_500, [1, ...peers]),
+    quorum(2_000, false),
+    votesFor(2_000, peers),
+  ];
+}
+
+test("a node that loses quorum between the stops of corosync-qdevice and corosync raises no alert", () => {
+  const node = startNode({ hasQdevice: true });
+  assert.deepEqual(node.play(losesVote()), []);
+  assert.deepEqual(node.play([disconnected(4_000), disconnected(200_000)]), []);
+  node.restart();
+  assert.deepEqual(node.play([votesFor(300_000, ALL)]), []);
+  assert.equal(node.evaluation().missed, 0);
+});
+
+test("a corosync-qdevice that registers again at once raises no alert", () => {
+  const node = startNode({ hasQdevice: true });
+  assert.deepEqual(
+    node.play([
+      ...losesVote(),
+      quorum(2_500, true),
+      votesFor(2_500, ALL),
+      votesFor(3_500, ALL),
+    ]),
+    [],
+  );
+});
+
+test("if corosync runs on without corosync-qdevice, the loss goes to all receivers at the next poll", () => {
+  const node = startNode({ hasQdevice: true });
+  assert.deepEqual(node.play([...losesVote(), votesFor(3_000, [2, 3])]), [
+    "CorosyncQuorumLost",
+  ]);
+  const { alerts, routes } = node.evaluation();
+  const route = routeOf(alerts[0] ?? assert.fail(), routes);
+  assert.ok(route.toAlertmanagers && route.toWebhooks);
+});
+
+test("a loss pages at once if members have left, or if the device votes for no other member", () => {
+  for (const events of [
+    [votesFor(1_500, ALL), ...membership(2_000, [1]).slice(0, 2)],
+    losesVote([]),
+  ])
+    assert.deepEqual(startNode({ hasQdevice: true }).play(events), [
+      "CorosyncQuorumLost",
+    ]);
+});
+
+test("a device that does not vote for another node is reported after 10 minutes, and so is its return", () => {
+  const { play } = startNode({ hasQdevice: true });
+  assert.deepEqual(
+    play([votesFor(2_000, [1, 2]), votesFor(600_000, [1, 2])]),
+    [],
+  );
+  assert.deepEqual(play([votesFor(602_000, [1, 2])]), [
+    "CorosyncQdeviceNotVoting",
+  ]);
+  assert.deepEqual(play([votesFor(660_000, ALL), votesFor(690_000, ALL)]), []);
+});
+
+test("a node that vanished, came back and was stopped is described by the way it left last, also after a restart", () => {
+  const node = startNode({ hasQdevice: false });
+  node.play(membership(2_000, [1, 3]), true);
+  assert.deepEqual(node.symptoms(), ["node2 vanished"]);
+  node.play([...membership(3_000, ALL), ...membership(4_000, [1, 3])]);
+  assert.deepEqual(node.symptoms(), []);
+  node.restart();
+  node.play([poll(5_000, [1, 3])]);
+  assert.deepEqual(node.symptoms(), []);
+  node.play([poll(606_000, [1, 3])]);
+  assert.deepEqual(node.symptoms(), ["node2 absent"]);
+  node.play(
+    [...membership(607_000, ALL), ...membership(608_000, [1, 3])],
+    true,
+  );
+  assert.ok(node.symptoms()?.includes("node2 vanished"));
+});
