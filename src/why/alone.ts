@@ -1,11 +1,7 @@
 // What a node can say by itself: the same rules, as if no other exporter answered. This runs in the service, so it reads
-// only some of the events.
+// only the newest events.
 import type { Cause } from "../api/incidents.ts";
-import {
-  evict,
-  type EvictionLimits,
-  hasLostBeginning,
-} from "../state/history/eviction.ts";
+import { hasLostBeginning } from "../state/history/eviction.ts";
 import { ownEvents } from "../state/history/identity.ts";
 import { totemSettings } from "../state/cmap/cluster-config.ts";
 import { displayName } from "../state/quorum/names.ts";
@@ -32,8 +28,8 @@ import {
 } from "./text/text.ts";
 import { buildTimeline } from "./timeline/build.ts";
 
-const FOR_ALERTS: EvictionLimits = { maxEvents: 500, newestKept: 300 };
-const FOR_PAGE: EvictionLimits = { maxEvents: 1_000, newestKept: 300 };
+const MAX_EVENTS_FOR_ALERTS = 300;
+export const MAX_EVENTS_FOR_PAGE = 500;
 
 /** One node cannot conclude more than this about another. */
 const causesSeenFromOutside: readonly Cause[] = [
@@ -66,7 +62,7 @@ export function missingFaults(
   changes: NodeJournal,
 ): readonly MissingFault[] {
   if (missing.length === 0 || !areLinksRead(state, changes)) return [];
-  const { cluster, nameOf } = ownRecords(state, changes, FOR_ALERTS);
+  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
     (causesSeenFromOutside.includes(cause) &&
@@ -90,7 +86,7 @@ export function explainReset(
   state: State,
   changes: NodeJournal,
 ): readonly string[] {
-  const { cluster, nameOf } = ownRecords(state, changes, FOR_ALERTS);
+  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
   // A journal has only the resets of its own host.
   const fault = faultsIn(cluster).findLast(({ downtimes }) =>
     downtimes.some(({ kind }) => kind === "reset"),
@@ -98,12 +94,12 @@ export function explainReset(
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
 
-/** The incidents in the newest and the most significant of `changes`, oldest first. */
+/** The incidents in the newest of `changes`, oldest first. */
 export function ownIncidents(
   state: State,
   changes: NodeJournal,
 ): readonly ExplainedIncident[] {
-  const { cluster, nameOf } = ownRecords(state, changes, FOR_PAGE);
+  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_PAGE);
   return findIncidents(cluster).map((incident) =>
     explainIncident(incident, nameOf),
   );
@@ -133,7 +129,7 @@ interface OwnRecords {
 function ownRecords(
   state: State,
   changes: NodeJournal,
-  limits: EvictionLimits,
+  limit: number,
 ): OwnRecords {
   const { config, infos } = state;
   const nodes = config?.discoveredNodes ?? config?.nodes ?? [];
@@ -144,10 +140,9 @@ function ownRecords(
       ? countedUntil
       : connectedAt;
   const used = ownEvents(changes, ownId).filter(isUsed);
-  const journal = evict(used, limits);
   const record = {
-    journal,
-    isTruncated: journal[0] !== used[0] || hasLostBeginning(used),
+    journal: used.slice(-limit),
+    isTruncated: used.length >= limit || hasLostBeginning(used),
     clockOffsetMs: 0,
     monotonicZeroMs: now.realtimeMs - now.monotonicMs,
     view: currentView(state),

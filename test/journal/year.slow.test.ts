@@ -22,7 +22,7 @@ import {
 import { flagBits } from "../../src/state/quorum/flags.ts";
 import { initialState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
-import { ownIncidents } from "../../src/why/alone.ts";
+import { findPageIncidents } from "../../src/service/pages/incidents.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import {
   at,
@@ -185,7 +185,10 @@ for (const { nodes, flapEveryMs } of [
         "shut-down: n1",
       ]),
     );
-    const onPage = ownIncidents(node1.store.state(), node1.journal.history());
+    const onPage = await findPageIncidents(
+      node1.store.state(),
+      node1.journal.history(),
+    );
     assert.ok(onPage.some(({ startMs }) => startMs === lostAtMs.at(-1)));
     for (const each of all()) await each.end("stop");
   });

@@ -2,15 +2,14 @@
 // scrape never waits for a whole page, however many tabs are open.
 import type { Express, Request, RequestHandler } from "express";
 import type { StatusDocument } from "../../api/status.ts";
-import { isKnownChange } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { renderEventsPage } from "../pages/events.ts";
 import type { Html } from "../pages/html.ts";
+import { findPageIncidents } from "../pages/incidents.ts";
 import { shownNodes } from "../pages/nodes.ts";
 import { renderStatusPage } from "../pages/status-page.ts";
 import { giveWay } from "../pages/steps.ts";
 import { type Range, ranges, renderTimeline } from "../pages/timeline.ts";
-import { ownIncidents } from "../../why/alone.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
 import { type ChangeSource, queryOf, readEventId } from "./changes.ts";
 import { HttpError } from "./http-error.ts";
@@ -58,11 +57,9 @@ function createStatusPage(deps: PageDeps): Render {
     const interval = Math.floor(Date.parse(status.time) / SHARED_FOR_MS);
     const key = [events.at(-1)?.id, status.summary, interval].join();
     if (shared?.key !== key) {
-      const changes = events.filter(isKnownChange);
-      await giveWay();
       shared = {
         key,
-        incidents: ownIncidents(state, changes),
+        incidents: await findPageIncidents(state, events),
         timelines: new Map(),
       };
     }

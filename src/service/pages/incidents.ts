@@ -1,7 +1,18 @@
 // This node's incidents, as `why` would explain them if no other node answered.
 import type { StatusDocument } from "../../api/status.ts";
+import { evict } from "../../state/history/eviction.ts";
+import { ownEvents } from "../../state/history/identity.ts";
+import {
+  isKnownChange,
+  type RecordedChange,
+  type RecordedEvent,
+} from "../../state/quorum/change.ts";
+import type { State } from "../../state/quorum/state.ts";
+import { MAX_EVENTS_FOR_PAGE, ownIncidents } from "../../why/alone.ts";
+import { isUsed } from "../../why/events.ts";
 import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
 import { type Html, html } from "./html.ts";
+import { giveWay, inSteps } from "./steps.ts";
 import { clockText, renderPastTime, renderTime } from "./time.ts";
 
 const MAX_INCIDENTS = 8;
@@ -10,6 +21,27 @@ const NEWEST_SHOWN = 3;
 /** A flapping network makes one incident of hundreds of faults. */
 const MAX_FAULTS = 6;
 const MAX_SUMMARIES = 2;
+const EVENTS_PER_STEP = 250;
+
+/** Oldest first. Only a few hundred events can be explained in one step, so they are chosen as in a full journal. */
+export async function findPageIncidents(
+  state: State,
+  events: readonly RecordedEvent[],
+): Promise<readonly ExplainedIncident[]> {
+  const own = ownEvents(
+    events.filter(isKnownChange),
+    state.config?.ownNodeId,
+  ).filter(isUsed);
+  const limits = {
+    maxEvents: MAX_EVENTS_FOR_PAGE,
+    newestKept: MAX_EVENTS_FOR_PAGE / 2,
+  };
+  let chosen: readonly RecordedChange[] = [];
+  for await (const batch of inSteps(own, EVENTS_PER_STEP))
+    chosen = evict([...chosen, ...batch], limits);
+  await giveWay();
+  return ownIncidents(state, chosen);
+}
 
 /** @param incidents oldest first */
 export function renderIncidents(

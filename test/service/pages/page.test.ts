@@ -164,6 +164,39 @@ test("a recent quorum loss is shown when quorum is back, even after many smaller
   assert.match(text, /Incidents .* node1 lost quorum for 20 s/);
 });
 
+test("a link that has flapped 1,000 times does not push an earlier failure off the page", async (t) => {
+  const events = [
+    observing(300_000),
+    ...vanishes(290_000, 3),
+    ...returns(289_000, 3),
+  ];
+  const link = { nodeId: 2, nodeName: "node2", link: 1 };
+  for (let ago = 240_000; ago > 0; ago -= 240)
+    events.push(
+      event(ago, { kind: "link-down", ...link }),
+      event(ago - 5, { kind: "link-up", ...link }),
+    );
+  const { get } = await serve(t, {}, scene({ events }));
+  assert.match(
+    textOf((await get("/")).body),
+    /Incidents .*Contact with node3 was lost/,
+  );
+});
+
+test("the timeline says so if link events of its range were evicted", async (t) => {
+  for (const ago of [60, 100_000]) {
+    const events = [
+      observing(200_000),
+      event(ago, { kind: "events-evicted", scope: "noise" }),
+    ];
+    const { get } = await serve(t, {}, scene({ events }));
+    assert.equal(
+      textOf((await get("/")).body).includes("lacks link failures"),
+      ago === 60,
+    );
+  }
+});
+
 test("a new event is in the timeline and the incidents of the very next page", async (t) => {
   let shown = scene({ events: [observing(900)] });
   const { get } = await serve(
