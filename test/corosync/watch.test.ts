@@ -246,29 +246,28 @@ test("other nodes are only queried after a change, because each query is recorde
   assert.equal(asked(), 3);
 });
 
-test("the first poll that is taken has the answers, also if the queue has dropped those before it", async () => {
+test("a full queue keeps its oldest 1,000 events, of which only the first poll has the answers", async () => {
   await using standin = await startStandin();
-  const { calls } = standin;
   const child = standin.start([
     "--input-type=module",
     `--eval=
       import { createRequire } from "node:module";
       const addon = createRequire(import.meta.url)("${addonDirectory}/votequorum.node");
       const thread = addon.watch({ pollIntervalMs: 0, bootId: "" }, () => {});
-      process.on("SIGTERM", () => {
-        for (const event of thread.take()) console.log(JSON.stringify(event));
-        clearInterval(timer);
-      });
-      const timer = setInterval(() => {}, 1_000);`,
+      while (!thread.hasOverflowed()) await new Promise((resolve) => setTimeout(resolve, 10));
+      for (const event of thread.take()) console.log(JSON.stringify(event));`,
   ]);
-  await until("the queue has overflowed", () => calls.length > 1_100);
-  child.kill("SIGTERM");
   await child.exited;
-  const polls = watched(child).all();
-  assert.deepEqual(
-    polls.map((line) => line.kind === "poll" && "nodes" in line),
-    [true, ...Array<boolean>(999).fill(false)],
-  );
+  const kinds = watched(child)
+    .all()
+    .map((line) => ("nodes" in line ? "poll with answers" : line.kind));
+  assert.deepEqual(kinds, [
+    "connected",
+    "nodelist",
+    "quorum",
+    "poll with answers",
+    ...Array<string>(996).fill("poll"),
+  ]);
 });
 
 test("each connection error is logged once", async () => {
@@ -351,8 +350,7 @@ test("a sync that begins during a read of cmap stops it before the next key, and
   child.kill("SIGUSR2");
   await until("the pause", () => child.lines.includes("SIGUSR2"));
   standin.answerHanging(value);
-  // Nothing shows that a request is not sent.
-  await sleep(300);
+  await child.untilIdle();
   assert.deepEqual(asked(), keys.slice(0, 5));
   child.kill("SIGHUP");
   await until("all values", () => child.lines.includes(keys.join()));
