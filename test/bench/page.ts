@@ -135,9 +135,9 @@ async function measureRun(
   const pagedMs = areAllPaged()
     ? Math.max(...receivers.pagedMs.values())
     : Infinity;
-  const { counters } = (await (
-    await get("/api/v1/status")
-  ).json()) as StatusDocument;
+  // An exporter that has fallen behind with the questions of its peers answers late.
+  const response = await until("the status", () => get("/api/v1/status"));
+  const { counters } = (await response.json()) as StatusDocument;
   if (!counters?.lastQuorumLoss) throw new Error("node1 has not lost quorum");
   return {
     delayMs: pagedMs - Date.parse(counters.lastQuorumLoss),

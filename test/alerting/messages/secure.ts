@@ -17,7 +17,13 @@ export async function secure({ nodes }: Cluster): Promise<ExporterOptions> {
       `DNS:${node.name}`,
       `IP:${node.address}`,
     ]);
-    const web = { tls_server_config: { cert, key }, basic_auth_users: users };
+    const files = {
+      cert_file: `${FOLDER}/server.pem`,
+      key_file: `${FOLDER}/server.key`,
+    };
+    await node.writeFile(files.cert_file, cert);
+    await node.writeFile(files.key_file, key);
+    const web = { tls_server_config: files, basic_auth_users: users };
     const client = { basic_auth: login, tls_config: { ca } };
     await node.writeFile(`${FOLDER}/web.yml`, JSON.stringify(web));
     await node.writeFile(`${FOLDER}/client.yml`, JSON.stringify(client));
