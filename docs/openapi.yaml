@@ -516,6 +516,17 @@ components:
                         - stuck
                         - qdevice
                       type: string
+                    overallKind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                      type: string
+                      description: The kind that describes all of it, whereas `kind` is the latest.
                     phase:
                       enum:
                         - firing
@@ -728,6 +739,17 @@ components:
                         - stuck
                         - qdevice
                       type: string
+                    overallKind:
+                      enum:
+                        - vanished
+                        - absent
+                        - no-quorum
+                        - not-answering
+                        - reset
+                        - stuck
+                        - qdevice
+                      type: string
+                      description: The kind that describes all of it, whereas `kind` is the latest.
                     phase:
                       enum:
                         - firing

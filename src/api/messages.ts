@@ -9,7 +9,7 @@ export const MAX_SUBJECTS = 256;
 export const topics = ["outage", "fault", "all-clear", "warning"] as const;
 export type Topic = (typeof topics)[number];
 
-/** If nodes saw the same problem differently, the earlier kind describes it. */
+/** If nodes saw the same problem differently, or it has changed over time, the earlier kind describes it. */
 export const problemKinds = [
   "vanished",
   "absent",
@@ -33,6 +33,12 @@ const problemSchema = v.object({
   subject: described("`node/ID`, `membership` or `qdevice`.", shortText),
   name: shortText,
   kind: v.picklist(problemKinds),
+  overallKind: v.optional(
+    described(
+      "The kind that describes all of it, whereas `kind` is the latest.",
+      v.picklist(problemKinds),
+    ),
+  ),
   phase: v.picklist(["firing", "unclear", "recovering", "over"]),
   phaseSinceMs: time,
   lastSeenMs: time,

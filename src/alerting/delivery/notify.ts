@@ -17,6 +17,7 @@ import {
   shiftLog,
   updateLog,
 } from "../messages/log.ts";
+import { followOnsets, noOnsets } from "../messages/onsets.ts";
 import { restoreLog, type SavedLog, saveLog } from "../messages/saved.ts";
 import type { View } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
@@ -91,6 +92,7 @@ export function startNotifyReceiver(
   const answers = new Map<number, PeerAnswer>();
   const deferrals = new Map<Topic, Deferral>();
   let log = emptyLog;
+  let onsets = noOnsets;
   let view: View | undefined;
   let warnings: readonly Warning[] = [];
   let streak: FailureStreak | undefined;
@@ -259,7 +261,8 @@ export function startNotifyReceiver(
       const problemsBefore = log.problems.length;
       view = latestView;
       warnings = latestWarnings;
-      log = updateLog(log, view, nowMs());
+      onsets = followOnsets(onsets, view, nowMs());
+      log = updateLog(log, view, onsets, nowMs());
       // Peers ask about a problem under the present URL, even if this node never has to send.
       if (log.problems.length > problemsBefore) void endpoint.reload();
       for (const [topic, { message }] of deferrals)

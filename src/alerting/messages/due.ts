@@ -6,6 +6,7 @@ import type {
   Sent,
   Topic,
 } from "../../api/messages.ts";
+import { hasFlag } from "../../state/quorum/flags.ts";
 import type { Priority } from "./message.ts";
 import { CALM_MS, isFlapping } from "../rules/flapping.ts";
 import { nextRepeatMs } from "../rules/repeats.ts";
@@ -139,6 +140,9 @@ function allClear(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, sending } = input;
   if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over"))
     return undefined;
+  // With two_node, both sides of a split have quorum. Each would declare itself back, although the other has reported it.
+  const isTwoNode = hasFlag(view.quorum?.flags ?? 0, "two_node");
+  if (isTwoNode && view.absent.length > 0) return undefined;
   const ofPeers = peerProblems.filter((problem) => !isCleared(problem, log));
   const known = [...log.problems, ...ofPeers];
   // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.

@@ -9,6 +9,7 @@ import {
 } from "../../api/messages.ts";
 import { CALM_MS } from "../rules/flapping.ts";
 import { addDoubt } from "../rules/repeats.ts";
+import type { Onsets } from "./onsets.ts";
 import { afterGap, followProblems } from "./problems.ts";
 import type { View } from "./view.ts";
 
@@ -21,11 +22,15 @@ export const emptyLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
 export function updateLog(
   before: MessageLog,
   view: View,
+  onsets: Onsets,
   nowMs: number,
 ): MessageLog {
   // Prune first, or a new failure would keep alive the announcement of one that may have had its all-clear.
   const log = view.isClone === true ? emptyLog : prune(before, nowMs);
-  return { ...log, problems: followProblems(log.problems, view, nowMs) };
+  return {
+    ...log,
+    problems: followProblems(log.problems, view, onsets, nowMs),
+  };
 }
 
 /** Adds the entries of a peer. */

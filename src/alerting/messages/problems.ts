@@ -3,19 +3,21 @@
 //   firing ◄──► unclear ◄──► recovering ──► over
 //                  ▲                          │
 //                  └──────────────────────────┘
-import type { Problem } from "../../api/messages.ts";
+import { type Problem, problemKinds } from "../../api/messages.ts";
 import { CALM_MS } from "../rules/flapping.ts";
+import { type Onsets, sightOf } from "./onsets.ts";
 import { isAbsent, isWell, type Symptom, type View } from "./view.ts";
 
 export function followProblems(
   before: readonly Problem[],
   view: View,
+  onsets: Onsets,
   nowMs: number,
 ): readonly Problem[] {
   const bySubject = new Map(before.map((each) => [each.subject, each]));
   for (const symptom of view.symptoms) {
     const known = bySubject.get(symptom.subject) ?? unseen(symptom, nowMs);
-    bySubject.set(symptom.subject, withSymptom(known, symptom, nowMs));
+    bySubject.set(symptom.subject, withSymptom(known, symptom, onsets, nowMs));
   }
   return [...bySubject.values()].map((problem) =>
     recover(noteStops(problem, view), view, nowMs),
@@ -47,20 +49,25 @@ function unseen({ subject, name, kind }: Symptom, nowMs: number): Problem {
 
 function withSymptom(
   known: Problem,
-  { name, kind, firingSinceMs }: Symptom,
+  { subject, name, kind, firingSinceMs }: Symptom,
+  onsets: Onsets,
   nowMs: number,
 ): Problem {
   const isPast = firingSinceMs === undefined;
+  const onset = onsets.get(subject);
   // An alert that stays open through several failures can keep the time of the first, so later ones count from now.
-  const beganMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
+  const noticedMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
+  const beganMs = typeof onset === "number" ? onset : noticedMs;
+  const kinds = [known.overallKind, known.kind, kind];
   return {
     ...inPhase(known, isPast ? "unclear" : "firing", nowMs),
     name,
     kind: isPast ? known.kind : kind,
+    overallKind: problemKinds.find((each) => kinds.includes(each)),
     lastSeenMs: nowMs,
     beganMs: known.beganMs ?? Math.min(beganMs, nowMs),
     count: known.beganMs === null ? known.count + 1 : known.count,
-    lastedMs: isPast ? null : known.lastedMs,
+    lastedMs: isPast || onset === undefined ? null : known.lastedMs,
     wasReset: known.wasReset || kind === "reset",
   };
 }
@@ -84,15 +91,13 @@ function recover(problem: Problem, view: View, nowMs: number): Problem {
     phaseWithoutSymptom(problem, view, nowMs),
     nowMs,
   );
-  // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
-  const mayLast =
-    kind === "stuck"
-      ? view.quorum.blockedSince !== undefined
-      : !view.quorum.quorate || isAbsent(subject, view);
+  const sight = sightOf(subject, view);
+  if (sight === "unknown") return afterGap(next, nowMs);
   // The alert about the quorum device waits 10 minutes again, but a relapse belongs to the incident from its start.
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
-  if (mayLast) return next;
+  // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
+  if (sight === "out of order") return next;
   return {
     ...next,
     beganMs: null,

@@ -9,6 +9,7 @@ import { findingText } from "../../state/health/finding.ts";
 import { meaningOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
+import { ABSENT_FOR_MS } from "../rules/rules.ts";
 import { repeatedFailures } from "../rules/text.ts";
 import type { View } from "./view.ts";
 import type { Warning } from "./warnings.ts";
@@ -93,7 +94,7 @@ export function problemText(
 }
 
 export function flappingText(flapping: readonly Problem[], view: View): Text {
-  const problems = perSubject(flapping);
+  const problems = perSubject(flapping.map(inRetrospect));
   const failing = { one: "keeps failing", many: "keep failing" };
   return textOf(view, headline(problems, failing, view), [
     ...history(problems, view),
@@ -107,7 +108,7 @@ export function allClearText(
   lasting: readonly Problem[],
   view: View,
 ): Text {
-  const problems = perSubject(over);
+  const problems = perSubject(over.map(inRetrospect));
   const missing = missingNames(view);
   const remaining = perSubject(lasting)
     .filter(({ name }) => !missing.includes(name))
@@ -119,7 +120,7 @@ export function allClearText(
     ...history(problems, view),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
     ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
-    ...(isLate ? [`This is already over. ${WHY}`] : []),
+    ...(isLate ? [isWhole ? `This is already over. ${WHY}` : WHY] : []),
   ]);
 }
 
@@ -180,7 +181,7 @@ function lossDetails(
 }
 
 function details(
-  { kind, beganMs, lastSeenMs }: Problem,
+  { kind }: Problem,
   problems: readonly Problem[],
   view: View,
 ): readonly string[] {
@@ -222,10 +223,16 @@ function details(
     case "absent":
     case "qdevice":
       return [
-        `This has lasted for at least ${durationText(lastSeenMs - (beganMs ?? lastSeenMs))}.`,
+        `This has lasted for at least ${durationText(Math.min(...problems.map(ageMs)))}.`,
         ...status,
       ];
   }
+}
+
+function ageMs({ beganMs, lastSeenMs, lastedMs }: Problem): number {
+  const ms = lastSeenMs - (beganMs ?? lastSeenMs);
+  // A start that this process has not watched is dated by a clock that may have been set since.
+  return lastedMs === null ? Math.min(ms, ABSENT_FOR_MS) : ms;
 }
 
 function allClearTitle(
@@ -287,6 +294,10 @@ function extentOf(group: Group<Problem>): string {
   const longest = durationText(Math.max(...durations));
   const lasted = shortest === longest ? longest : `${shortest} to ${longest}`;
   return count > 1 ? `${times} (${lasted} in all)` : ` for ${lasted}`;
+}
+
+function inRetrospect(problem: Problem): Problem {
+  return { ...problem, kind: problem.overallKind ?? problem.kind };
 }
 
 /** Takes the figures of the node that saw the most of each problem. Sorted by node ID. */

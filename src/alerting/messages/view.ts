@@ -17,6 +17,7 @@ import type { Problem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { type Current, isMember } from "../../state/quorum/current.ts";
+import { hasFlag } from "../../state/quorum/flags.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 
@@ -205,13 +206,21 @@ function outageOf(
       keepsFailing(availability.failures);
     return isSilent ? firing(since(answeredAt), "not-answering", [self]) : [];
   }
-  if (!quorum.quorate) {
+  // A node that has joined enough others lacks quorum only because their sync does not end.
+  const isOnlyStuck =
+    quorum.blockedSince !== undefined && hasFlag(quorum.flags, "quorate");
+  if (!quorum.quorate && !isOnlyStuck) {
     // Nodes that are joining in a sync may never have been without quorum, so they are not named.
     const partition =
       state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
     return firing(alert, "no-quorum", partition);
   }
-  const isStuck = quorum.blockedSince !== undefined || availability.isLasting;
+  // A corosync that hung comes back with its old quorum and without the token, until it has formed a new membership.
+  const hasJustResumed =
+    now.monotonicMs - availability.failures.endedAtMs < SILENT_MS;
+  const isStuck =
+    quorum.blockedSince !== undefined ||
+    (availability.isLasting && !hasJustResumed);
   return isStuck
     ? firing(since(quorum.blockedSince), "stuck", [MEMBERSHIP])
     : [];

@@ -13,6 +13,8 @@ export interface Departures {
   readonly stoppedIds: readonly number[];
   /** When a node last joined, on the monotonic clock. */
   readonly joinedAtMs: number;
+  /** The token is not sampled during a long sync, so a node that fails then seems to have left without losing it. */
+  readonly isTokenWatched: boolean;
 }
 
 export interface FollowedDepartures {
@@ -26,19 +28,29 @@ export const noDepartures: Departures = {
   vanished: [],
   stoppedIds: [],
   joinedAtMs: -Infinity,
+  isTokenWatched: true,
 };
 
 export function followDepartures(
   before: Departures,
   changes: readonly Change[],
-  { life, sync, isGathering, connection }: State,
+  { life, sync, isGathering, isCmapSilent, connection }: State,
 ): FollowedDepartures {
   const earlier = before.life === life ? before : noDepartures;
   const vanished = changes.reduce(addVanished, earlier.vanished);
-  const stoppedIds = changes.reduce(followStopped, earlier.stoppedIds);
+  const stoppedIds = changes.reduce(
+    (nodeIds, change) => followStopped(nodeIds, change, earlier),
+    earlier.stoppedIds,
+  );
   const join = changes.findLast(({ kind }) => kind === "node-joined");
   const joinedAtMs = join?.at.monotonicMs ?? earlier.joinedAtMs;
-  const departures = { life, vanished, stoppedIds, joinedAtMs };
+  const departures = {
+    life,
+    vanished,
+    stoppedIds,
+    joinedAtMs,
+    isTokenWatched: !isCmapSilent,
+  };
   // A poll can show who has left while the old quorum still stands. Wait for the new one, or a node that is about to lose
   // quorum would report the others as vanished.
   const isSettled =
@@ -58,10 +70,11 @@ function addVanished(peers: readonly Peer[], change: Change): readonly Peer[] {
 function followStopped(
   nodeIds: readonly number[],
   change: Change,
+  { isTokenWatched }: Departures,
 ): readonly number[] {
   if (change.kind !== "node-left" && change.kind !== "node-joined")
     return nodeIds;
   const others = nodeIds.filter((nodeId) => nodeId !== change.nodeId);
   const isStopped = change.kind === "node-left" && change.isTokenLost === false;
-  return isStopped ? [...others, change.nodeId] : others;
+  return isStopped && isTokenWatched ? [...others, change.nodeId] : others;
 }

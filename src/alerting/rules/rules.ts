@@ -24,7 +24,7 @@ import { hasPeerWithQdevice, lacksQdevice } from "./qdevice.ts";
 import { describeReset, type Facts } from "./text.ts";
 
 /** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
-const ABSENT_FOR_MS = 600_000;
+export const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
 /** The clone of a running VM seems to have been reset. So that alert waits this long for corosync to say which node this is. */
 const IDENTIFIED_WITHIN_MS = 60_000;

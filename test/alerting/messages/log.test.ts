@@ -8,6 +8,7 @@ import {
   recordDelivered,
   updateLog,
 } from "../../../src/alerting/messages/log.ts";
+import { noOnsets } from "../../../src/alerting/messages/onsets.ts";
 import { restoreLog, saveLog } from "../../../src/alerting/messages/saved.ts";
 import type { View } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
@@ -39,7 +40,7 @@ const deadLink: Warning = {
 
 /** Delivers what is due. */
 function step(before: MessageLog, topic: Topic, view: View, nowMs: number) {
-  const log = updateLog(before, view, nowMs);
+  const log = updateLog(before, view, noOnsets, nowMs);
   const message = dueMessage(topic, {
     view,
     log,

@@ -1,0 +1,47 @@
+// Since when each subject has been out of order. An alert can begin minutes after that, and stays open through several
+// failures, so its time does not say how long one of them lasted.
+import { isAbsent, type View } from "./view.ts";
+
+/**
+ * By subject: "none" while it is in order, and otherwise a time on the monotonic clock. A subject is missing unless this
+ * node has watched it ever since it was last in order.
+ */
+export type Onsets = ReadonlyMap<string, number | "none">;
+
+export const noOnsets: Onsets = new Map();
+
+export function followOnsets(
+  before: Onsets,
+  view: View,
+  nowMs: number,
+): Onsets {
+  const onsets = new Map<string, number | "none">();
+  const nodes = view.nodes.map(({ subject }) => subject);
+  for (const subject of [...nodes, "membership", "qdevice"]) {
+    const onset = before.get(subject);
+    const sight = sightOf(subject, view);
+    // A corosync that hung shows its old members at first, so watching begins only while the cluster works.
+    if (onset === undefined && !view.isWorking) continue;
+    if (sight === "in order") onsets.set(subject, "none");
+    else if (sight === "out of order" && onset !== undefined)
+      onsets.set(subject, onset === "none" ? nowMs : onset);
+  }
+  return onsets;
+}
+
+export function sightOf(
+  subject: string,
+  view: View,
+): "in order" | "out of order" | "unknown" {
+  const { quorum, self } = view;
+  if (quorum === undefined)
+    return subject === self.subject ? "out of order" : "unknown";
+  if (subject === "membership") {
+    const isChanging = quorum.isSyncing || quorum.blockedSince !== undefined;
+    return isChanging ? "out of order" : "in order";
+  }
+  // What a node without quorum misses may be working on the other side of the partition.
+  if (isAbsent(subject, view))
+    return quorum.quorate ? "out of order" : "unknown";
+  return quorum.quorate || subject === "qdevice" ? "in order" : "out of order";
+}
