@@ -67,7 +67,6 @@ export async function startAudit(cluster: Cluster): Promise<Audit> {
     const facts = {
       nodes,
       failing: receivers.failing(),
-      throttling: [],
       isQnetdDown: false,
       hasFailure,
     };
@@ -122,7 +121,12 @@ export async function startAudit(cluster: Cluster): Promise<Audit> {
       hasFailure = true;
       await hit("cut", witnesses.length, PAGES_WITHIN_MS + MARGIN_MS);
       const { told } = receivers;
-      const recording = { moments, receivers: told, endMs: nowMs() };
+      const recording = {
+        moments,
+        receivers: told,
+        holdups: [],
+        endMs: nowMs(),
+      };
       await writeFile(HISTORY_FILE, describeRecording(recording));
       const violations = judge(recording).filter(
         ({ rule }) => !TO_THE_SECOND.includes(rule),

@@ -19,8 +19,15 @@ export type Client = (
 ) => readonly CorosyncEvent[];
 
 export function simulateClient(layout: Layout, node: Corosync): Client {
+  const defaults = config(node.votes.infos.map(({ nodeId }) => nodeId));
   const settings = {
-    ...config(node.votes.infos.map(({ nodeId }) => nodeId)),
+    ...defaults,
+    quorum: {
+      ...defaults.quorum,
+      ...(layout.mode === "qdevice lms" && {
+        "quorum.device.net.algorithm": "lms",
+      }),
+    },
     ownNodeId: node.nodeId,
     tokenTimeoutSeconds: TOKEN_MS / 1_000,
     consensusTimeoutSeconds: CONSENSUS_MS / 1_000,

@@ -1,32 +1,12 @@
 // Histories that a short random run may not contain, and the proof that the judge objects to wrong notifications.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { FaultKind, History } from "./history.ts";
+import type { History } from "./history.ts";
 import { judge, type Violation } from "./judge.ts";
 import { play } from "./play.ts";
 import { assertRules } from "./property.ts";
 import type { Word } from "./recording.ts";
-
-/** Nodes are counted from 1, and times are in seconds. */
-type Row = readonly [
-  kind: FaultKind,
-  targets: readonly number[],
-  from: number,
-  until: number,
-];
-
-const RECEIVERS = [1, 2];
-
-function historyOf(nodes: number, ...rows: readonly Row[]): History {
-  const faults = rows.map(([kind, targets, from, until], index) => ({
-    kind,
-    targets: targets.map((each) => each - 1),
-    afterSeconds: from - (rows[index - 1]?.[2] ?? 0),
-    forSeconds: until - from,
-    pausesSeconds: [],
-  }));
-  return { nodes, mode: "majority", faults };
-}
+import { historyOf, RECEIVERS, type Row } from "./rows.ts";
 
 const flapping = historyOf(
   3,

@@ -1,16 +1,26 @@
-// Where the judge does not apply a rule. Each exception is a limit in docs/alerts.md.
-import { canTell, during, factsOf } from "./periods.ts";
-import type { Recording, Told, Word } from "./recording.ts";
+// Where the judge does not apply a rule. Each exception is a limit in the manual, covers only the node, receiver and
+// incident that it is about, and has a test in exceptions.test.ts.
+import { isDeepStrictEqual } from "node:util";
+import {
+  canTell,
+  covers,
+  during,
+  factsOf,
+  incidentStartMs,
+  momentAt,
+  outageStartMs,
+  periods,
+} from "./periods.ts";
+import type { Moment, Recording, Told, Word } from "./recording.ts";
 
-/** For a node to notice that it has become one of the two. */
-const HANDOVER_MS = 15_000;
-/** The same while its corosync does not answer: a minute to confirm its alert, and the time until the next poll. */
-const BLIND_HANDOVER_MS = 60_000 + HANDOVER_MS;
+/** An exporter that starts during an outage reports it after 2 minutes, and the next poll can come 30 s later. */
+const TAKE_OVER_MS = 150_000;
 
-/** The fourth attempt comes after 3 minutes, and the fifth at least 10 minutes later. */
-const PROMPT_ATTEMPTS = 4;
-/** Ten minutes, and the time for which nodes take turns. */
-const PAGE_REPEATS_WITHIN_MS = 605_000;
+/** After each attempt without an answer. */
+const REPEAT_DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
+const LONGEST_PAGE_DELAY_MS = 590_000;
+/** For the nodes to agree on which of them sends. */
+const TURN_MS = 15_000;
 const LONGEST_RETRY_AFTER_MS = 120_000;
 /** A request to a receiver that has hung ends this much later, and the next one waits for it. */
 const REQUEST_TIMEOUT_MS = 10_000;
@@ -37,7 +47,10 @@ export function hasExpired(
   );
 }
 
-/** What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly. Only a page goes on. */
+/**
+ * What a receiver leaves unanswered may have been stored, so it is repeated ever more slowly. Only a page goes on.
+ * @param isMeant whether a word is an attempt at the same news in the same incident
+ */
 export function isRepeatedSlowly(
   { lost }: Told,
   isMeant: (word: Word) => boolean,
@@ -45,28 +58,50 @@ export function isRepeatedSlowly(
 ): boolean {
   const attempts = lost.filter((word) => word.ms <= ms && isMeant(word));
   const last = attempts.at(-1);
-  const isOverdue =
-    last !== undefined &&
-    last.isOpen &&
-    last.isCritical &&
-    ms - last.ms > PAGE_REPEATS_WITHIN_MS;
-  return attempts.length >= PROMPT_ATTEMPTS && !isOverdue;
+  if (last === undefined) return false;
+  // One request can carry several words.
+  const count = new Set(attempts.map((word) => word.ms)).size;
+  const delayMs = Math.min(
+    REPEAT_DELAYS_MS[count - 1] ?? Infinity,
+    last.isOpen && last.isCritical ? LONGEST_PAGE_DELAY_MS : Infinity,
+  );
+  return ms <= last.ms + REQUEST_TIMEOUT_MS + delayMs + TURN_MS;
+}
+
+/** The same for the page about the present outage of a node. */
+export function isPageRepeatedSlowly(
+  recording: Recording,
+  receiver: Told,
+  nodeId: number,
+  ms: number,
+): boolean {
+  const fromMs = outageStartMs(recording, nodeId, ms);
+  const isMeant = (word: Word) =>
+    word.isOpen &&
+    word.isCritical &&
+    word.ms >= fromMs &&
+    covers(recording, word, nodeId, { fromMs: word.ms, untilMs: ms });
+  return isRepeatedSlowly(receiver, isMeant, ms);
 }
 
 /** A node honours `Retry-After`, and lets a request for the same message end before it makes the next. */
 export function isWaitingForReceiver(
-  recording: Recording,
+  { holdups }: Recording,
   { name }: Told,
+  nodeId: number,
   ms: number,
 ): boolean {
-  return (
-    during(recording, ms - REQUEST_TIMEOUT_MS, ms).some(({ failing }) =>
-      failing.includes(name),
-    ) ||
-    during(recording, ms - LONGEST_RETRY_AFTER_MS, ms).some(({ throttling }) =>
-      throttling.includes(name),
-    )
-  );
+  return holdups.some((holdup) => {
+    const { sender, receiver, kind } = holdup;
+    const waitMs =
+      kind === "Retry-After" ? LONGEST_RETRY_AFTER_MS : REQUEST_TIMEOUT_MS;
+    return (
+      sender === nodeId &&
+      receiver === name &&
+      holdup.ms <= ms &&
+      ms <= holdup.ms + waitMs
+    );
+  });
 }
 
 /** A resolved alert from a node whose clock is ahead ends in Alertmanager's future, so it fires until then. */
@@ -77,45 +112,56 @@ export function isFiredByClock(
 ): boolean {
   return (
     kind === "alertmanager" &&
+    during(recording, incidentStartMs(recording, ms), ms).some(
+      (moment) => factsOf(moment, sender).corosync !== "works",
+    ) &&
     during(recording, ms - REQUEST_TIMEOUT_MS, ms).some(
       (moment) => factsOf(moment, sender).isClockWrong,
     )
   );
 }
 
-/** Only the two members of a partition with the lowest IDs report to webhooks. */
+/** Only the two members of a partition with the lowest IDs report to webhooks at once, and both may be unable to. */
 export function isLeftToLowerIds(
   recording: Recording,
-  { kind }: Told,
+  receiver: Told,
   nodeId: number,
   ms: number,
 ): boolean {
-  return kind === "webhook" && hadLowerIds(recording, nodeId, ms, ms);
+  const reporters = lowerIds(momentAt(recording, ms), nodeId).slice(0, 2);
+  const hasWatched = (reporter: number) =>
+    during(recording, ms - TAKE_OVER_MS, ms).every((moment) => {
+      const node = factsOf(moment, reporter);
+      return canTell(moment, node, receiver) && node.members.includes(nodeId);
+    });
+  return (
+    receiver.kind === "webhook" &&
+    reporters.length === 2 &&
+    !reporters.some(hasWatched)
+  );
 }
 
-/** The same, and a little longer: a node that becomes one of those two during an incident needs time to take over. */
+/** A node needs time to take over when it becomes one of those two, or when an exporter ahead of it ends or starts. */
 export function isTakingOver(
   recording: Recording,
   { kind }: Told,
   nodeId: number,
   ms: number,
 ): boolean {
-  const isBlind = during(recording, ms, ms).some(
-    (moment) => factsOf(moment, nodeId).corosync === "crashed",
+  const lines = during(recording, ms - TAKE_OVER_MS, ms).map((moment) =>
+    lowerIds(moment, nodeId).map((id) => {
+      const { exporter, hasReceivers } = factsOf(moment, id);
+      return { id, exporter, hasReceivers };
+    }),
   );
-  const fromMs = ms - (isBlind ? BLIND_HANDOVER_MS : HANDOVER_MS);
-  return kind === "webhook" && hadLowerIds(recording, nodeId, fromMs, ms);
+  const hasChanged = lines.some((line) => !isDeepStrictEqual(line, lines[0]));
+  return (
+    kind === "webhook" && hasChanged && lines.some((line) => line.length >= 2)
+  );
 }
 
-function hadLowerIds(
-  recording: Recording,
-  nodeId: number,
-  fromMs: number,
-  untilMs: number,
-): boolean {
-  return during(recording, fromMs, untilMs).some(
-    (moment) => factsOf(moment, nodeId).members.indexOf(nodeId) >= 2,
-  );
+function lowerIds(moment: Moment, nodeId: number): readonly number[] {
+  return factsOf(moment, nodeId).members.filter((id) => id < nodeId);
 }
 
 /** Prometheus' rule reports a node without quorum to Alertmanager, unless the exporter has watched it lose quorum. */
@@ -168,21 +214,46 @@ function wasNeverSaved(recording: Recording, { sender, ms }: Word): boolean {
 /** A host that is shut down while its exporter is dead seems to have been reset. */
 export function isMistakenForReset(
   recording: Recording,
-  { id, sender, ms }: Word,
+  nodeId: number,
+  ms: number,
 ): boolean {
-  const facts = during(recording, 0, ms).map((each) => factsOf(each, sender));
-  const wasKilledBefore = (index: number) => {
-    const before = facts.slice(0, index + 1);
-    return before
-      .slice(before.findLastIndex(({ exporter }) => exporter !== undefined) + 1)
-      .some(({ isExporterKilled }) => isExporterKilled);
-  };
-  return (
-    id.endsWith("CorosyncNodeReset") &&
-    facts.some(
-      ({ corosync }, index) => corosync === "stopped" && wasKilledBefore(index),
-    )
+  return wentDownUnseen(recording, nodeId, ms, "shut down");
+}
+
+/** A host that is reset after its exporter was stopped seems to have been shut down. */
+export function isMistakenForShutdown(
+  recording: Recording,
+  nodeId: number,
+  ms: number,
+): boolean {
+  return wentDownUnseen(recording, nodeId, ms, "reset");
+}
+
+/** Whether the host went down in this way after its exporter had ended in the other, in the latest incident of that exporter. */
+function wentDownUnseen(
+  recording: Recording,
+  nodeId: number,
+  ms: number,
+  how: "shut down" | "reset",
+): boolean {
+  const without = periods(
+    recording,
+    (moment) =>
+      moment.ms <= ms && factsOf(moment, nodeId).exporter === undefined,
   );
+  const sinceMs = incidentStartMs(recording, without.at(-1)?.fromMs ?? ms);
+  return without
+    .filter(({ fromMs }) => fromMs >= sinceMs)
+    .some(({ fromMs, untilMs }) => {
+      const [first, ...later] = during(recording, fromMs, untilMs - 1).map(
+        (moment) => factsOf(moment, nodeId),
+      );
+      return (
+        first?.model?.host === "on" &&
+        first.isExporterKilled === (how === "shut down") &&
+        later.some(({ model }) => model?.host === how)
+      );
+    });
 }
 
 /** A node that returns and leaves again while the sender's exporter is down seems to have been away all the time. */

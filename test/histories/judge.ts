@@ -6,6 +6,7 @@ import {
   isLeftToLowerIds,
   isLeftToPrometheus,
   isMistakenForReset,
+  isPageRepeatedSlowly,
   isRepeatedSlowly,
   isReturnUnseen,
   isTakingOver,
@@ -13,12 +14,17 @@ import {
 } from "./exceptions.ts";
 import {
   canTell,
+  covers,
   during,
   factsOf,
+  isHealthy,
+  type Loss,
+  lossesOf,
+  nodeIdsOf,
   periods,
   unchangedSinceMs,
 } from "./periods.ts";
-import type { Moment, NodeFacts, Recording, Told, Word } from "./recording.ts";
+import type { NodeFacts, Recording, Told, Word } from "./recording.ts";
 
 export interface Violation {
   readonly rule: keyof typeof rules;
@@ -75,7 +81,7 @@ export function judge(recording: Recording): readonly Violation[] {
 }
 
 function untold(recording: Recording, receiver: Told): readonly string[] {
-  return nodeIds(recording).flatMap((nodeId) => {
+  return nodeIdsOf(recording).flatMap((nodeId) => {
     const owed = periods(recording, (moment) => {
       const node = factsOf(moment, nodeId);
       return isBroken(node) && canTell(moment, node, receiver);
@@ -88,7 +94,7 @@ function untold(recording: Recording, receiver: Told): readonly string[] {
         !hasOpenPage(recording, receiver, nodeId, ms) &&
         !isTakingOver(recording, receiver, nodeId, ms) &&
         !isLeftToPrometheus(recording, receiver, nodeId, ms) &&
-        !isRepeatedSlowly(receiver, isPage, ms),
+        !isPageRepeatedSlowly(recording, receiver, nodeId, ms),
     );
     return untoldMs === undefined
       ? []
@@ -145,7 +151,7 @@ function repeatedIncidents(
     [SAME_INCIDENT_MS, 1],
     [KEEPS_COMING_BACK_MS, MAX_INCIDENTS_IN_A_ROW],
   ] as const;
-  return nodeIds(recording).flatMap((nodeId) =>
+  return nodeIdsOf(recording).flatMap((nodeId) =>
     limits.flatMap(([gapMs, maxIncidents]) =>
       periods(
         recording,
@@ -190,10 +196,10 @@ function leftOpen(recording: Recording, receiver: Told): readonly string[] {
       })
       .filter((word) => !isForgotten(recording, receiver, word))
       .filter(
-        ({ id }) =>
+        ({ id, ms }) =>
           !isRepeatedSlowly(
             receiver,
-            (word) => word.id === id && !word.isOpen,
+            (word) => word.id === id && !word.isOpen && word.ms > ms,
             untilMs,
           ),
       )
@@ -245,7 +251,7 @@ function noise(recording: Recording, receiver: Told): readonly string[] {
           moments[index - 1]?.nodes[node]?.corosync === "works",
       ),
   );
-  const overdue = nodeIds(recording)
+  const overdue = nodeIdsOf(recording)
     .flatMap((nodeId) =>
       periods(recording, (each) => factsOf(each, nodeId).corosync !== "works"),
     )
@@ -260,44 +266,35 @@ function noise(recording: Recording, receiver: Told): readonly string[] {
       (word) =>
         word.ms < plannedUntilMs &&
         !isOwedEnd(word) &&
-        !isMistakenForReset(recording, word) &&
+        !(
+          word.id.endsWith("CorosyncNodeReset") &&
+          isMistakenForReset(recording, word.sender, word.ms)
+        ) &&
         !isReturnUnseen(recording, word),
     )
     .map(({ id, ms }) => `${id} ${at(ms)}`);
 }
 
 function latePages(recording: Recording, receiver: Told): readonly string[] {
-  // What was sent and never answered may be the receiver's last word.
-  const words = [...receiver.words, ...receiver.lost.filter(isPage)];
-  const told = { ...receiver, words: words.sort((a, b) => a.ms - b.ms) };
-  return nodeIds(recording).flatMap((nodeId) =>
-    lossesOf(recording, nodeId).flatMap(({ workedMs, lostMs }) => {
-      const withinMs = URGENT_WITHIN_MS[receiver.kind];
-      const isReportedByOthers = told.words.some(
-        (word) =>
-          isPage(word) && word.ms >= workedMs && word.ms <= lostMs + withinMs,
-      );
-      const dueMs =
-        lostMs + (isReportedByOthers ? SAME_OUTAGE_WITHIN_MS : withinMs);
+  return nodeIdsOf(recording).flatMap((nodeId) =>
+    lossesOf(recording, nodeId).flatMap((loss) => {
+      const { lostMs } = loss;
+      const dueMs = pageDueMs(receiver, nodeId, loss);
       const isOwed = during(recording, lostMs, dueMs).every((moment) => {
         const node = factsOf(moment, nodeId);
         return node.corosync === "no quorum" && canTell(moment, node, receiver);
       });
-      const members = during(recording, lostMs, dueMs).flatMap(
-        (moment) => factsOf(moment, nodeId).members,
-      );
-      const isTold = openAt(told, dueMs).some(
-        ({ isCritical, sender, peers }) =>
-          isCritical &&
-          (peers.length > 0
-            ? peers.includes(nodeId)
-            : members.includes(sender)),
+      const isTold = openAt(receiver, dueMs).some(
+        (word) =>
+          word.isCritical &&
+          covers(recording, word, nodeId, { fromMs: lostMs, untilMs: dueMs }),
       );
       const isLate =
         isOwed &&
         !isTold &&
         dueMs < recording.endMs &&
-        !isWaitingForReceiver(recording, receiver, lostMs) &&
+        !isWaitingForReceiver(recording, receiver, nodeId, lostMs) &&
+        !isPageRepeatedSlowly(recording, receiver, nodeId, dueMs) &&
         !isLeftToLowerIds(recording, receiver, nodeId, dueMs);
       return isLate
         ? `no page for the loss of node${nodeId} ${at(lostMs)}`
@@ -306,31 +303,23 @@ function latePages(recording: Recording, receiver: Told): readonly string[] {
   );
 }
 
-interface Loss {
-  /** Until when the node worked. */
-  readonly workedMs: number;
-  /** When corosync decided. */
-  readonly lostMs: number;
-}
-
-/** Those that one exporter has watched from the beginning. */
-function lossesOf(recording: Recording, nodeId: number): readonly Loss[] {
-  const works = (moment: Moment) =>
-    factsOf(moment, nodeId).corosync === "works";
-  return periods(recording, works).flatMap(({ untilMs: workedMs }) => {
-    const [before, ...after] = during(recording, workedMs - 1, Infinity);
-    const exporter = before && factsOf(before, nodeId).exporter;
-    const outcome = after.find((moment) => {
-      const node = factsOf(moment, nodeId);
-      const isUndecided = ["token lost", "stuck"].includes(node.corosync);
-      return !isUndecided || node.exporter !== exporter;
-    });
-    if (outcome === undefined) return [];
-    const node = factsOf(outcome, nodeId);
-    return node.corosync === "no quorum" && node.exporter === exporter
-      ? { workedMs, lostMs: outcome.ms }
-      : [];
-  });
+/** A node may take longer only if another one has paged the phone since this one last worked. */
+function pageDueMs(
+  { kind, words, lost }: Told,
+  nodeId: number,
+  { workedMs, lostMs }: Loss,
+): number {
+  const dueMs = lostMs + URGENT_WITHIN_MS[kind];
+  const isReportedByOthers =
+    kind === "phone" &&
+    [...words, ...lost].some(
+      (word) =>
+        isPage(word) &&
+        word.sender !== nodeId &&
+        word.ms >= workedMs &&
+        word.ms <= dueMs,
+    );
+  return isReportedByOthers ? lostMs + SAME_OUTAGE_WITHIN_MS : dueMs;
 }
 
 function falsePages(recording: Recording, receiver: Told): readonly string[] {
@@ -385,20 +374,6 @@ function isBroken({ corosync }: NodeFacts): boolean {
   return corosync !== "works" && corosync !== "stopped";
 }
 
-function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
-  return (
-    !hasFailure &&
-    failing.length === 0 &&
-    nodes.every(
-      ({ corosync, exporter, hasReceivers, isClockWrong }) =>
-        corosync === "works" &&
-        hasReceivers &&
-        exporter !== undefined &&
-        !isClockWrong,
-    )
-  );
-}
-
 /** Both ends, and each change in between. */
 function timesToCheck(
   { moments }: Recording,
@@ -416,10 +391,6 @@ function openAt({ words }: Told, ms: number): readonly Word[] {
   const last = new Map<string, Word>();
   for (const word of words) if (word.ms <= ms) last.set(word.id, word);
   return [...last.values()].filter(({ isOpen }) => isOpen);
-}
-
-function nodeIds({ moments }: Recording): readonly number[] {
-  return moments[0]?.nodes.map((_, index) => index + 1) ?? [];
 }
 
 function at(ms: number): string {

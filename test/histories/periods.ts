@@ -1,15 +1,33 @@
 // Questions about the moments of a recording.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import type { Moment, NodeFacts, Recording, Told } from "./recording.ts";
+import type {
+  ModelFacts,
+  Moment,
+  NodeFacts,
+  Recording,
+  Told,
+  Word,
+} from "./recording.ts";
 
 export interface Period {
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
+/** After so long without any fault, an incident has had its all-clear. */
+export const OVER_MS = 6 * 60_000;
+
 export function factsOf({ nodes }: Moment, nodeId: number): NodeFacts {
   return nodes[nodeId - 1] ?? assert.fail(`There is no node ${nodeId}`);
+}
+
+export function modelOf(moment: Moment, nodeId: number): ModelFacts {
+  return factsOf(moment, nodeId).model ?? assert.fail("not a simulated node");
+}
+
+export function momentAt({ moments }: Recording, ms: number): Moment {
+  return moments.findLast((each) => each.ms <= ms) ?? assert.fail(`${ms} ms`);
 }
 
 export function canTell(
@@ -44,11 +62,14 @@ export function periods(
   gapMs = 0,
 ): readonly Period[] {
   const found: { fromMs: number; untilMs: number }[] = [];
+  const held = moments.map(holds);
   for (const [index, moment] of moments.entries()) {
-    if (!holds(moment)) continue;
+    if (held[index] !== true) continue;
+    // Two moments can have the same time, and the exporters see both.
+    const mayContinue = gapMs > 0 || held[index - 1] === true;
     const untilMs = moments[index + 1]?.ms ?? endMs;
     const last = found.at(-1);
-    if (last !== undefined && moment.ms - last.untilMs <= gapMs)
+    if (last !== undefined && mayContinue && moment.ms - last.untilMs <= gapMs)
       last.untilMs = untilMs;
     else found.push({ fromMs: moment.ms, untilMs });
   }
@@ -64,4 +85,83 @@ export function unchangedSinceMs({ moments }: Recording, ms: number): number {
         !isDeepStrictEqual(moment.nodes, moments[index - 1]?.nodes)),
   );
   return change?.ms ?? 0;
+}
+
+export function nodeIdsOf({ moments }: Recording): readonly number[] {
+  return moments[0]?.nodes.map((_, index) => index + 1) ?? [];
+}
+
+export function isHealthy({ nodes, failing, hasFailure }: Moment): boolean {
+  return (
+    !hasFailure &&
+    failing.length === 0 &&
+    nodes.every(
+      ({ corosync, exporter, hasReceivers, isClockWrong }) =>
+        corosync === "works" &&
+        hasReceivers &&
+        exporter !== undefined &&
+        !isClockWrong,
+    )
+  );
+}
+
+export interface Loss {
+  /** Until when the node worked. */
+  readonly workedMs: number;
+  /** When corosync decided. */
+  readonly lostMs: number;
+}
+
+/** Those that one exporter has watched from the beginning. */
+export function lossesOf(
+  recording: Recording,
+  nodeId: number,
+): readonly Loss[] {
+  const works = (moment: Moment) =>
+    factsOf(moment, nodeId).corosync === "works";
+  return periods(recording, works).flatMap(({ untilMs: workedMs }) => {
+    const [before, ...after] = during(recording, workedMs - 1, Infinity);
+    const exporter = before && factsOf(before, nodeId).exporter;
+    const outcome = after.find((moment) => {
+      const node = factsOf(moment, nodeId);
+      const isUndecided = ["token lost", "stuck"].includes(node.corosync);
+      return !isUndecided || node.exporter !== exporter;
+    });
+    if (outcome === undefined) return [];
+    const node = factsOf(outcome, nodeId);
+    return node.corosync === "no quorum" && node.exporter === exporter
+      ? { workedMs, lostMs: outcome.ms }
+      : [];
+  });
+}
+
+/** When the latest incident began: with the first fault after all had been well for long enough. */
+export function incidentStartMs(recording: Recording, ms: number): number {
+  const incidents = periods(recording, (moment) => !isHealthy(moment), OVER_MS);
+  return incidents.findLast(({ fromMs }) => fromMs <= ms)?.fromMs ?? 0;
+}
+
+/** When the latest outage of a node began. Failures with less than 2 minutes between them are one outage. */
+export function outageStartMs(
+  recording: Recording,
+  nodeId: number,
+  ms: number,
+): number {
+  const isDown = (moment: Moment) =>
+    factsOf(moment, nodeId).corosync !== "works";
+  const outages = periods(recording, isDown, 120_000);
+  return outages.findLast(({ fromMs }) => fromMs <= ms)?.fromMs ?? Infinity;
+}
+
+/** Whether a word is about this node, or comes from a member that speaks for its partition. */
+export function covers(
+  recording: Recording,
+  { sender, peers }: Word,
+  nodeId: number,
+  { fromMs, untilMs }: Period,
+): boolean {
+  if (peers.length > 0) return peers.includes(nodeId);
+  return during(recording, fromMs, untilMs).some((moment) =>
+    factsOf(moment, nodeId).members.includes(sender),
+  );
 }

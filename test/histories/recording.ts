@@ -25,6 +25,19 @@ export interface NodeFacts {
   readonly hasReceivers: boolean;
   readonly isDiskFull: boolean;
   readonly isClockWrong: boolean;
+  /** A recording of a real cluster lacks it. */
+  readonly model?: ModelFacts;
+}
+
+/** What only the simulation knows about a node. */
+export interface ModelFacts {
+  readonly host: "on" | "shut down" | "reset";
+  /** As corosync has last declared it. False while it does not run. */
+  readonly isQuorate: boolean;
+  /** Differs from that only during a sync. */
+  readonly hasEnoughVotes: boolean;
+  readonly hasQdeviceVote: boolean;
+  readonly votes: Readonly<Record<"total" | "expected" | "needed", number>>;
 }
 
 /** What holds from `ms` until the next moment. */
@@ -34,8 +47,6 @@ export interface Moment {
   readonly nodes: readonly NodeFacts[];
   /** Names of the receivers that do not work. */
   readonly failing: readonly string[];
-  /** Those of them that ask for a pause with `Retry-After`. */
-  readonly throttling: readonly string[];
   readonly isQnetdDown: boolean;
   /** Whether something is being done to the cluster that is not planned work. */
   readonly hasFailure: boolean;
@@ -63,10 +74,19 @@ export interface Told {
   readonly lost: readonly Word[];
 }
 
+/** A request after which its sender has to wait. */
+export interface Holdup {
+  readonly ms: number;
+  readonly sender: number;
+  readonly receiver: string;
+  readonly kind: "no answer" | "Retry-After";
+}
+
 export interface Recording {
   /** Oldest first. */
   readonly moments: readonly Moment[];
   readonly receivers: readonly Told[];
+  readonly holdups: readonly Holdup[];
   readonly endMs: number;
 }
 

@@ -12,7 +12,13 @@ import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";
 import { type Exporter, simulateHost } from "./host.ts";
 import { exchange, type SimulatedReceiver } from "./receivers.ts";
-import type { Moment, NodeFacts, Recording } from "./recording.ts";
+import type {
+  Holdup,
+  ModelFacts,
+  Moment,
+  NodeFacts,
+  Recording,
+} from "./recording.ts";
 import { conditionOf, type Corosync, isRunning, simulateRing } from "./ring.ts";
 import { type ActiveFault, kindsOf, onCorosync, onHost } from "./schedule.ts";
 import type { Layout } from "./votes.ts";
@@ -41,8 +47,15 @@ export interface World {
   readonly recording: () => Recording;
 }
 
+const holdupKinds: Readonly<Partial<Record<Outage, Holdup["kind"]>>> = {
+  hangs: "no answer",
+  swallows: "no answer",
+  "answers 429": "Retry-After",
+};
+
 export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
   const moments: Moment[] = [];
+  const holdups: Holdup[] = [];
   let active: readonly ActiveFault[] = [];
   const ring = simulateRing(layout, clock, ({ nodeId }, news) => {
     hosts[nodeId - 1]?.tell(news);
@@ -114,6 +127,14 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       receivers.find(({ name }) => request.url.includes(`//${name}`)) ??
       assert.fail(request.url);
     const outage = isUnplugged(nodeId) ? "refuses" : outageOf(receiver);
+    const kind = outage && holdupKinds[outage];
+    if (kind !== undefined)
+      holdups.push({
+        ms: clock.nowMs(),
+        sender: nodeId,
+        receiver: receiver.name,
+        kind,
+      });
     return exchange(request, nodeId, receiver, outage);
   }
 
@@ -129,6 +150,7 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
       hasReceivers: !kinds.includes("broken file"),
       isDiskFull,
       isClockWrong: clockOffsetMs !== 0,
+      model: modelFacts(node, kinds),
     };
   }
 
@@ -142,9 +164,6 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
         ms: clock.nowMs(),
         nodes: ring.nodes.map(factsOf),
         failing: receivers.filter(outageOf).map(({ name }) => name),
-        throttling: receivers
-          .filter((each) => outageOf(each) === "answers 429")
-          .map(({ name }) => name),
         isQnetdDown: active.some(({ kind }) => kind === "stop qnetd"),
         hasFailure: active.some(({ kind }) => isFailure(kind)),
       });
@@ -170,7 +189,21 @@ export function createWorld(layout: Layout, clock: Clock, setup: Setup): World {
     recording: () => ({
       moments,
       receivers: receivers.flatMap(({ told }) => told ?? []),
+      holdups,
       endMs: clock.nowMs(),
     }),
+  };
+}
+
+function modelFacts(node: Corosync, kinds: readonly FaultKind[]): ModelFacts {
+  const { totalVotes, expectedVotes, quorum } =
+    node.votes.infos[0] ?? assert.fail();
+  const unlessReset = kinds.includes("reboot") ? "shut down" : "on";
+  return {
+    host: kinds.includes("reset") ? "reset" : unlessReset,
+    isQuorate: isRunning(node) && node.isQuorate,
+    hasEnoughVotes: isRunning(node) && node.votes.isQuorate,
+    hasQdeviceVote: isRunning(node) && totalVotes > node.members.length,
+    votes: { total: totalVotes, expected: expectedVotes, needed: quorum },
   };
 }

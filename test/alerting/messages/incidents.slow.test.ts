@@ -259,7 +259,9 @@ for (const awaySeconds of [900, 200_000]) {
       fault("stop exporter", [1], awaySeconds, { afterSeconds: 60 }),
       fault("stop exporter", [2, 3], 90, { afterSeconds: 600 }),
     ]);
-    assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back"]);
+    const quiet =
+      awaySeconds > 1_800 ? ["2 prod: the exporter of a node is down"] : [];
+    assert.deepEqual(titles, [LOST, "3 prod: all 3 nodes are back", ...quiet]);
   });
 }
 
@@ -276,7 +278,11 @@ test("a shutdown of all nodes is reported as one, when it begins and when it is 
 test("a service that stores messages without confirming them gets a few, however long that lasts and however large the cluster", async () => {
   const countOf = async (nodes: number, seconds: number) => {
     const faults = [fault("swallows", [1], seconds), fault("cut", [3], 30)];
-    return (await play(nodes, faults)).titles.length;
+    const { titles } = await play(nodes, faults);
+    const quiet = titles.filter((title) => title.startsWith("2 ")).length;
+    // That notifications are failing is one more message, which has six attempts at most.
+    assert.ok(quiet <= 6, titles.join("\n"));
+    return titles.length - quiet;
   };
   // Two attempts from each side while it lasts, and six for the all-clear.
   assert.deepEqual(

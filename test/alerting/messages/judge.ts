@@ -1,24 +1,27 @@
 // Reads the messages as a person would, and applies the rules that hold in every history.
 import {
   isMistakenForReset,
-  isRepeatedSlowly,
+  isPageRepeatedSlowly,
 } from "../../histories/exceptions.ts";
 import { judge, TOLD_WITHIN_MS } from "../../histories/judge.ts";
-import { during, factsOf, periods } from "../../histories/periods.ts";
+import {
+  during,
+  factsOf,
+  nodeIdsOf,
+  periods,
+} from "../../histories/periods.ts";
 import type {
   Moment,
   Recording,
   Told,
   Word,
 } from "../../histories/recording.ts";
+import { absenceOf, lossOf, missingMessages, QDEVICE } from "./owed.ts";
+import { isAllClear, QUIET, URGENT } from "./reading.ts";
 import { PHONE, type Played, type Received } from "./simulation.ts";
+import { falseStatements } from "./statements.ts";
 
-const URGENT = 5;
-const QUIET = 2;
 const STUCK = "CorosyncMembershipStuck";
-const QDEVICE = "CorosyncQdeviceNotVoting";
-const lossOf = (nodeId: number) => `node${nodeId} CorosyncQuorumLost`;
-const absenceOf = (nodeId: number) => `node${nodeId} CorosyncNodeLost`;
 
 /** The lines of an all-clear that do not tell of a failure that has ended. */
 const NO_HISTORY = /^(Still missing|Not over)|stopped cleanly/;
@@ -28,17 +31,11 @@ const TURN_MS = 15_000;
 
 export function judgeMessages(played: Played): readonly string[] {
   const { recording, messages } = played;
-  const nodeIds =
-    recording.moments[0]?.nodes.map((_, index) => index + 1) ?? [];
-  const isFalseReset = (word: Word) =>
-    word.text.includes(" reset and ") &&
-    nodeIds.some((sender) =>
-      isMistakenForReset(recording, {
-        ...word,
-        id: "CorosyncNodeReset",
-        sender,
-      }),
-    );
+  const nodeIds = nodeIdsOf(recording);
+  // Whether it names the right nodes is a matter of statements.ts.
+  const isFalseReset = ({ text, ms }: Word) =>
+    text.includes(" reset and ") &&
+    nodeIds.some((nodeId) => isMistakenForReset(recording, nodeId, ms));
   const words = messages
     .flatMap((message) => wordsOf(message, nodeIds))
     .filter(
@@ -53,41 +50,10 @@ export function judgeMessages(played: Played): readonly string[] {
       .filter(({ rule }) => rule !== "nobody is left untold")
       .map(({ rule, text }) => `${rule}: ${text}`),
     ...nodeIds.flatMap((nodeId) => untold(recording, phone, nodeId)),
+    ...falseStatements(played),
+    ...missingMessages(played, phone),
     ...repeatedNews(played),
-    ...messages.flatMap((message) => falseSilences(recording, message)),
   ];
-}
-
-/** An exporter may be called silent only if its node was a member that could not be asked, 15 minutes ago and lately. */
-function falseSilences(
-  recording: Recording,
-  { ms, sender, body }: Received,
-): readonly string[] {
-  const wasSilent = (
-    nodeId: number,
-    fromMinutes: number,
-    untilMinutes: number,
-  ) =>
-    during(
-      recording,
-      ms - fromMinutes * 60_000,
-      ms - untilMinutes * 60_000,
-    ).some(
-      (moment) =>
-        factsOf(moment, sender).members.includes(nodeId) &&
-        factsOf(moment, nodeId).exporter === undefined,
-    );
-  return [...body.matchAll(/node(\d+) is a member, but its exporter/g)]
-    .map(([, nodeId]) => Number(nodeId))
-    .filter((nodeId) => !wasSilent(nodeId, 20, 15) || !wasSilent(nodeId, 5, 0))
-    .map(
-      (nodeId) =>
-        `a message is true: the exporter of node${nodeId} is called silent at ${ms / 1_000} s`,
-    );
-}
-
-function isAllClear({ title }: Received): boolean {
-  return / back$| again$/.test(title) && !title.includes("not come back");
 }
 
 /** A message that says nothing new, although its sender knows or can find out that the first was delivered. */
@@ -247,7 +213,7 @@ function untold(
         !isOpenAt(ms, lossOf(nodeId)) &&
         !isOpenAt(ms, STUCK) &&
         !(isOpenAt(ms, absenceOf(nodeId)) && worksAt(ms)) &&
-        !isRepeatedSlowly(phone, ({ isOpen }) => isOpen, ms),
+        !isPageRepeatedSlowly(recording, phone, nodeId, ms),
     )
     .slice(0, 1)
     .map(

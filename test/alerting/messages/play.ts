@@ -6,6 +6,7 @@ import type { StatusDocument } from "../../../src/api/status.ts";
 import type { Outcome } from "../../incidents/judge.ts";
 import { playSteps } from "../../incidents/steps.ts";
 import { buildRelease } from "../../packaging/release.ts";
+import { watchCpuWait } from "./cpu-wait.ts";
 import type { MessageIncident } from "./rows.ts";
 import { secure, SECURED_FLAG } from "./secure.ts";
 
@@ -26,6 +27,10 @@ export async function playWithNtfy(
   });
   const ntfy = await startNtfy(cluster);
   const exporters = await startVariant(cluster, incident, ntfy.url);
+  using cpuWait = watchCpuWait([
+    process,
+    ...[ntfy, ...exporters].map(({ service }) => service),
+  ]);
   let urgentMs = Infinity;
   // It fails when a step stops ntfy.
   ntfy.nextUrgent().then(
@@ -49,19 +54,27 @@ export async function playWithNtfy(
   const response = await exporters.at(-1)?.get("/api/v1/status");
   const { counters } = (await response?.json()) as StatusDocument;
   const calledBackMs = Date.parse(counters?.lastQuorumLoss ?? "") || Infinity;
-  const delaysMs = lossesMs.map(
-    (lossMs) => urgentMs - Math.min(lossMs, calledBackMs),
+  const delays = lossesMs.map((seenMs) => {
+    const lostMs = Math.min(seenMs, calledBackMs);
+    const busyMs = Math.round(cpuWait.betweenMs(lostMs, urgentMs));
+    return { ms: urgentMs - lostMs, busyMs };
+  });
+  const isLate = delays.some(
+    ({ ms, busyMs }) => ms - busyMs > URGENT_WITHIN_MS,
   );
   const hasLastBody = lastBody?.test(messages.at(-1)?.message ?? "") ?? true;
   return {
     wrong: [
       ...(story.test(titles.join("")) ? [] : [`expected ${story}`]),
       ...(hasLastBody ? [] : [`expected ${lastBody} at the end`]),
-      ...(delaysMs.some((ms) => ms > URGENT_WITHIN_MS) ? ["too late"] : []),
+      ...(isLate ? ["too late"] : []),
     ],
     summary: [
       `${messages.length} messages`,
-      ...delaysMs.map((ms) => `urgent after ${ms} ms`),
+      ...delays.map(
+        ({ ms, busyMs }) =>
+          `urgent after ${ms} ms (${busyMs} ms of waiting for a CPU)`,
+      ),
     ].join(", "),
     notifications: messages.flatMap(({ time, priority, title, message }) => [
       `  after ${Math.round(time - startMs / 1_000)} s, priority ${priority}: ${title}`,

@@ -34,7 +34,20 @@ export interface Played {
 export const PHONE = "phone";
 /** Messages wait for 2 and for 10 minutes, from a change that corosync notices up to 7 s after the fault. */
 const POLLS_AFTER_SECONDS = [
-  19, 39, 70, 100, 122, 130, 145, 170, 260, 610, 740,
+  19,
+  39,
+  70,
+  100,
+  122,
+  130,
+  145,
+  170,
+  260,
+  380,
+  500,
+  610,
+  // A poll also makes an exporter ask one peer every 2 minutes, which finds a dead one within half an hour.
+  ...Array.from({ length: 9 }, (_, index) => 740 + 120 * index),
 ];
 const ONE_WAY_MS = 20;
 

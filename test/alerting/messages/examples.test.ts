@@ -1,0 +1,104 @@
+// Histories in which it is easy to say something false, and which a short random run may not contain.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { History } from "../../histories/history.ts";
+import { historyOf } from "../../histories/rows.ts";
+import { judgeMessages } from "./judge.ts";
+import { playMessages, type Route } from "./simulation.ts";
+
+interface Example {
+  readonly history: History;
+  readonly route?: Route;
+  /** One of the messages has to say this. The judge checks all others. */
+  readonly says: RegExp;
+}
+
+const examples: Readonly<Record<string, Example>> = {
+  "an incident is not called over while a node is still missing": {
+    history: historyOf(
+      3,
+      ["reset", [2, 3], 80, 200],
+      ["reset", [1], 110, 1_000],
+    ),
+    says: /Still missing: node1\.\nRun/,
+  },
+  "corosyncs that thaw are not reported as stuck membership": {
+    history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
+    says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,
+  },
+  "a second hang counts from its start, and not from its page": {
+    history: historyOf(
+      3,
+      ["freeze corosync", [1, 2, 3], 60, 660],
+      ["freeze corosync", [1, 2, 3], 690, 1_290],
+    ),
+    says: /2 times \(20 min in all\)/,
+  },
+  "a node that is cut off and then stopped had no quorum": {
+    history: historyOf(
+      3,
+      ["cut", [3], 60, 400],
+      ["stop corosync", [3], 200, 500],
+    ),
+    route: "nowhere",
+    says: /^node3 had no quorum\.$/m,
+  },
+  "an absence whose start no exporter has watched has no duration": {
+    history: historyOf(
+      3,
+      ["stop exporter", [1, 2], 30, 400],
+      ["reboot", [3], 60, 1_300],
+    ),
+    says: /^node3 was away\.$/m,
+  },
+  "a clock that is set while the exporters are down does not prolong an absence":
+    {
+      history: historyOf(
+        3,
+        ["reboot", [3], 60, 1_300],
+        ["stop exporter", [1, 2], 300, 400],
+        ["clock ahead", [1, 2], 350, 1_200],
+      ),
+      says: /for at least 10 min/,
+    },
+  "a node that is cut off does not prolong the absence of one that returns meanwhile":
+    {
+      history: historyOf(5, ["reset", [5], 60, 300], ["cut", [1], 200, 400]),
+      says: /node5 was away for 4 min/,
+    },
+  "a node that joins a sync with all votes reports stuck membership, and no loss of quorum":
+    {
+      history: historyOf(
+        3,
+        ["reboot", [1], 60, 150],
+        ["hang in sync", [1], 70, 220],
+      ),
+      says: /membership is stuck/,
+    },
+  "nodes that are cut off during a long sync are not called stopped": {
+    history: historyOf(
+      3,
+      ["hang in sync", [1], 60, 300],
+      ["cut", [1], 120, 400],
+    ),
+    says: /It cannot reach node2 and node3/,
+  },
+  "with two_node, neither side of a split says that it is back": {
+    history: {
+      ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]),
+      mode: "two_node",
+    },
+    says: /both nodes are back/,
+  },
+};
+
+for (const [title, { history, route = "ring", says }] of Object.entries(
+  examples,
+)) {
+  test(title, async () => {
+    const played = await playMessages(history, route);
+    assert.deepEqual(judgeMessages(played), []);
+    const texts = played.messages.flatMap((each) => [each.title, each.body]);
+    assert.match(texts.join("\n"), says);
+  });
+}

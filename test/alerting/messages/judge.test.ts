@@ -1,0 +1,201 @@
+// The proof that the judge objects to false, late and missing messages.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { History } from "../../histories/history.ts";
+import { historyOf } from "../../histories/rows.ts";
+import { judgeMessages } from "./judge.ts";
+import { HIGH, isAllClear, QUIET, URGENT } from "./reading.ts";
+import { type Played, playMessages, type Received } from "./simulation.ts";
+
+type Forge = (message: Received) => readonly Received[];
+
+const cut = historyOf(3, ["cut", [3], 100, 200]);
+const longCut = historyOf(3, ["cut", [3], 100, 500]);
+const split = historyOf(9, ["split", [6, 7, 8, 9], 100, 200]);
+const flaps = historyOf(
+  3,
+  ["cut", [3], 100, 130],
+  ["cut", [3], 160, 190],
+  ["cut", [3], 220, 250],
+);
+const deadForAnHour = historyOf(5, ["reset", [3], 100, 3_700]);
+const stoppedForLong = historyOf(3, ["reboot", [3], 100, 1_000]);
+const shutdown = historyOf(
+  3,
+  ["reboot", [1], 30, 400],
+  ["reboot", [2], 60, 400],
+  ["reboot", [3], 90, 400],
+);
+const besideDeadNode = historyOf(
+  5,
+  ["reset", [5], 30, 900],
+  ["cut", [3], 100, 200],
+);
+const deadDevice: History = {
+  ...historyOf(2, ["stop qnetd", [1], 100, 1_000]),
+  mode: "qdevice ffsplit",
+};
+const hangThenOutage = historyOf(
+  3,
+  ["hangs", [1], 100, 135],
+  ["cut", [1, 2, 3], 100, 130],
+  ["crash corosync", [1, 2, 3], 400, 700],
+);
+
+const played = new Map<History, Played>();
+
+/** What the judge says about the forged messages. It must accept the real ones. */
+async function objections(history: History, forge: Forge): Promise<string> {
+  const real =
+    played.get(history) ?? (await playMessages(history, "management network"));
+  played.set(history, real);
+  assert.deepEqual(judgeMessages(real), []);
+  const messages = real.messages.flatMap(forge);
+  assert.notDeepEqual(messages, real.messages);
+  return judgeMessages({ ...real, messages }).join("\n");
+}
+
+function replace(right: RegExp | string, wrong: string): Forge {
+  return ({ title, body, ...rest }) => [
+    {
+      ...rest,
+      title: title.replace(right, wrong),
+      body: body.replace(right, wrong),
+    },
+  ];
+}
+
+function drop(isDropped: (message: Received) => boolean): Forge {
+  return (message) => (isDropped(message) ? [] : [message]);
+}
+
+test("the judge rejects bodies that are nonsense or empty", async () => {
+  for (const body of ["node1 was reset 99 times and has 77 of 3 votes", ""]) {
+    const found = await objections(cut, (each) => [{ ...each, body }]);
+    assert.match(found, /a message is true/);
+  }
+});
+
+const falsehoods: readonly [History, right: RegExp | string, wrong: string][] =
+  [
+    [cut, "node3 has lost", "node2 has lost"],
+    [cut, "reach node1 and node2", "reach node1"],
+    [cut, "1 of 3 votes", "2 of 3 votes"],
+    [cut, "1 of 3 votes", "1 of 4 votes"],
+    [cut, "all 3 nodes", "all 4 nodes"],
+    [cut, "node3 was away", "node2 was away"],
+    [cut, "was away", "had no working corosync"],
+    [cut, /for \d+ s/, "for 80 s"],
+    [cut, /for \d+ s/, "for 110 s"],
+    [cut, / s\.$/, " s and was reset."],
+    [split, "2 more nodes", "3 more nodes"],
+    [split, "node8 and node9.", "node8 and node1."],
+    [flaps, "3 times", "4 times"],
+    [
+      deadForAnHour,
+      "4 of 5 votes.",
+      "4 of 5 votes. The next failure stops it.",
+    ],
+    [deadForAnHour, "Missing: node3", "Missing: node3, node4"],
+    [
+      deadForAnHour,
+      "It left without a clean stop",
+      "node3 was stopped cleanly",
+    ],
+    [deadForAnHour, "60 min", "58 min"],
+    [stoppedForLong, "at least 10 min", "at least 12 min"],
+    [stoppedForLong, /This has lasted.*? min/, "It left without a clean stop"],
+    [
+      besideDeadNode,
+      "Still missing: node5.",
+      "Still missing: node5. This is already over.",
+    ],
+    [deadDevice, "for 15 min", "for 5 min"],
+  ];
+
+for (const [history, right, wrong] of falsehoods) {
+  test(`the judge rejects "${wrong}" instead of "${String(right)}"`, async () => {
+    assert.match(
+      await objections(history, replace(right, wrong)),
+      /a message is true/,
+    );
+  });
+}
+
+const omissions: Readonly<Record<string, readonly [History, Forge]>> = {
+  "a node vanishes": [
+    deadForAnHour,
+    drop(({ priority }) => priority !== URGENT),
+  ],
+  "a node that vanished stays away": [
+    longCut,
+    drop(({ priority }) => priority === HIGH),
+  ],
+  "a node is away for 10 minutes": [
+    stoppedForLong,
+    drop(({ priority }) => priority !== URGENT),
+  ],
+  "the quorum device is away for 10 minutes": [
+    deadDevice,
+    drop(({ title }) => title.includes("device")),
+  ],
+  "the all-clear names and counts the losses": [
+    flaps,
+    replace("3 times", "2 times"),
+  ],
+  "the all-clear says that the node was reset": [
+    deadForAnHour,
+    replace(" and was reset", ""),
+  ],
+  "a page says that the node was stopped": [
+    shutdown,
+    replace(
+      /It has.*cleanly/,
+      "It cannot reach node1 and node2, has 1 of 3 votes, and may be fenced",
+    ),
+  ],
+  "a member's exporter is dead": [
+    historyOf(3, ["stop exporter", [2], 600, 3_000]),
+    drop(({ priority }) => priority === QUIET),
+  ],
+};
+
+for (const [row, [history, forge]] of Object.entries(omissions)) {
+  test(`the judge misses the message for "${row}"`, async () => {
+    assert.ok((await objections(history, forge)).includes(`is owed: "${row}"`));
+  });
+}
+
+test("the judge misses the report to a phone that was unreachable throughout", async () => {
+  const history = historyOf(
+    3,
+    ["refuses", [1], 50, 500],
+    ["cut", [3], 100, 200],
+  );
+  assert.match(await objections(history, drop(isAllClear)), /is owed/);
+});
+
+test("a phone that hung for 35 s does not excuse the pages of a later outage", async () => {
+  const found = await objections(
+    hangThenOutage,
+    drop(({ ms }) => ms > 400_000 && ms < 1_000_000),
+  );
+  assert.match(found, /nobody is left untold/);
+});
+
+for (const [situation, history] of Object.entries({
+  "a loss that lasts 5 s": historyOf(3, ["cut", [3], 100, 111]),
+  "a loss just after the phone refused connections": historyOf(
+    3,
+    ["refuses", [1], 50, 105],
+    ["cut", [3], 100, 200],
+  ),
+  "a loss beside a node that is dead": besideDeadNode,
+})) {
+  test(`the judge holds ${situation} to 2 s`, async () => {
+    const found = await objections(history, (each) => [
+      { ...each, ms: each.ms + 2_000 },
+    ]);
+    assert.match(found, /urgent means now: .* node3 at 106.6 s/);
+  });
+}

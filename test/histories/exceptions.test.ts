@@ -1,0 +1,182 @@
+// Each exception excuses its own case, and not another node, receiver or incident close by.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  hasExpired,
+  isFiredByClock,
+  isForgotten,
+  isLeftToLowerIds,
+  isLeftToPrometheus,
+  isMistakenForReset,
+  isMistakenForShutdown,
+  isPageRepeatedSlowly,
+  isReturnUnseen,
+  isTakingOver,
+  isWaitingForReceiver,
+} from "./exceptions.ts";
+import { play } from "./play.ts";
+import type { Word } from "./recording.ts";
+import { historyOf, type Row } from "./rows.ts";
+
+const WEBHOOK = [1];
+
+async function record(nodes: number, ...rows: readonly Row[]) {
+  const recording = await play(historyOf(nodes, ...rows));
+  const [webhook = assert.fail(), alertmanager = assert.fail()] =
+    recording.receivers;
+  return { recording, webhook, alertmanager };
+}
+
+function pageOf(sender: number, seconds: number): Word {
+  const id = `node${sender} CorosyncQuorumLost`;
+  const ms = seconds * 1_000;
+  return {
+    id,
+    ms,
+    sender,
+    isOpen: true,
+    isCritical: true,
+    peers: [],
+    text: "",
+  };
+}
+
+test("unanswered attempts excuse only that page, and only until the next attempt is due", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    5,
+    ["hangs", WEBHOOK, 5, 250],
+    ["cut", [3], 10, 300],
+    ["cut", [4], 260, 300],
+    ["cut", [3], 600, 700],
+  );
+  assert.ok(isPageRepeatedSlowly(recording, webhook, 3, 290_000));
+  assert.ok(!isPageRepeatedSlowly(recording, webhook, 4, 290_000));
+  assert.ok(!isPageRepeatedSlowly(recording, alertmanager, 3, 290_000));
+  assert.ok(!isPageRepeatedSlowly(recording, webhook, 3, 650_000));
+  const twice = { ...webhook, lost: [pageOf(3, 17), pageOf(3, 27)] };
+  assert.ok(isPageRepeatedSlowly(recording, twice, 3, 60_000));
+  assert.ok(!isPageRepeatedSlowly(recording, twice, 3, 100_000));
+});
+
+test("Retry-After excuses only the node that got it, for 2 minutes", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    5,
+    ["answers 429", WEBHOOK, 5, 30],
+    ["cut", [3], 10, 300],
+  );
+  assert.ok(isWaitingForReceiver(recording, webhook, 3, 130_000));
+  assert.ok(!isWaitingForReceiver(recording, webhook, 5, 130_000));
+  assert.ok(!isWaitingForReceiver(recording, alertmanager, 3, 130_000));
+  assert.ok(!isWaitingForReceiver(recording, webhook, 3, 140_000));
+});
+
+test("an alert may expire only in Alertmanager, after 4 hours, and if its sender cannot renew it", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    3,
+    ["cut", [2, 3], 10, 15_000],
+    ["stop exporter", [3], 60, 15_000],
+  );
+  assert.ok(hasExpired(recording, alertmanager, pageOf(3, 14_450)));
+  assert.ok(!hasExpired(recording, alertmanager, pageOf(2, 14_450)));
+  assert.ok(!hasExpired(recording, webhook, pageOf(3, 14_450)));
+  assert.ok(!hasExpired(recording, alertmanager, pageOf(3, 10_000)));
+});
+
+test("a wrong clock excuses a false page only in Alertmanager, and only of a node that had failed", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    3,
+    ["clock ahead", [3], 5, 300],
+    ["cut", [3], 100, 130],
+  );
+  assert.ok(isFiredByClock(recording, alertmanager, pageOf(3, 200)));
+  assert.ok(!isFiredByClock(recording, alertmanager, pageOf(3, 50)));
+  assert.ok(!isFiredByClock(recording, alertmanager, pageOf(2, 200)));
+  assert.ok(!isFiredByClock(recording, webhook, pageOf(3, 200)));
+});
+
+test("a third member may be late for a webhook only while the first two cannot report", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    7,
+    ["stop exporter", [5, 6], 5, 400],
+    ["split", [5, 6, 7], 10, 900],
+  );
+  assert.ok(isLeftToLowerIds(recording, webhook, 7, 19_000));
+  assert.ok(!isLeftToLowerIds(recording, webhook, 6, 19_000));
+  for (const isExcused of [isLeftToLowerIds, isTakingOver]) {
+    assert.ok(isExcused(recording, webhook, 7, 410_000));
+    assert.ok(!isExcused(recording, webhook, 6, 410_000));
+    assert.ok(!isExcused(recording, alertmanager, 7, 410_000));
+    assert.ok(!isExcused(recording, webhook, 7, 800_000));
+  }
+  // By then it has to stand in.
+  assert.ok(!isTakingOver(recording, webhook, 7, 300_000));
+});
+
+test("Prometheus is left only a loss that the exporter has not watched", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    5,
+    ["stop exporter", [3], 5, 60],
+    ["cut", [3, 4], 10, 300],
+    ["cut", [3], 400, 700],
+  );
+  assert.ok(isLeftToPrometheus(recording, alertmanager, 3, 250_000));
+  assert.ok(!isLeftToPrometheus(recording, alertmanager, 4, 250_000));
+  assert.ok(!isLeftToPrometheus(recording, webhook, 3, 250_000));
+  assert.ok(!isLeftToPrometheus(recording, alertmanager, 3, 650_000));
+});
+
+test("an exporter may forget only what it sent while its disk was full", async () => {
+  const { recording, webhook, alertmanager } = await record(
+    3,
+    ["disk full", [3], 50, 200],
+    ["kill exporter", [2, 3], 150, 160],
+  );
+  assert.ok(isForgotten(recording, webhook, pageOf(3, 100)));
+  assert.ok(!isForgotten(recording, webhook, pageOf(3, 40)));
+  assert.ok(!isForgotten(recording, webhook, pageOf(2, 100)));
+  assert.ok(!isForgotten(recording, alertmanager, pageOf(3, 100)));
+});
+
+test("only the reboot after an exporter was killed may be taken for a reset", async () => {
+  const { recording } = await record(
+    5,
+    ["kill exporter", [1, 3], 10, 60],
+    ["reboot", [2, 3], 30, 90],
+    ["reboot", [3], 1_000, 1_060],
+  );
+  assert.ok(isMistakenForReset(recording, 3, 100_000));
+  assert.ok(!isMistakenForReset(recording, 1, 100_000));
+  assert.ok(!isMistakenForReset(recording, 2, 100_000));
+  assert.ok(!isMistakenForReset(recording, 3, 1_070_000));
+});
+
+test("only the reset after an exporter was stopped may be taken for a shutdown", async () => {
+  const { recording } = await record(
+    5,
+    ["stop exporter", [1, 3], 10, 60],
+    ["reset", [2, 3], 30, 90],
+    ["reset", [3], 1_000, 1_060],
+  );
+  assert.ok(isMistakenForShutdown(recording, 3, 100_000));
+  assert.ok(!isMistakenForShutdown(recording, 1, 100_000));
+  assert.ok(!isMistakenForShutdown(recording, 2, 100_000));
+  assert.ok(!isMistakenForShutdown(recording, 3, 1_070_000));
+});
+
+test("two absences may count as one only for an exporter that missed the return", async () => {
+  const { recording } = await record(
+    3,
+    ["reboot", [3], 10, 300],
+    ["stop exporter", [1], 290, 350],
+    ["reboot", [3], 330, 700],
+    ["reboot", [3], 800, 900],
+  );
+  const absence = (sender: number, seconds: number) => ({
+    ...pageOf(sender, seconds),
+    id: "CorosyncNodeLost",
+    peers: [3],
+  });
+  assert.ok(isReturnUnseen(recording, absence(1, 620)));
+  assert.ok(!isReturnUnseen(recording, absence(2, 620)));
+  assert.ok(!isReturnUnseen(recording, absence(1, 850)));
+});
