@@ -14,6 +14,12 @@ export const systemLookup = sharedLookup(Infinity);
 export const lookupGivingWay = sharedLookup(MAX_LOOKUPS_GIVING_WAY);
 
 /**
+ * Creating it reads /etc/resolv.conf on the main thread, which must not happen while a page is due. If the servers of the
+ * start have been retired since, the addresses of a deleted name are kept until they expire.
+ */
+const resolver = new dns.promises.Resolver({ tries: 1 });
+
+/**
  * Whether a lookup failed because a name server said that the name does not exist. If another source follows `dns` in
  * nsswitch.conf, such as `myhostname`, getaddrinfo(3) reports the same error while all name servers are down. So they
  * are asked directly.
@@ -23,7 +29,6 @@ export async function isNoSuchName(
   lookupError: unknown,
 ): Promise<boolean> {
   if (codeOf(lookupError) !== dns.NOTFOUND) return false;
-  const resolver = new dns.promises.Resolver({ tries: 1 });
   const denials: readonly string[] = [dns.NOTFOUND, dns.NODATA];
   const answers = await Promise.allSettled([
     resolver.resolve4(hostname),
