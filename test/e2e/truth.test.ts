@@ -60,9 +60,9 @@ test("/metrics agrees with corosync-quorumtool when a node is isolated, healed, 
 
 test("no metric is absent on a healthy cluster, for example because its cmap key is not read", async () => {
   const names = sections.flatMap(({ metrics }) => Object.keys(metrics));
-  // These need a receiver, a failure, corosync 2, or a setting in corosync.conf.
+  // These need a receiver, a web configuration, a failure, corosync 2, or a setting in corosync.conf.
   const optional =
-    /_(alerts_\w+|receiver_\w+|rrp_ring_faulty|connection_errors_total|config_version|wait_for_all_status)$/;
+    /_(alerts_\w+|receiver_\w+|web_config_\w+|certificate_\w+|rrp_ring_faulty|connection_errors_total|config_version|wait_for_all_status)$/;
   await until("no metric is absent", async () => {
     const scrape = await exporter.scrape();
     const absent = names.filter((name) => scrape.all(name).length === 0);

@@ -81,6 +81,10 @@ const line = fc
         hasCrashed: flag,
         quorate: flag,
         members: [1, 2],
+        previous: { clusterName: "old", nodeId: 1 },
+        current: { clusterName: "prod", nodeId: 1 },
+        isFromJournal: flag,
+        scope: flag ? "links" : "noise",
       },
     ],
   );

@@ -274,7 +274,7 @@ test("TLS can be enabled at runtime, and an invalid or empty file does not disab
   await until(isServed);
   // The status can be read without a login, and a key can be at the wrong place.
   const problem =
-    "The web config is invalid, so the last valid one is still used: see the log";
+    "The web config is invalid, so the last valid one is still used: see the log. The exporter would not start with it.";
   for (const broken of [pem("server.key"), "tls_server_config: [", "", "# a"]) {
     writeFileSync(webConfigFile, broken);
     await until(() => server.problems().length > 0);
