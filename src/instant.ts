@@ -11,7 +11,7 @@ export interface Observed {
   readonly since?: Instant;
 }
 
-/** `at` on both clocks, counted back from `now`. */
+/** The instant at `realtimeMs` on both clocks, counted back from `now`. */
 export function instantAt(realtimeMs: number, now: Instant): Instant {
   const monotonicMs = now.monotonicMs - (now.realtimeMs - realtimeMs);
   return { realtimeMs, monotonicMs };

@@ -36,7 +36,7 @@ const root = new URL("..", import.meta.url);
 const { version } = JSON.parse(
   readFileSync(new URL("package.json", root), "utf8"),
 ) as { readonly version: string };
-/** Written by the build. */
+/** This file is written by the build. */
 const revisionFile = new URL("revision", import.meta.url);
 const revision = existsSync(revisionFile)
   ? readFileSync(revisionFile, "utf8").trim()
@@ -125,7 +125,7 @@ async function runCommand<Name extends CommandName>(
     return await command.run(line, deps);
   } catch (error) {
     if (!command.isPlugin) throw error;
-    // Also for a bug, because scripts read 1 as WARNING or NO.
+    // Answer UNKNOWN also for a bug, because scripts read 1 as WARNING or NO.
     stdout.print(`VOTEQUORUM UNKNOWN: ${describeError(error)}`);
     return EXIT_UNKNOWN;
   }

@@ -11,12 +11,12 @@ export function codeOf(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "";
 }
 
-/** In UTC: "2026-01-31 12:00:00" */
+/** Date and time in UTC: "2026-01-31 12:00:00". */
 export function dateText(realtimeMs: number): string {
   return new Date(realtimeMs).toISOString().slice(0, 19).replace("T", " ");
 }
 
-/** Rounded to one unit: "40 ms", "95 s", "12 min", "5 h", "7 days" */
+/** A duration, rounded to one unit: "40 ms", "95 s", "12 min", "5 h", "7 days". */
 export function durationText(ms: number): string {
   const seconds = ms / 1_000;
   const minutes = seconds / 60;
@@ -38,7 +38,7 @@ export function printable(text: string): string {
   );
 }
 
-/** "a, b and c" */
+/** Joins items, as in "a, b and c". */
 export function listText(
   items: readonly string[],
   conjunction: "and" | "or" = "and",
@@ -47,7 +47,7 @@ export function listText(
   return `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
 }
 
-/** "node1, node2 and node3" */
+/** Joins names, as in "node1, node2 and node3". */
 export function listNames(
   nodes: readonly { readonly name: string }[],
   conjunction: "and" | "or" = "and",

@@ -6,7 +6,7 @@ import type { Parsed } from "./schema.ts";
 export const configReportSchema = v.object({
   /** Why the service cannot load its files as they are now. */
   error: v.optional(v.string()),
-  /** Whether they are valid, but differ from those in force. */
+  /** Whether the files are valid, but differ from those in force. */
   needsReload: v.optional(v.boolean(), false),
   /** One line for each receiver in force. */
   receivers: v.optional(v.array(v.string())),

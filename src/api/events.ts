@@ -87,7 +87,7 @@ export const linkQualityFields = {
   ),
 };
 
-/** Skips the signs of a newer version. */
+/** Parses the signs of degradation, and skips those that only a newer version knows. */
 const knownSigns = v.pipe(
   v.array(v.string()),
   v.transform((words) =>

@@ -40,7 +40,7 @@ export function isWorking(status: StatusDocument): boolean {
   return health === "OK" || health === "WARNING";
 }
 
-/** undefined if no finding has an effect. */
+/** The most urgent finding, or undefined if no finding has an effect. */
 export function worstFinding({
   findings,
 }: StatusDocument): Finding | undefined {

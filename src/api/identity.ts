@@ -5,7 +5,7 @@ import { count, type Parsed } from "./schema.ts";
 export const identitySchema = v.object({
   clusterName: v.nullable(v.string()),
   nodeName: v.nullable(v.string()),
-  /** Version 0.1.0 lacks it. */
+  /** Version 0.1.0 does not report its node ID. */
   nodeId: v.optional(v.nullable(count), null),
   config: v.nullable(
     v.object({ nodes: v.array(v.object({ addresses: v.array(v.string()) })) }),

@@ -6,7 +6,7 @@ export type IncidentDocument = Parsed<typeof incidentSchema>;
 export type FaultDocument = Parsed<typeof faultSchema>;
 export type Cause = (typeof causes)[number];
 
-/** docs/why.md has the rule for each. */
+/** The codes of all causes. docs/why.md has the evidence for each. */
 export const causes = [
   "shut-down",
   "stopped",
@@ -93,5 +93,5 @@ const incidentSchema = v.object({
   headline: v.exactOptional(described("For people", v.string())),
 });
 
-/** Oldest first. */
+/** The incidents, oldest first. */
 export const incidentsSchema = v.array(incidentSchema);

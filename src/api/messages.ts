@@ -2,10 +2,10 @@
 import * as v from "valibot";
 import { count, described, type Parsed } from "./schema.ts";
 
-/** Several times the nodes of the largest cluster. */
+/** This limit is several times the nodes of the largest cluster. */
 export const MAX_SUBJECTS = 256;
 
-/** Each is sent independently of the others. */
+/** The messages of each topic are sent independently of the others. */
 export const topics = ["outage", "fault", "all-clear", "warning"] as const;
 export type Topic = (typeof topics)[number];
 
@@ -23,7 +23,7 @@ export type ProblemKind = (typeof problemKinds)[number];
 
 const shortText = v.pipe(v.string(), v.maxLength(512));
 
-/** In memory, it is on the monotonic clock instead. */
+/** In memory, these times are on the monotonic clock instead of relative. */
 const time = described(
   "Relative to this answer, so that clocks need not agree.",
   v.pipe(v.number(), v.minValue(-1e13), v.maxValue(0)),
@@ -42,7 +42,7 @@ const problemSchema = v.object({
   phase: v.picklist(["firing", "unclear", "recovering", "over"]),
   phaseSinceMs: time,
   lastSeenMs: time,
-  /** When it last began. null once it has recovered. */
+  /** When the problem last began, or null once it has recovered. */
   beganMs: v.nullable(time),
   count: described("How often it began.", count),
   lastedMs: described(
@@ -101,7 +101,7 @@ const reportSchema = v.object({
   ...messageLogSchema.entries,
 });
 
-/** One for each receiver. */
+/** One report for each receiver. */
 export const reportsSchema = v.array(reportSchema);
 
 export type Problem = Parsed<typeof problemSchema>;

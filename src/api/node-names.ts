@@ -8,7 +8,7 @@ import type { StatusConfig, StatusDocument } from "./status.ts";
 
 export interface NamedNode {
   readonly nodeId: number;
-  /** To show. Includes the ID if another node has the same name. */
+  /** The name that people read. It includes the ID if another node has the same name. */
   readonly name: string;
   readonly label: string;
   /** Its host names, with and without the domain, and its ring addresses. */
@@ -56,7 +56,7 @@ export function findNodes<Node extends Omit<NamedNode, "addresses">>(
   );
 }
 
-/** undefined if the exporter has never reached corosync. */
+/** The ID of the node that the status is from, or undefined if the exporter has never reached corosync. */
 export function ownNodeId(status: StatusDocument): number | undefined {
   return status.nodeId ?? undefined;
 }

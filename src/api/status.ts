@@ -4,9 +4,9 @@ import { severities } from "../state/health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
 import { amount, count, described, type Parsed, timestamp } from "./schema.ts";
 
-/** As an exporter of any version sends it. */
+/** The status as an exporter of any version sends it. */
 export type ReceivedStatus = Parsed<typeof statusSchema>;
-/** Of this version, or after `upgradeStatus()`. */
+/** The status of this version, or after `upgradeStatus()`. */
 export type StatusDocument = ReceivedStatus &
   Required<Pick<ReceivedStatus, "nodeId" | "findings" | "receivers">>;
 export type StatusQuorum = Parsed<typeof quorumSchema>;

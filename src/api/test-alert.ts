@@ -5,7 +5,7 @@ import type { Parsed } from "./schema.ts";
 export const testResultSchema = v.object({
   /** The receiver's name, without the secret parts of its URL. */
   url: v.string(),
-  /** Missing if the receiver accepted the test. */
+  /** The error is missing if the receiver accepted the test. */
   error: v.optional(v.string()),
   // The defaults are what version 0.1.0 does, whatever it is asked for.
   kind: v.optional(v.string(), "alertmanager"),

@@ -2,7 +2,7 @@
 // it through this function, and needs to know only today's events.
 import type { RecordedChange } from "../state/quorum/change.ts";
 
-/** The token is back at most so long before the new membership is reported. */
+/** A new membership is reported at most this long after the token is back. */
 const MEMBERSHIP_DELAY_MS = 1_000;
 
 /** The result takes the events of one journal, in the order in which they were recorded, by any mix of versions. */

@@ -59,7 +59,7 @@ async function decide(
     };
   }
   const nodes = await askNodes(exporter);
-  // By ID, because two nodes can have the same name.
+  // Nodes are identified by ID, because two nodes can have the same name.
   const asked =
     words.length > 0 ? words : [String(ownNodeId(exporter.status) ?? "")];
   const verdict = okToStop(nodes, asked);

@@ -16,7 +16,7 @@ export function createOutput(open: () => Writable): Output {
 
   function write(text: string): Promise<void> {
     return new Promise((resolve) => {
-      // The callback gets the same error.
+      // The error event is ignored, because the callback of the write gets the same error.
       stream ??= open().on("error", () => undefined);
       stream.write(text, (error) => {
         if (error) failure ??= error;

@@ -15,7 +15,7 @@ import { bullets, type Row, table } from "./help/layout.ts";
 import { ownName } from "./status-node.ts";
 
 export interface ClusterFacts {
-  /** Of the exporter that was asked first. */
+  /** The status of the exporter that was asked first. */
   readonly first: StatusDocument;
   readonly nodes: readonly NodeAnswer[];
   readonly state: ClusterState;
@@ -50,7 +50,7 @@ function conclusionNotes({
 }: ClusterState): readonly string[] {
   return conclusions.flatMap((conclusion) => {
     if (conclusion.text === headline) return conclusion.advice ?? [];
-    // It is only a headline: the findings say who is missing, and why.
+    // The conclusion "nodes-missing" is only a headline: the findings say who is missing, and why.
     return conclusion.code === "nodes-missing"
       ? []
       : conclusionText(conclusion);

@@ -19,7 +19,7 @@ export function nodeDetails(status: StatusDocument): readonly string[] {
   ];
 }
 
-/** Of the node that `status` is from. */
+/** The name of the node that `status` is from. */
 export function ownName(status: StatusDocument): string {
   const ownId = ownNodeId(status);
   const node = namedNodes(status).find(({ nodeId }) => nodeId === ownId);

@@ -14,7 +14,7 @@ export interface ToolResult {
   readonly failure: ToolFailure | undefined;
 }
 
-/** Never rejects. */
+/** Runs a program, and never rejects. */
 export type RunTool = (
   name: string,
   args: readonly string[],

@@ -3,7 +3,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterManager } from "../why/text/wording.ts";
 
-/** Never rejects. */
+/** Looks for Proxmox VE and Pacemaker, and never rejects. */
 export async function installedClusterManager(
   root = "/",
 ): Promise<ClusterManager> {

@@ -18,7 +18,7 @@ import type { LogFacts } from "./why-log.ts";
 export interface WhyReport {
   readonly question: IncidentQuery;
   readonly incidents: readonly Incident[];
-  /** The one of them that is shown in full. */
+  /** The incident that is shown in full. */
   readonly main: Incident | undefined;
   readonly journals: Journals;
   readonly log: LogFacts;
@@ -43,7 +43,7 @@ export function reportLines(report: WhyReport): readonly string[] {
   ];
 }
 
-/** For `--debug`. */
+/** The rule that decided each fault, for `--debug`. */
 export function debugLines({
   incidents,
   nameOf,

@@ -17,22 +17,22 @@ import type { ReadOptions } from "./files/yaml.ts";
 import { receiverWarnings } from "./receivers/warnings.ts";
 
 export interface Config extends ServerConfig, ReceiversConfig {
-  /** Ends with a slash. */
+  /** The URL of the status page, which ends with a slash. */
   readonly externalUrl: string | undefined;
-  /** Those that were read. */
+  /** The files with receivers that were read. */
   readonly receiverFiles: readonly ReceiversFile[];
   /** The file that `--config.file` names, if it does not exist. */
   readonly missingFile: string | undefined;
   readonly pollIntervalMs: number;
   /** How long a poll may take. */
   readonly timeoutMs: number;
-  /** Links, token and configuration. Names are always read. */
+  /** Whether to read links, token and configuration. Names are always read. */
   readonly collectCmap: boolean;
   readonly journalPath: string;
 }
 
 /**
- * Also reads the files with receivers. Rejects with a `UsageError` with flag, value and what is accepted.
+ * Reads the flags, and the files with receivers. Rejects with a `UsageError` that names flag, value and what is accepted.
  * @param defaultFile for `--config.file`. Without it, only files that the flags name are read.
  */
 export async function readExporterFlags(
@@ -174,7 +174,7 @@ export function receiverLines(config: ReceiversConfig): readonly string[] {
 export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
   return {
     ...config,
-    // Each has its own line.
+    // Each warning is logged on a line of its own.
     warnings: undefined,
     receiverFiles: config.receiverFiles.map(({ path }) => path),
     listen: config.listen.map(formatListenAddress),
@@ -187,7 +187,7 @@ export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
   };
 }
 
-/** In the folder that systemd names for `ConfigurationDirectory=`. */
+/** The default file lies in the folder that systemd names for `ConfigurationDirectory=`. */
 export function defaultConfigFile({
   CONFIGURATION_DIRECTORY,
 }: Environment): string {
@@ -195,7 +195,7 @@ export function defaultConfigFile({
   return join(folder || "/etc/votequorum-exporter", "config.yml");
 }
 
-/** In the folder that systemd creates for `StateDirectory=`. */
+/** The journal lies in the folder that systemd creates for `StateDirectory=`. */
 export function defaultJournalPath({ STATE_DIRECTORY }: Environment): string {
   const [folder = ""] = STATE_DIRECTORY?.split(":") ?? [];
   return join(folder || "/var/lib/votequorum-exporter", "journal.jsonl");

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Environment } from "./flags/command-line.ts";
 
-/** In the folder that systemd creates for `RuntimeDirectory=`. */
+/** The socket lies in the folder that systemd creates for `RuntimeDirectory=`. */
 export function controlSocketPath({ RUNTIME_DIRECTORY }: Environment): string {
   return join(RUNTIME_DIRECTORY ?? "/run/votequorum-exporter", "control.sock");
 }

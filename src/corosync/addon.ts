@@ -29,7 +29,7 @@ interface RepeatedPoll {
 }
 
 export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
-  /** Answered by one event. Only one at a time. */
+  /** Reads keys, and answers with one event. Only one read may run at a time. */
   readonly read: (map: CmapName, names: readonly string[]) => void;
   /** Samples a map that was just read, until its connection ends. The next sample is reported in any case. */
   readonly sample: (sampling: Sampling) => void;
@@ -43,7 +43,7 @@ export interface CmapSample extends Sample {
 }
 
 export type CmapAnswer =
-  /** Without keys that do not exist. */
+  /** The values that were read, without keys that do not exist. */
   | { readonly kind: "read"; readonly at: Instant; readonly values: CmapValues }
   | {
       readonly kind: "failed";
@@ -52,7 +52,7 @@ export type CmapAnswer =
       readonly code: string;
     };
 
-/** native/process.cc */
+/** The functions of native/process.cc. */
 export interface ProcessAddon {
   /** Locks a file until it is closed. Returns false if another process holds the lock. */
   readonly flock: (fd: number) => boolean;

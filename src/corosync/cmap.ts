@@ -163,7 +163,7 @@ export function createCmapReader(
   }
 
   function openThread(): CmapThread {
-    // As a microtask, for the same reason as in watch.ts.
+    // Pump in a microtask, because Node.js 20 only warns about errors in functions that an addon calls.
     const notify = () => queueMicrotask(pump);
     const opened = loadAddon(options.addonDirectory, "cmap").open(notify);
     opened.setPaused(sync.kind === "running");
@@ -186,7 +186,7 @@ export function createCmapReader(
     const sample = tokenSample(sampled, event);
     if (sample === undefined) return;
     setSync(syncAfterCount(sync, sample.memberships));
-    // It would show the new membership before votequorum has named its members.
+    // A sample during a sync would show the new membership before votequorum has named its members.
     if (sync.kind !== "running")
       apply([{ kind: "token", at: event.at, sample }]);
   }

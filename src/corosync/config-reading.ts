@@ -36,7 +36,7 @@ export interface ConfigReading extends Answer {
   readonly seenNodeIds: readonly number[];
 }
 
-/** For keys that are set by hand, and that corosync ignores. */
+/** Everything is read again this often, to notice keys that are set by hand and that corosync ignores. */
 const COMPLETE_READ_INTERVAL_MS = 600_000;
 const MAX_ATTEMPTS = 5;
 /** The node list ends with so many positions without a node ID. corosync 2 lets nodes be deleted from its middle. */

@@ -9,9 +9,9 @@ export type Sync =
   | { readonly kind: "running" }
   | {
       readonly kind: "ended";
-      /** CLOCK_MONOTONIC */
+      /** When the sync ended, by CLOCK_MONOTONIC. */
       readonly endedMs: number;
-      /** Counted after the end. */
+      /** How many memberships totem had formed, counted after the end of the sync. */
       readonly memberships?: number;
     };
 

@@ -27,11 +27,11 @@ export interface CorosyncWatch {
 
 const CLOSE_TIMEOUT_MS = 300;
 const LATE_ANSWER_MS = 100;
-/** `RetryMs()` in native/votequorum.cc */
+/** This matches `RetryMs()` in native/votequorum.cc. */
 const LONGEST_RETRY_MS = 10_000;
 /** How often to look for a missing library. */
 const LOAD_INTERVAL_MS = 10_000;
-/** corosync removes it only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
+/** corosync removes its PID file only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
 const PID_FILE = "/run/corosync.pid";
 
 export function watchCorosync(
@@ -59,7 +59,7 @@ export function watchCorosync(
   function start(): void {
     try {
       const { watch } = loadAddon(addonDirectory, "votequorum");
-      // As a microtask, because Node.js 20 only warns about errors in functions called by an addon.
+      // Pump as a microtask, because Node.js 20 only warns about errors in functions called by an addon.
       const notify = () => queueMicrotask(pump);
       thread = watch({ pollIntervalMs, bootId }, notify);
       awaitPoll();
@@ -105,7 +105,8 @@ export function watchCorosync(
       hadPidFile = event.hasPidFile === true;
       awaitPoll();
     } else if (event.kind === "poll") {
-      // Not before, because a corosync that cannot be polled is connected to again and again.
+      // Log the connection only after the first answer, because a corosync that cannot be polled is connected to again
+      // and again.
       if (!hasAnswered) log.info("Connected to corosync");
       hasAnswered = true;
       isRefused = false;

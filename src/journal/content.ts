@@ -17,7 +17,7 @@ import {
 /** One line: changes and the state after them. In one line, so that a crash cannot separate them. */
 export interface Entry {
   readonly events: readonly RecordedEvent[];
-  /** undefined if there is none yet. Whoever saved it also parses it. */
+  /** The saved state, or undefined if there is none yet. Whoever saved it also parses it. */
   readonly saved: unknown;
 }
 
@@ -68,7 +68,7 @@ export async function parseContent(
   return { ...kept.result(), saved, damaged, isStale };
 }
 
-/** Without empty lines. A line over the limit is cut short. */
+/** Yields the lines, without empty lines. A line over the limit is cut short. */
 async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   let line = "";
   for await (const chunk of chunks) {
@@ -118,7 +118,7 @@ function parseSizedEvent(input: unknown): SizedEvent | undefined {
         }
       : undefined;
   } catch {
-    // Nested too deeply.
+    // The JSON is nested too deeply.
     return undefined;
   }
 }

@@ -27,7 +27,7 @@ const IN_USE = "another exporter uses it";
 /** Newer versions may append to this line. */
 const FIRST_LINE = '{"journal":"votequorum-exporter"';
 
-/** So that formatting a line does not delay an event. */
+/** Lines are kept this short so that formatting a line does not delay an event. */
 const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
 const STALE_TIME = new Date(0);
@@ -35,7 +35,7 @@ const STALE_TIME = new Date(0);
 const MAX_DAMAGED_BYTES = 32 * 1024 * 1024;
 
 export interface JournalFile extends Content {
-  /** undefined if it does not exist. */
+  /** The open journal, or undefined if it does not exist. */
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
   readonly canAppend: boolean;
@@ -72,7 +72,7 @@ export async function readJournal(
       start === "header" &&
       isWritable &&
       size - content.eventBytes <= MAX_GROWTH_BYTES;
-    // On a read-only disk, the previous exporter could not even mark it.
+    // On a read-only disk, the previous exporter could not even mark the journal as stale.
     const isStale =
       content.isStale || mtimeMs === STALE_TIME.getTime() || !isWritable;
     return { ...content, file, canAppend, isStale, keptAs };
@@ -119,7 +119,7 @@ export async function replaceJournal(
     return file;
   } catch (error) {
     await file.close();
-    // It would keep a full disk full.
+    // A temporary file that is left behind would keep a full disk full.
     await rm(temporary, { force: true });
     throw error;
   }
@@ -159,7 +159,7 @@ async function openForAppending(
   }
 }
 
-/** A second name needs no free space, and the journal stays locked until it is replaced. */
+/** A hard link needs no free space, and the journal stays locked until it is replaced. */
 async function keepAside(path: string): Promise<string> {
   const keptAs = `${path}.damaged`;
   await rm(keptAs, { force: true });

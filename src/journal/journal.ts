@@ -51,13 +51,13 @@ export interface Journal {
   readonly flushed: () => Promise<void>;
   /** At most 10,000 events, oldest first. */
   readonly events: () => readonly RecordedEvent[];
-  /** The same, without the events of a newer version. */
+  /** Like `events`, but without the events of a newer version. */
   readonly history: () => readonly RecordedChange[];
   /** Returns a function that unsubscribes. */
   readonly subscribe: (listener: Listener) => () => void;
   /** The number of failed reads and writes. */
   readonly errors: () => number;
-  /** Why it cannot be read or written now, for people. */
+  /** Why the journal cannot be read or written now, for people. */
   readonly problems: () => readonly string[];
   /** Writes pending entries, for at most 1 s. */
   readonly close: () => Promise<void>;
@@ -92,7 +92,7 @@ export function openJournal(
   let isRead = false;
   let isUnreadable = false;
   let wasStale = false;
-  /** If there is no file, it is too large, or a write to it failed. */
+  /** The file has to be written anew if there is no file, it is too large, or a write to it failed. */
   let isNewFileDue = true;
   /** The size of the file when it was last compacted, or what compacting would have left when it was read. */
   let compactBytes = 0;
@@ -103,7 +103,7 @@ export function openJournal(
   let unwritten: Unwritten | undefined;
 
   let errors = 0;
-  /** Why it cannot be read or written now. */
+  /** Why the journal cannot be read or written now. */
   let problem: string | undefined;
   /** Start of the oldest write that is not synced. */
   let busySinceMs: number | undefined;
@@ -141,7 +141,7 @@ export function openJournal(
 
   function add(changes: readonly Change[]): readonly RecordedChange[] {
     if (changes.length === 0) return [];
-    // Based on the time, so that IDs increase even if the old events could not be read.
+    // IDs are based on the time, so that IDs increase even if the old events could not be read.
     const firstId = Math.max(
       (events.at(-1)?.id ?? 0) + 1,
       Math.trunc(now().realtimeMs),

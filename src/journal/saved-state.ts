@@ -28,9 +28,9 @@ export function savedParts(restored: unknown): SavedParts {
   return v.parse(parts, restored);
 }
 
-/** corosync supports 384. */
+/** corosync supports 384 nodes. */
 const MAX_NODES = 1_000;
-/** Longer than a line of corosync.conf. Names are repeated in many series and events. */
+/** The limit is longer than a line of corosync.conf. Names are repeated in many series and events. */
 const name = v.pipe(v.string(), v.maxLength(1_024));
 
 /** A time or a duration. The limit is in the year 5138. */
@@ -113,7 +113,7 @@ const configuration = v.object({
   }),
 });
 
-/** Only all three together tell a reset from a clean shutdown. */
+/** Only these three fields together tell a reset from a clean shutdown. */
 const lastSignOfLife = v.object({
   bootId: v.string(),
   savedAtMs: milliseconds,

@@ -9,18 +9,21 @@ export const MAX_EVENTS = 10_000;
 export const NEWEST_KEPT = 1_000;
 /** The file is compacted when it has grown by this much, which keeps it within 1 MiB more than its events. */
 export const MAX_GROWTH_BYTES = 0.75 * MIB;
-/** The JSON of one event. A page of 1,000 such events is what commands accept as an answer. */
+/** The limit for the JSON of one event. A page of 1,000 such events is what commands accept as an answer. */
 export const MAX_EVENT_LENGTH = 4_000;
 /** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */
 export const MAX_LINE_LENGTH = 4.5 * MIB;
-/** For a parsed line, and for all events together. That longest line takes 6.5 MiB. */
+/** The memory limit for a parsed line, and for all events together. That longest line takes 6.5 MiB. */
 export const MAX_BYTES = 8 * MIB;
-/** For a node's state, and for its alerts. 32 nodes, or all that a webhook can be owed, take less than a tenth of it. */
+/**
+ * The memory limit for a node's state, and for its alerts. 32 nodes, or all that a webhook can be owed, take less than a
+ * tenth of it.
+ */
 export const MAX_STATE_BYTES = 2 * MIB;
 
 const BYTES_PER_VALUE = 32;
 
-/** An estimate of the memory that it takes once it is parsed. */
+/** An estimate of the memory that this JSON takes once it is parsed. */
 export function parsedBytes(json: string): number {
   // A single character beyond Latin-1 makes V8 store the whole string as UTF-16.
   const bytesPerCharacter = /[\u0100-\uffff]/.test(json) ? 2 : 1;

@@ -142,7 +142,7 @@ export function linkMetric(
   };
 }
 
-/** Must not change between versions, because nodes can run different ones. */
+/** The hash must not change between versions, because nodes can run different ones. */
 function configHash({ config, quorum }: Scrape): number | undefined {
   if (config === undefined || quorum === undefined) return undefined;
   const { configVersion, nodes } = config;
@@ -152,7 +152,7 @@ function configHash({ config, quorum }: Scrape): number | undefined {
       [nodeId, name, votes, ...addresses].join(" "),
     ),
   ].join("\n");
-  // 48 bits, because samples are floats with 53 exact bits.
+  // The hash has 48 bits, because samples are floats with 53 exact bits.
   return createHash("sha256").update(text).digest().readUIntBE(0, 6);
 }
 

@@ -7,7 +7,7 @@ const states = { member: MEMBER, dead: DEAD, leaving: LEAVING };
 
 export const peerLabelNames = ["peer_name", "peer_id"] as const;
 
-/** With the ID, because names are not necessarily unique. */
+/** The labels include the node ID, because names are not necessarily unique. */
 export function peerLabels(
   name: string,
   nodeId: number,

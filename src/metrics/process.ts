@@ -72,7 +72,8 @@ export const exporter: Section = {
       labelNames: ["version", "revision"],
     },
 
-    // The names of all Prometheus client libraries. prom-client's own collectors run a permanent timer.
+    // These metrics have the names of all Prometheus client libraries. prom-client's own collectors run a permanent
+    // timer.
     process_cpu_seconds_total: {
       help: "Total user and system CPU time spent in seconds.",
       read: () => {

@@ -12,7 +12,7 @@ const options = [
   "allow_downscale",
 ] as const satisfies readonly Flag[];
 
-/** By then the first read of cmap has ended or timed out. */
+/** After this time, the first read of cmap has ended or timed out. */
 const FIRST_CMAP_READ_SECONDS = 3;
 
 export const quorum: Section = {

@@ -18,7 +18,7 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly missed: () => number;
   /** Whether the last attempt to load the configuration succeeded. */
   readonly isConfigLoaded: () => boolean;
-  /** The same for the web configuration. undefined without one. */
+  /** Whether the last attempt to load the web configuration succeeded, or undefined without one. */
   readonly isWebConfigLoaded: () => boolean | undefined;
   readonly certificates: () => readonly Certificate[];
   readonly build: { readonly version: string; readonly revision: string };
@@ -31,18 +31,18 @@ export interface Section {
   readonly metrics: Metrics;
 }
 
-/** By name. A counter if the name ends with `_total`, otherwise a gauge. */
+/** Metrics by name. Each is a counter if its name ends with `_total`, and otherwise a gauge. */
 export type Metrics = Readonly<Record<string, Metric>>;
 
 export interface Metric {
-  /** Ends with the source: a call or field of votequorum, or a key of cmap. */
+  /** The help text ends with the source: a call or field of votequorum, or a key of cmap. */
   readonly help: string;
   readonly read: (scrape: Scrape) => Value | readonly Sample[];
-  /** In addition to `cluster_name` and `node_name`, which all metrics have. */
+  /** The labels in addition to `cluster_name` and `node_name`, which all metrics have. */
   readonly labelNames?: readonly string[];
 }
 
-/** If undefined, there is no series. */
+/** The value of a series. If it is undefined, the series is absent. */
 export type Value = number | boolean | undefined;
 
 export interface Sample {
@@ -57,7 +57,7 @@ export interface Scrape {
   readonly quorum: Current | undefined;
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
-  /** undefined until the journal has been read. */
+  /** The counters are undefined until the journal has been read. */
   readonly counters: Counters | undefined;
   readonly sources: MetricsSources;
 }

@@ -13,16 +13,16 @@ export interface ClientSource {
 
 export interface HttpRequest {
   readonly method: "GET" | "POST";
-  /** A login in it takes precedence over the client's. */
+  /** A login in the URL takes precedence over the client's. */
   readonly url: string;
   readonly route?: Route | undefined;
   /** The header `Authorization`. Takes precedence over any other login. */
   readonly authorization?: string | undefined;
-  /** Take precedence over the client's. */
+  /** These headers take precedence over the client's. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
-  /** JSON, unless `headers` has a `Content-Type`. */
+  /** The body is JSON, unless `headers` has a `Content-Type`. */
   readonly body?: string | undefined;
-  /** For everything from resolving the name to the last byte. Default: the client's. */
+  /** The time limit for everything from resolving the name to the last byte. Default: the client's. */
   readonly timeoutMs?: number | undefined;
   /** Read the whole body, and fail if it is larger. Default: read only its first chunk. */
   readonly maxBytes?: number | undefined;
@@ -37,13 +37,13 @@ export interface HttpRequest {
 
 export interface HttpResponse {
   readonly status: number;
-  /** Not for logs, because error pages can quote a secret in the path of the request. */
+  /** The body. It is not for logs, because error pages can quote a secret in the path of the request. */
   readonly text: string;
-  /** "" if the header is missing. */
+  /** The header `Content-Type`, or "" if the header is missing. */
   readonly contentType: string;
   /** The header `Date`. */
   readonly date: string | undefined;
-  /** From the header `Retry-After`, without an upper limit. */
+  /** The delay from the header `Retry-After`, without an upper limit. */
   readonly retryAfterMs: number | undefined;
 }
 

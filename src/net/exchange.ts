@@ -21,7 +21,7 @@ export interface Exchange {
   readonly client: HttpClient;
   readonly network: Network;
   readonly method: string;
-  /** Without a login. */
+  /** The URL without a login. */
   readonly url: URL;
   readonly route: Route | undefined;
   readonly headers: Readonly<Record<string, string>> | undefined;
@@ -113,7 +113,7 @@ async function request(
   { body, signal, onSent }: Exchange,
 ): Promise<IncomingMessage> {
   const isTls = url.protocol === "https:";
-  // Loaded only for TLS, because it takes memory.
+  // node:https is loaded only for TLS, because it takes memory.
   const protocol = isTls ? await import("node:https") : http;
   // The agent of HTTPS starts TLS on the socket, and checks the certificate against the host of the URL.
   const connection = isTls

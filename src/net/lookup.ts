@@ -10,7 +10,7 @@ const MAX_LOOKUPS_GIVING_WAY = 4;
 
 export const systemLookup = sharedLookup(Infinity);
 
-/** For requests to many hosts, which must leave threads to the receivers. */
+/** The lookup for requests to many hosts, which must leave threads to the receivers. */
 export const lookupGivingWay = sharedLookup(MAX_LOOKUPS_GIVING_WAY);
 
 /**

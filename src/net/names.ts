@@ -25,7 +25,7 @@ const knownNameSchema = v.object({
     v.maxLength(MAX_ADDRESSES),
     v.everyItem((address) => isIP(address) !== 0),
   ),
-  /** On the real-time clock, because it has to outlast a reboot. */
+  /** The time of the answer, on the real-time clock, because it has to outlast a reboot. */
   resolvedAtMs: v.number(),
 });
 

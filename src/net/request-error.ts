@@ -36,7 +36,7 @@ export class RequestError extends Error {
   }
 }
 
-/** By the code of Node.js or OpenSSL. */
+/** Our error codes, by the code of Node.js or OpenSSL. */
 const codes: Readonly<Record<string, RequestErrorCode>> = {
   ETIMEDOUT: "timeout",
   ABORT_ERR: "aborted",

@@ -18,12 +18,12 @@ const MAX_CONTEXTS = 8;
 export function cacheSecureContexts(
   readAuthorities = systemAuthorities,
 ): SecureContexts {
-  /** By their settings. The one that was used longest ago comes first. */
+  /** The contexts, by their settings. The one that was used longest ago comes first. */
   const contexts = new Map<string, SecureContext>();
   let authorities: Promise<Buffer[] | undefined> | undefined;
 
   async function get(tls: SecureContextOptions): Promise<SecureContext> {
-    // Loaded only for TLS, because it takes memory.
+    // node:tls is loaded only for TLS, because it takes memory.
     const { createSecureContext } = await import("node:tls");
     const ca = tls.ca ?? (await (authorities ??= readAuthorities()));
     const key = JSON.stringify(tls);

@@ -44,7 +44,7 @@ export function controlTarget(env: Environment): SocketTarget {
   return socketTarget(controlSocketPath(env));
 }
 
-/** Never rejects. */
+/** Sends one question to an exporter, and never rejects. */
 export async function ask<Value>(
   target: Target,
   { method = "GET", path, schema, timeoutMs }: Question<Value>,

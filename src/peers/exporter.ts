@@ -10,7 +10,7 @@ import { type Answer, ask, parseAnswer } from "./ask.ts";
 import { failureAt, portTarget, type Target } from "./target.ts";
 
 export interface Exporter {
-  /** Where it answered. */
+  /** Where the exporter answered. */
   readonly target: Target;
   readonly status: StatusDocument;
   /** The status as it was received, for `--json`. */
@@ -21,7 +21,7 @@ export interface Exporter {
 export interface ClockOffset {
   /** Positive if its clock is ahead of this host's. */
   readonly offsetMs: number;
-  /** In either direction: half the time that the answer took. */
+  /** The possible error in either direction: half the time that the answer took. */
   readonly uncertaintyMs: number;
 }
 
@@ -76,7 +76,7 @@ export async function withTlsIfNeeded<Value>(
   return secure.failure?.code === "not-tls" ? plain : secure;
 }
 
-/** undefined if it does not report its listeners. */
+/** Whether the exporter uses TLS, or undefined if it does not report its listeners. */
 export function servesTls({ target, status }: Exporter): boolean | undefined {
   if (target.kind === "port" && target.address.scheme === "https") return true;
   return status.listeners?.some(({ scheme }) => scheme === "https");

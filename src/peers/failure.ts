@@ -25,14 +25,14 @@ export interface Failure {
   readonly port?: number | undefined;
   /** A few words that fit into a table: "connection refused". */
   readonly reason: string;
-  /** Whole sentences, the same for all nodes with this failure. "" if there is no advice. */
+  /** Advice in whole sentences, the same for all nodes with this failure. "" if there is no advice. */
   readonly fix: string;
 }
 
 export interface FailureDetails {
-  /** Instead of the usual one for the code. */
+  /** A reason to use instead of the usual one for the code. */
   readonly reason?: string | undefined;
-  /** undefined for a Unix socket. */
+  /** The port, or undefined for a Unix socket. */
   readonly port?: number | undefined;
   readonly clientFile?: string | undefined;
 }
@@ -202,7 +202,7 @@ export function failureOf(
   return { code, where, port, reason: reason.slice(0, MAX_REASON_LENGTH), fix };
 }
 
-/** The first of those that got furthest. */
+/** The failure of the request that got furthest, or the first of several such. */
 export function mostUseful(failures: readonly Failure[]): Failure | undefined {
   const progress = ({ code }: Failure) => stages.indexOf(kinds[code].stage);
   return [...failures].sort((a, b) => progress(b) - progress(a))[0];
@@ -230,7 +230,7 @@ export function explainFailures(
   });
 }
 
-/** Whether it is what a host that is off, or an exporter that is not running, looks like. */
+/** Whether the failure is what a host that is off, or an exporter that is not running, would cause. */
 export function isSilence({ code }: Failure): boolean {
   const { stage } = kinds[code];
   return stage === "route" || stage === "port";

@@ -16,9 +16,9 @@ import type { Failure } from "./failure.ts";
 import { type Access, LOCALHOST, portTarget, type Target } from "./target.ts";
 
 export interface FirstExporter extends Exporter {
-  /** Whether it was found without `--url`. */
+  /** Whether the exporter was found without `--url`. */
   readonly isLocal: boolean;
-  /** For its peers. */
+  /** The settings with which its peers are queried. */
   readonly access: Access;
 }
 
@@ -100,7 +100,8 @@ function localTargets(access: Access): readonly Target[] {
   const listed = [...access.file.peers]
     .filter(([node]) => shortName(node) === shortName(hostname()))
     .map(([, address]) => ({ ...LOCALHOST, ...address }));
-  // db.site1 and db.site2: the answer of the wrong one would pass for this host's.
+  // If several peers match this host's name, such as db.site1 and db.site2, the answer of the wrong one would pass for
+  // this host's.
   const addresses = listed.length === 1 ? [LOCALHOST, ...listed] : [LOCALHOST];
   return [
     controlTarget(access.env),

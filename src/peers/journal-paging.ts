@@ -27,9 +27,9 @@ interface PageRange {
 
 const PAGE_SIZE = 1000;
 const MAX_PAGES = 50;
-/** For all pages together. */
+/** The time limit for all pages together. */
 const TIMEOUT_MS = 20_000;
-/** Generous, because the pages of all nodes arrive at once. */
+/** This limit is generous, because the pages of all nodes arrive at once. */
 const PAGE_TIMEOUT_MS = 10_000;
 
 /**

@@ -32,7 +32,7 @@ interface UnreadJournal {
 /** A clock that seems further off is measured again. */
 const SUSPECT_OFFSET_MS = 250;
 
-/** Never rejects. */
+/** Reads the journals of all nodes, and never rejects. */
 export async function readJournals(
   answers: readonly NodeAnswer[],
   lookBackMs: number,

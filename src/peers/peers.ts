@@ -110,7 +110,7 @@ export async function queryPeer<Value extends Identified>(
     ...(hasPort ? [] : others.flatMap(tryAt)),
   ]);
   if (value) return { value };
-  // That the other ports are closed is no news.
+  // Only failures on the most likely port are reported, because the other ports are expected to be closed.
   const failures = (await Promise.all(attempts)).flatMap(
     ({ failure }) => failure ?? [],
   );
@@ -122,7 +122,7 @@ export async function queryPeer<Value extends Identified>(
   };
 }
 
-/** Those under `peers` in the client file, or else its ring addresses and its name. */
+/** The addresses of a node under `peers` in the client file, or else its ring addresses and its name. */
 function addressesOf(
   { access, status }: Asker,
   node: NamedNode,

@@ -19,7 +19,7 @@ import { type Asker, type Identified, queryPeer, reachPeer } from "./peers.ts";
 import { inRounds } from "./rounds.ts";
 import type { Target } from "./target.ts";
 
-/** By then this exporter listens, and knows its node. */
+/** After this time the exporter listens, and knows its node. */
 const WARM_UP_AFTER_MS = 5_000;
 /** If the disk is slower, the peers are asked with the client file as it was last read. */
 const READ_WITHIN_MS = 100;
@@ -41,14 +41,14 @@ export interface PeerReports {
   readonly ask: (nodeId: number) => Promise<readonly Report[]>;
   /** Rejects with the reason if the node cannot be queried. */
   readonly askStatus: (nodeId: number) => Promise<StatusDocument>;
-  /** The last valid one. */
+  /** The last valid client file. */
   readonly clientFile: () => ClientFile | undefined;
   /** Does ahead of an incident what would make the first question, or the first answer, slow. */
   readonly prepare: () => void;
 }
 
 export interface PeerReportsDeps {
-  /** Of this exporter. */
+  /** The status of this exporter. */
   readonly status: () => StatusDocument;
   readonly network: Network;
   readonly log: Log;
@@ -62,9 +62,9 @@ export function peerReports({
   log,
   readFile = () => readClientFile(undefined),
 }: PeerReportsDeps): PeerReports {
-  /** The last one that was logged, by node ID. */
+  /** The last failure that was logged, by node ID. */
   const failures = new Map<number, string>();
-  /** The last valid one. */
+  /** The last valid client file. */
   let file: ClientFile | undefined;
   let whyNoFile = "the client file has not been read yet";
 

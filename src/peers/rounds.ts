@@ -11,7 +11,7 @@ const GATHER_MS = 25;
 export function inRounds<Answer>(
   beginRound: () => (nodeId: number) => Promise<Answer>,
 ): (nodeId: number) => Promise<Answer> {
-  /** Those of the round that has not begun yet, by node ID. */
+  /** The answers for the round that has not begun yet, by node ID. */
   const answers = new Map<number, Promise<Answer>>();
   let next: Promise<(nodeId: number) => Promise<Answer>> | undefined;
 

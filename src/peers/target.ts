@@ -16,13 +16,13 @@ export type Target = SocketTarget | PortTarget;
 
 export interface SocketTarget {
   readonly kind: "socket";
-  /** Its path. */
+  /** The path of the socket. */
   readonly name: string;
 }
 
 export interface PortTarget {
   readonly kind: "port";
-  /** https://node2:10064 */
+  /** For example https://node2:10064 */
   readonly name: string;
   readonly address: Address;
   readonly access: Access;
@@ -34,7 +34,7 @@ export type Address = Required<PeerAddress>;
 export interface Access {
   readonly file: ClientFile;
   readonly env: Environment;
-  /** With the login and the headers of the file. */
+  /** Sends a request with the login and the headers of the file. */
   readonly send: Send;
   /** The header `Authorization` from `--url`. */
   readonly urlLogin: string | undefined;
@@ -84,7 +84,7 @@ export function failureAt(
   reason?: string,
 ): Failure {
   if (target.kind === "socket") {
-    // The usual advice is about networks.
+    // A Unix socket needs its own advice, because the usual one is about networks.
     const fix =
       code === "no-permission"
         ? "Run this as root."
@@ -123,7 +123,10 @@ async function sendToPort(
   return sendWithLogin(target, request);
 }
 
-/** With the login of `--url`, else that of the client file, else that of ~/.netrc if the exporter asks for one. */
+/**
+ * Sends a request with the login of `--url`, else that of the client file, else that of ~/.netrc if the exporter asks for
+ * one.
+ */
 async function sendWithLogin(
   { address, access }: PortTarget,
   request: HttpRequest,

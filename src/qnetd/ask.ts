@@ -4,7 +4,7 @@ import { codeOf, errorText } from "../text.ts";
 import type { Cluster } from "./cluster.ts";
 import { parseAnswers } from "./parse.ts";
 
-/** Enough for 8,000 nodes. */
+/** This size is enough for 8,000 nodes. */
 const MAX_ANSWER_BYTES = 4 * 1024 * 1024;
 /** List and status disagree if a cluster connects or disconnects between the two queries. */
 const MAX_ATTEMPTS = 3;

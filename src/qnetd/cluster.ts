@@ -10,7 +10,10 @@ export interface Cluster {
 export interface ClusterNode {
   readonly nodeId: number;
   readonly isConnected: boolean;
-  /** undefined if corosync-qnetd reports no vote, or one that this version does not know. */
+  /**
+   * Whether the node has the device's vote, or undefined if corosync-qnetd reports no vote, or one that this version does
+   * not know.
+   */
   readonly hasVote: boolean | undefined;
 }
 

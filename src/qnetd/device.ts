@@ -15,7 +15,7 @@ export interface DeviceDeps {
 export interface Device {
   /** Call it every 5 s. Sends no new query while one is unanswered. */
   readonly poll: () => Promise<void>;
-  /** undefined if corosync-qnetd did not answer within the last 10 s. */
+  /** The known clusters, or undefined if corosync-qnetd did not answer within the last 10 s. */
   readonly clusters: () => readonly Cluster[] | undefined;
   readonly summary: () => string;
   /** Adds the clusters from the journal, which may be read after the first queries. */

@@ -24,8 +24,9 @@ export function inBackground(task: () => Promise<void>): BackgroundTask {
 }
 
 /**
- * For a task that can hang, such as a read from a disk. The function starts it unless it is running, and resolves when it
- * has ended, but at most `limitMs` after it began. So while it hangs, no further one starts and nobody waits again.
+ * Wraps a call for a task that can hang, such as a read from a disk. The function starts it unless it is running, and
+ * resolves when it has ended, but at most `limitMs` after it began. So while it hangs, no further one starts and nobody
+ * waits again.
  */
 export function withoutStalling(
   limitMs: number,

@@ -42,7 +42,7 @@ export function createLog(
     dropped = 0;
     log.warn({ lines }, "Log lines were dropped: standard error was stuck");
   });
-  // For example a full disk. There is nowhere to report it.
+  // Errors such as a full disk are ignored, because there is nowhere to report them.
   output.on("error", () => undefined);
 
   const log: Log = pino(
@@ -91,7 +91,7 @@ function logfmtValue(value: unknown): string {
 /** Logs one line with the fields of the change. */
 export function logChange(log: Log, change: Change): void {
   const { level, message } = changeLines[change.kind];
-  // Not observed directly: it happened between `since` and the time of this line.
+  // A change with `since` was not observed directly: it happened between `since` and the time of this line.
   const since = change.since && new Date(change.since.realtimeMs);
   log[level]({ ...change, kind: undefined, at: undefined, since }, message);
 }

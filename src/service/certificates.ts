@@ -8,7 +8,7 @@ type Validity = Omit<Certificate, "name">;
 
 export interface TlsSettings {
   readonly server: TlsFiles | undefined;
-  /** Each has the name of whatever it connects to. */
+  /** The TLS settings of clients, each with the name of what it connects to. */
   readonly clients: readonly {
     readonly name: string;
     readonly tls: TlsFiles;

@@ -34,7 +34,7 @@ import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
 import { explainMissing, explainReset } from "../why/alone.ts";
 
-/** By then an alert has been sent. */
+/** Changes are logged after this delay, by which their alert has been sent. */
 const LOG_DELAY_MS = 10;
 
 export interface ExporterDeps {
@@ -45,7 +45,7 @@ export interface ExporterDeps {
   readonly hostname: string;
   /** Path of a Unix socket for root and this user. */
   readonly controlSocket: string | undefined;
-  /** For a reload. Default: nothing changes. */
+  /** Reads the configuration for a reload. By default nothing changes. */
   readonly configSource?: Pick<ConfigSource, "read" | "keep">;
   /** Set if the configuration file could not be used as it is. */
   readonly configRefusal?: ConfigRefusal | undefined;
@@ -54,7 +54,7 @@ export interface ExporterDeps {
   readonly now: () => Instant;
   /** The source of corosync's events. The demo plays a recording instead. */
   readonly watchCorosync?: typeof watchCorosync;
-  /** Default: over the network. The peers of a recording do not exist. */
+  /** By default, peers are asked over the network. The peers of the demo's recording do not exist. */
   readonly askPeer?: AskPeer;
 }
 
@@ -81,7 +81,7 @@ export async function startExporter(
     initialState(now(), { freshForMs, bootId: deps.bootId }),
   );
   let isStopping = false;
-  /** undefined until it listens on all addresses. */
+  /** The server is undefined until it listens on all addresses. */
   let server: Server | undefined = undefined;
   const pager: Pager = createPager(config, {
     log,
@@ -202,7 +202,7 @@ export async function startExporter(
   );
   reloader.start();
 
-  /** Only where it is needed, because it takes memory. */
+  /** Loads the code for asking peers only where it is needed, because it takes memory. */
   async function loadPeersFor({ notifiers, webhooks }: Config): Promise<void> {
     if (deps.askPeer !== undefined || notifiers.length + webhooks.length === 0)
       return;

@@ -13,7 +13,7 @@ export interface Service {
   readonly summary: () => string;
   /** A rejection ends the service. */
   readonly ready: Promise<unknown>;
-  /** For SIGHUP. Never rejects. */
+  /** Called on SIGHUP, and never rejects. */
   readonly reload?: () => Promise<unknown>;
   readonly close: () => Promise<void>;
 }

@@ -22,7 +22,7 @@ const CLOSE_TIMEOUT_MS = 500;
 export interface Reloader {
   /** Call once the service runs, so that a second instance, which cannot listen, leaves the copy of the first alone. */
   readonly start: () => void;
-  /** Never rejects. */
+  /** Reads the files and applies them, and never rejects. */
   readonly reload: () => Promise<ConfigReport>;
   /** Reads the files without applying them. Never rejects. */
   readonly check: () => Promise<ConfigReport>;
@@ -169,7 +169,10 @@ function assertNoFileEmptied(before: Config, after: Config): void {
     );
 }
 
-/** The files that they name do not count, because those take effect without a reload. */
+/**
+ * Whether a configuration file has changed. The secrets that it names do not count, because they take effect without a
+ * reload.
+ */
 function isEdited(before: Config, after: Config): boolean {
   const contents = ({ receiverFiles }: Config) =>
     receiverFiles.map(({ path, files }) => files.get(path));

@@ -40,7 +40,7 @@ export function notifySystemd(
   };
 }
 
-/** At least three times per WatchdogSec=, so that one may be late. */
+/** systemd is notified at least three times per WatchdogSec=, so that one may be late. */
 function intervalMs({ WATCHDOG_USEC }: Environment): number {
   const watchdogMs = Number(WATCHDOG_USEC ?? 0) / 1_000;
   return watchdogMs > 0 ? Math.min(INTERVAL_MS, watchdogMs / 3) : INTERVAL_MS;

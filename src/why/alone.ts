@@ -41,7 +41,7 @@ const causesSeenFromOutside: readonly Cause[] = [
 
 export interface MissingFault {
   readonly cause: Cause;
-  /** With the cause `alone`, this node: it then explains all missing nodes. */
+  /** The nodes that failed. With the cause `alone` it is this node, and the fault explains all missing nodes. */
   readonly nodeIds: readonly NodeId[];
   readonly message: string;
 }

@@ -9,7 +9,10 @@ interface NodeWithName {
   readonly name: string;
 }
 
-/** As in metrics and alerts. A node that is no longer configured keeps the label that it has in the journals. */
+/**
+ * The labels of nodes, as in metrics and alerts. A node that is no longer configured keeps the label that it has in the
+ * journals.
+ */
 export function nodeLabels(
   configured: readonly NodeWithName[],
   cluster: ClusterRecords,
@@ -25,7 +28,7 @@ export function nodeLabels(
   return (nodeId) => labels.get(nodeId) ?? displayName(undefined, nodeId);
 }
 
-/** For people. The label of a node without a name is its bare ID, which would read like a count. */
+/** The names of nodes for people. The label of a node without a name is its bare ID, which would read like a count. */
 export function nodeNames(
   configured: readonly NodeWithName[],
   cluster: ClusterRecords,

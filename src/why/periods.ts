@@ -5,7 +5,7 @@ import type { NodeId } from "./records.ts";
 export interface Period {
   readonly nodes: readonly NodeId[];
   readonly startMs: number;
-  /** Infinity if no end is recorded. */
+  /** The end, or Infinity if none is recorded. */
   readonly endMs: number;
 }
 
@@ -14,9 +14,9 @@ type Dated = Pick<Period, "startMs">;
 /** All results are sorted by their start. */
 export interface PeriodIndex<Item extends Period> {
   readonly all: readonly Item[];
-  /** Those that overlap a time. */
+  /** The periods that overlap a time. */
   readonly during: Search<Item>;
-  /** Those of one node that overlap a time. */
+  /** The periods of one node that overlap a time. */
   readonly of: (
     node: NodeId,
     fromMs: number,
@@ -59,7 +59,7 @@ function listByNode<Item extends Period>(
 interface Chained<Item> {
   readonly period: Item;
   readonly previous: Chained<Item> | undefined;
-  /** The nearest earlier one that ends later. A search that finds this one too old can skip all in between. */
+  /** The nearest earlier period that ends later. A search that finds this period too old can skip all in between. */
   readonly outlasting: Chained<Item> | undefined;
 }
 
@@ -87,7 +87,7 @@ function createSearch<Item extends Period>(
   };
 }
 
-/** How many have started by `atMs`. */
+/** How many items have started by `atMs`. */
 export function countStarted(sorted: readonly Dated[], atMs: number): number {
   let low = 0;
   let high = sorted.length;
@@ -153,7 +153,10 @@ export function nodesOf(periods: readonly Period[]): readonly NodeId[] {
   return [...all].sort((a, b) => a - b);
 }
 
-/** The nodes that all have in common, such as one whose links to all others failed. If there is none, all nodes. */
+/**
+ * The nodes that all periods have in common, such as one whose links to all others failed. If there is none, all their
+ * nodes.
+ */
 export function commonNodes(periods: readonly Period[]): readonly NodeId[] {
   const nodes = nodesOf(periods);
   const common = nodes.filter((node) => periods.every(concerns(node)));
@@ -164,7 +167,7 @@ export function lengthOf({ startMs, endMs }: Period): number {
   return endMs - startMs;
 }
 
-/** Infinity if there is none. Unlike `Math.min(...values)`, it takes any number of items. */
+/** The smallest value, or Infinity without items. Unlike `Math.min(...values)`, it takes any number of them. */
 export function minOf<Item>(
   items: readonly Item[],
   valueOf: (item: Item) => number,
@@ -172,7 +175,7 @@ export function minOf<Item>(
   return items.reduce((min, item) => Math.min(min, valueOf(item)), Infinity);
 }
 
-/** -Infinity if there is none. */
+/** The largest value, or -Infinity without items. */
 export function maxOf<Item>(
   items: readonly Item[],
   valueOf: (item: Item) => number,

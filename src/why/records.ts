@@ -7,13 +7,13 @@ import type { RecordedChange } from "../state/quorum/change.ts";
 
 export type NodeId = number;
 
-/** In the order in which it was recorded. */
+/** The events of one node, in the order in which they were recorded. */
 export type NodeJournal = readonly RecordedChange[];
 
 export interface ClusterRecords {
   /** All configured nodes. */
   readonly nodeIds: readonly NodeId[];
-  /** Only of the nodes whose exporter answers. */
+  /** Only the nodes whose exporter answers have a record. */
   readonly records: ReadonlyMap<NodeId, NodeRecord>;
   /** The current settings, used if no journal has any. */
   readonly totem: TotemSettings | undefined;
@@ -28,7 +28,7 @@ export interface NodeRecord {
   readonly journal: NodeJournal;
   /** Whether older events are missing. */
   readonly isTruncated: boolean;
-  /** How far its clock is ahead of the cluster's. */
+  /** How far the node's clock is ahead of the cluster's. */
   readonly clockOffsetMs: number;
   /** When its CLOCK_MONOTONIC was 0, by its own clock as it is set now. */
   readonly monotonicZeroMs?: number;

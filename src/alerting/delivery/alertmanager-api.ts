@@ -28,7 +28,7 @@ export interface AlertmanagerApi extends Pick<
   readonly hasAlert: (labels: Labels, ignored?: string) => Promise<boolean>;
   /** Its random name in its cluster, which changes with each restart. undefined if it has none or does not answer. */
   readonly processName: () => Promise<string | undefined>;
-  /** Positive if its clock is ahead; null below one minute. */
+  /** How far Alertmanager's clock is ahead of this node's; negative if it is behind, and null below one minute. */
   readonly clockSkewSeconds: () => number | null;
 }
 
@@ -102,7 +102,7 @@ export function connectAlertmanager(
       if (ignored !== undefined)
         return isFiring(relabelling.labelsExcept(own, ignored));
       const isOpen = await isFiring(relabelling.labelsOf(own));
-      // It has expired, or Alertmanager has lost it in a restart.
+      // The alert has expired, or Alertmanager has lost it in a restart.
       if (!isOpen) relabelling.unpin(own);
       return isOpen;
     },
@@ -135,7 +135,7 @@ function objection(response: HttpResponse): string | undefined {
 function remedyFor(response: HttpResponse): string {
   const { status, text } = response;
   if (status === 404 || status === 405) return CHECK_URL;
-  // Unlike that of other receivers, its URL cannot hold a login.
+  // Unlike the URLs of other receivers, that of an Alertmanager cannot hold a login.
   if (status === 401)
     return "set basic_auth or authorization in its entry of the configuration file, or correct them";
   if (text.includes("invalid label set"))

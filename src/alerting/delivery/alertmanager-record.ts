@@ -10,9 +10,12 @@ const RESEND_MS = 60_000;
 const CHECK_MS = 300_000;
 
 export interface AlertVersion extends Notification {
-  /** If not, it must not page anybody, and is sent only to update or resolve what Alertmanager already has. */
+  /**
+   * An alert that is not firing must not page anybody, so it is sent only to update or resolve what Alertmanager already
+   * has.
+   */
   readonly isFiring: boolean;
-  /** Whether it is resolved, and somebody may be waiting to hear that. */
+  /** Whether the alert is resolved, and somebody may be waiting to hear that. */
   readonly isAwaited: boolean;
 }
 
@@ -23,17 +26,20 @@ export type Accepted =
 export interface RecordedAlert {
   readonly key: string;
   readonly version: AlertVersion;
-  /** Whether the cause is back, so that its end would be a false all-clear. */
+  /** Whether the cause of the alert is back, so that sending it as resolved would be a false all-clear. */
   readonly hasRelapsed: boolean;
   /** What Alertmanager accepted last. */
   readonly accepted: Accepted;
   /** When Alertmanager was last found up to date with `version`, on the monotonic clock. */
   readonly upToDateAtMs: number | undefined;
-  /** Of the last attempt. */
+  /** The error of the last attempt. */
   readonly error: string | undefined;
 }
 
-/** By `keyOf` the alert. An entry outlives its alert, because an end may still be owed when the next incident begins. */
+/**
+ * The keys are those of `keyOf`. An entry outlives its alert, because "resolved" may still be unsent when the next
+ * incident begins.
+ */
 export type AlertmanagerRecord = ReadonlyMap<string, RecordedAlert>;
 
 export type DueAlert = Due & RecordedAlert;
@@ -130,7 +136,7 @@ export function recordAttempt(
   return new Map(recorded).set(key, { ...known, ...outcome });
 }
 
-/** Whether it may be sent only after asking if Alertmanager has it. */
+/** Whether the alert may be sent only after asking if Alertmanager has it. */
 export function needsQuery({ version, accepted }: RecordedAlert): boolean {
   return !version.isFiring && accepted.kind !== "open";
 }

@@ -28,7 +28,7 @@ import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 const LONGEST_RETRY_MS = 5_000;
 /** For how long a resolved alert is resent to an Alertmanager that was restarted. */
 const RESEND_RESOLVED_FOR_MS = 600_000;
-/** Longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */
+/** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */
 const TEST_TICKET_MS = 300_000;
 const TEST_PAGE_MS = 60_000;
 const DROPPED =
@@ -97,7 +97,7 @@ export function startAlertmanager(
   /** Whether Alertmanager may have notified somebody of an alert that is not firing now. */
   async function isExpected({ version, accepted }: DueAlert): Promise<boolean> {
     const { labels, isAwaited, endsAtMs = 0 } = version;
-    // A previous process may have sent it.
+    // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
     if (!isAwaited) return false;
     // A restarted Alertmanager has forgotten the alert but not whom it notified, and needs it to report it as resolved.

@@ -36,9 +36,9 @@ export function statusText({ status }: HttpResponse): string {
   return `answered ${status} ${STATUS_CODES[status] ?? ""}`.trim();
 }
 
-/** For a response that is no success, from any kind of receiver. */
+/** Advice for a response that is no success, from any kind of receiver. */
 export function statusRemedy({ status, text }: HttpResponse): string {
-  // Go, nginx and Apache each say so in their own words.
+  // Go, nginx and Apache each word the error about plain HTTP on a TLS port differently.
   if (
     /HTTP request (?:was sent )?to (?:an )?HTTPS|speaking plain HTTP/.test(text)
   )
@@ -74,7 +74,7 @@ export function statusRemedy({ status, text }: HttpResponse): string {
 const CHECK_ADDRESS = "check the host and the port in the URL";
 const CHECK_NETWORK = `${CHECK_ADDRESS}, and this node's routes and firewall`;
 
-/** By the reason why no response came. undefined where nothing is known that would help. */
+/** Advice for each reason why no response came, or undefined where nothing is known that would help. */
 export const networkRemedies: Readonly<
   Record<RequestErrorCode, string | undefined>
 > = {

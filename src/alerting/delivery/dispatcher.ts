@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Endpoint, Outcome } from "./endpoint.ts";
 
 const FIRST_RETRY_MS = 250;
-/** Long enough to stay below the rate limits of public services. */
+/** The longest pause between retries is long enough to stay below the rate limits of public services. */
 const LONGEST_RETRY_MS = 30_000;
 /** A proxy can answer 404 or 401 for a moment. ntfy allows one failed login a minute. */
 const RETRY_REJECTED_MS = 60_000;
@@ -13,13 +13,16 @@ const RETRY_REJECTED_MS = 60_000;
 export interface Due {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
   readonly key: string;
-  /** Compared deeply. A new version does not inherit the wait after a failure of the previous one. */
+  /**
+   * Identifies the content of the request, by deep comparison. A new version does not inherit the backoff of the previous
+   * one.
+   */
   readonly version?: unknown;
   /** A firing alert does not wait for a request with its key that is not one, such as the previous "resolved". */
   readonly isFiring?: boolean;
   /** How long to wait before the first attempt, as Alertmanager's `group_wait`. */
   readonly groupWaitMs?: number;
-  /** On the monotonic clock. */
+  /** The earliest time for the request, on the monotonic clock. */
   readonly notBeforeMs?: number;
 }
 
@@ -28,7 +31,7 @@ export interface Integration<Item extends Due, Result extends Outcome> {
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
   readonly send: (item: Item) => Promise<Result>;
-  /** After this, an accepted item must no longer be due, or only later. */
+  /** Records the outcome of an attempt. An accepted item must then no longer be due, or only later. */
   readonly record: (item: Item, result: Result) => void;
   readonly longestRetryMs?: number;
   /**
@@ -109,7 +112,7 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     );
   }
 
-  /** The waits that hold even for the last attempt. */
+  /** How long the item must wait even for the last attempt at shutdown. */
   function holdMs({ notBeforeMs = -Infinity }: Item): number {
     return Math.max(notBeforeMs - nowMs(), endpoint.waitMs());
   }
@@ -166,7 +169,7 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
   };
 }
 
-/** Whether it is a failure that can end without anybody changing the settings. */
+/** Whether the outcome is a failure that can end without anybody changing the settings. */
 function mayPass({ kind }: Outcome): boolean {
   return kind === "failed" || kind === "unconfirmed";
 }

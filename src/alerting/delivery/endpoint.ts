@@ -55,7 +55,7 @@ export interface Endpoint<To extends Target = Target> {
   readonly adopt: (config: EndpointConfig<To>) => void;
   /** Reads the files of the receiver again, so that a renewed secret needs no restart. */
   readonly reload: () => Promise<To>;
-  /** Rejects unless the receiver accepts it. */
+  /** Sends a request, and rejects unless the receiver accepts it. */
   readonly request: (
     request: HttpRequest,
     objection: Objection,
@@ -82,7 +82,7 @@ export function connectEndpoint<To extends Target>(
   let config = firstConfig;
   let target: To = config;
   let send = createClient(target, network);
-  /** On the monotonic clock. */
+  /** When `Retry-After` ends, on the monotonic clock. */
   let notBeforeMs = 0;
   let error: string | null = null;
   let sent = 0;
@@ -193,7 +193,7 @@ function kindOf(failure: unknown): "failed" | "rejected" | "unconfirmed" {
   return failure instanceof Unconfirmed ? "unconfirmed" : "failed";
 }
 
-/** For `test-alert`, which also fails on a caveat. */
+/** Throws unless the message was accepted without a caveat, as `test-alert` requires. */
 export function assertFlawless({ reason }: Outcome): void {
   if (reason !== undefined) throw new Error(reason);
 }

@@ -3,9 +3,9 @@
 import type { Sent } from "../../api/messages.ts";
 import type { Outcome } from "./endpoint.ts";
 
-/** If only this node fails, a peer has delivered the message by then. */
+/** If only this node cannot reach the receiver, a peer delivers the message within this time. */
 const TAKEOVER_MS = 15_000;
-/** Attempts for one message are never further apart. */
+/** Two attempts to send one message are never further apart than this. */
 const LONGEST_PAUSE_MS = 90_000;
 
 /** Times are those at which attempts started, on the monotonic clock. */

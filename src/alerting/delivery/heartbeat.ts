@@ -16,9 +16,9 @@ export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
 }
 
 export interface HeartbeatDeps extends ReceiverDeps {
-  /** undefined while corosync does not answer. */
+  /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: () => Current | undefined;
-  /** Whether no other receiver can be told any more that this node cannot page. */
+  /** Whether all other receivers keep failing, so that only a missing heartbeat can show that this node cannot page. */
   readonly isMute: () => boolean;
 }
 

@@ -38,7 +38,7 @@ export interface NotifyTransport extends Pick<Receiver, "test"> {
 export interface SendOptions {
   /** Called once the receiver has been reached, so that the message may arrive even if no answer does. */
   readonly onSent?: (() => void) | undefined;
-  /** For mail: only to these, from `deferred` of an earlier attempt. */
+  /** Limits a mail to these recipients, who are `deferred` in the outcome of an earlier attempt. */
   readonly recipients?: readonly string[] | undefined;
 }
 
@@ -49,7 +49,7 @@ export type SendOutcome = Outcome & {
 
 interface WebFormat {
   readonly post: (message: Message, url: string) => Post;
-  /** undefined if the answer says no more than its status. */
+  /** Advice for a refusal, or undefined if the answer says no more than its status. */
   readonly remedy: (refusal: Refusal) => string | undefined;
 }
 

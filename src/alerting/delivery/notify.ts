@@ -43,7 +43,7 @@ const RETRY_DEFERRED_MS = 60_000;
 const MAX_DEFERRALS = 240;
 
 export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
-  /** Identifies it in the journal and to peers. */
+  /** Identifies the receiver in the journal and to peers. */
   readonly id: () => string;
   readonly savedId: Endpoint["savedId"];
   /** Call after each evaluation of the rules. */
@@ -57,7 +57,7 @@ export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
 export interface NotifyDeps extends ReceiverDeps {
   /** Called when a delivery has changed `saved()`. */
   readonly onChange: () => void;
-  /** Without it, this node sends every message itself. */
+  /** Asks a peer what it has sent. If this is missing, the node sends every message itself. */
   readonly askPeer?: AskPeer | undefined;
 }
 
@@ -88,7 +88,7 @@ export function startNotifyReceiver(
   const nowMs = () => now().monotonicMs;
   const transport = connectTransport(config, deps);
   const { endpoint } = transport;
-  /** By node ID. */
+  /** The latest answer of each peer, by node ID. */
   const answers = new Map<number, PeerAnswer>();
   const deferrals = new Map<Topic, Deferral>();
   let log = emptyLog;

@@ -14,7 +14,7 @@ import { labelsSchema, timeSchema } from "../rules/saved.ts";
 import type { Parsed } from "../../api/schema.ts";
 import type { Instant } from "../../instant.ts";
 
-/** Beyond this the oldest are dropped. docs/webhooks.md states it. */
+/** If more resolved messages than this are waiting, the oldest are dropped. The manual states the number. */
 const MAX_RESOLVED = 32;
 const LATE =
   "This incident is already over. It could not be reported while it lasted.";
@@ -22,9 +22,9 @@ const LATE =
 const announcedSchema = v.object({
   key: v.string(),
   startsAtMs: timeSchema,
-  /** Receivers match the resolved message by them, even if cluster or node are renamed. */
+  /** Receivers match the resolved message by these labels, even if cluster or node are renamed. */
   labels: labelsSchema,
-  /** An end may have arrived after it, so it has to be sent again. */
+  /** Set if a resolved message may have arrived after this one, which then has to be sent again. */
   isInDoubt: v.optional(v.boolean()),
 });
 
@@ -45,7 +45,7 @@ export const outboxSchema = v.object({
   announced: v.fallback(v.array(announcedSchema), []),
   /** The keys of open alerts that may have arrived, although no response has confirmed it. */
   attempted: v.fallback(v.array(v.string()), []),
-  /** Still to be sent, oldest first. */
+  /** Resolved messages that are still to be sent, oldest first. */
   resolved: v.fallback(
     v.pipe(v.array(resolvedSchema), v.maxLength(MAX_RESOLVED)),
     [],
@@ -56,7 +56,7 @@ export type Outbox = Parsed<typeof outboxSchema>;
 export type ResolvedMessage = Parsed<typeof resolvedSchema>;
 
 export interface WebhookMessage extends Notification {
-  /** `keyOf` its alert. */
+  /** The key of its alert, from `keyOf`. */
   readonly key: string;
 }
 
@@ -81,7 +81,7 @@ export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
   };
 }
 
-/** The most urgent first. */
+/** The messages that the webhook is owed now, the most urgent first. */
 export function dueMessages(
   outbox: Outbox,
   alerts: readonly Alert[],
@@ -138,7 +138,7 @@ export function markAttempted(outbox: Outbox, { key }: WebhookMessage): Outbox {
   return { ...outbox, attempted: [...new Set([...outbox.attempted, key])] };
 }
 
-/** Whether a message with this key has been sent, or is still to be, without being done. */
+/** Whether a message with this key has been attempted or is queued, and is not confirmed yet. */
 export function isAwaitingAnswer(key: string, outbox: Outbox): boolean {
   return (
     outbox.attempted.includes(key) ||
@@ -154,7 +154,7 @@ export function markDone(
   const { key, startsAtMs, endsAtMs, labels } = message;
   if (endsAtMs !== undefined) {
     return {
-      // The next page does not wait for this end, so the end may have arrived after it.
+      // A new page does not wait for the previous resolved message, which may therefore have arrived after it.
       announced: announced.map((each) =>
         each.key === key ? { ...each, isInDoubt: true } : each,
       ),

@@ -39,13 +39,16 @@ import { createStandIn } from "./stand-in.ts";
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
-  /** It may throw. */
+  /** Names the cause of an alert. If it throws, the alert goes out without one. */
   readonly explainer: Explainer;
-  /** Without it, no peer ever answers. */
+  /** Asks a peer for its status. If this is missing, no peer ever answers. */
   readonly askStatus?: AskStatus;
   /** What is wrong with the configuration and the certificates of this exporter. */
   readonly setupFindings?: () => readonly Finding[];
-  /** Most receivers get no request for months, so this stands in for the error of one. */
+  /**
+   * Says why a request to a receiver would fail. That counts as its error, because most receivers get no request for
+   * months.
+   */
   readonly whyUnreachable?: (target: Target) => string | undefined;
 }
 
@@ -63,7 +66,7 @@ export interface Pager {
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
   /** For peers: what each `--notify.url` has been told. */
   readonly reports: () => readonly Report[];
-  /** Of all kinds. */
+  /** The status of the receivers of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
   /** The settings of all receivers, with the secrets and certificates that were read last. */
   readonly targets: () => readonly Target[];
@@ -80,7 +83,7 @@ export interface Pager {
 }
 
 const CLOSE_TIMEOUT_MS = 2_000;
-/** By then a quiet message has been tried on every receiver, and a restart of one is over. */
+/** The heartbeat stops once all receivers have failed for this long, which is longer than the restart of one takes. */
 const MUTE_AFTER_MS = 1_200_000;
 const NO_NAMES =
   "not sent, because corosync has not reported the names of cluster and node yet";

@@ -11,10 +11,10 @@ import {
 import { errorText } from "../../text.ts";
 import type { Concern } from "../messages/warnings.ts";
 
-/** Exporters that are started together listen by then. */
+/** The first question waits this long, so that exporters that were started together are listening. */
 const FIRST_QUESTION_MS = 5_000;
 const INTERVAL_MS = 120_000;
-/** Enough for a peer that gets every other question. */
+/** A peer's silence is reported for this long after the last question, which covers a peer that gets every other one. */
 const CURRENT_FOR_MS = 270_000;
 const SILENT_FOR_MS = 900_000;
 /** An exporter that nobody has started again after a week of messages was removed on purpose. */
@@ -36,7 +36,10 @@ export interface PeerWatch {
     ownId: number | undefined,
     quorum: Current | undefined,
   ) => void;
-  /** Silent exporters, and with a `peerName`, what watched exporters report about themselves. */
+  /**
+   * Findings about silent exporters, and the findings that watched exporters report about themselves, which have a
+   * `peerName`.
+   */
   readonly concerns: () => readonly Concern[];
   /** The nodes whose exporters have answered at some time. */
   readonly answeringIds: () => readonly number[];
@@ -45,7 +48,7 @@ export interface PeerWatch {
 
 export interface PeerWatchDeps {
   readonly askStatus: AskStatus;
-  /** On the monotonic clock. */
+  /** The time on the monotonic clock. */
   readonly nowMs: () => number;
 }
 

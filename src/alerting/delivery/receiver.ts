@@ -12,9 +12,9 @@ export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 /** Each receiver has its own dispatcher, so that none can delay another. */
 export interface Receiver {
   readonly status: () => ReceiverStatus;
-  /** Reads its files again. Neither rejects, nor waits for a stuck disk. */
+  /** Reads the receiver's files again. It neither rejects, nor waits for a stuck disk. */
   readonly reload: () => Promise<Target>;
-  /** Makes one attempt. Rejects with the reason if it fails. */
+  /** Sends one test notification, and rejects with the reason if that fails. */
   readonly test: (notification: Notification) => Promise<void>;
   /** Stops retrying. Resolves when the requests in flight have ended. */
   readonly close: () => Promise<void>;
@@ -25,7 +25,7 @@ export interface ConfiguredReceiver<Config> extends Receiver {
   readonly target: () => Target;
   /** Takes new settings for the same URL. */
   readonly adopt: (config: Config) => void;
-  /** Unlike `close`, it makes no last attempt. */
+  /** Stops a receiver that has left the configuration. Unlike `close`, this makes no last attempt. */
   readonly remove: () => void;
 }
 

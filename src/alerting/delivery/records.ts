@@ -45,7 +45,7 @@ export function mergeRecords(
   };
 }
 
-/** The records of other receivers than these, as far as something is open in them. */
+/** The records of receivers that are not in `listed` and still have something open. */
 export function unlistedRecords(
   { webhooks, alertmanagers, messages }: ReceiverRecords,
   listed: ReceiverIds,

@@ -7,7 +7,7 @@ import type { Labels } from "../rules/alert.ts";
 export type OpenLabels = Readonly<Record<string, Labels>>;
 
 export interface Relabelling {
-  /** undefined if the rules drop the alert. */
+  /** The labels after relabelling, or undefined if the rules drop the alert. */
   readonly labelsOf: (own: Labels) => Labels | undefined;
   /** Like `labelsOf`, but without one label and those that the rules derive from it. */
   readonly labelsExcept: (own: Labels, name: string) => Labels | undefined;
@@ -35,7 +35,7 @@ export function createRelabelling(
   function labelsExcept(own: Labels, name: string): Labels | undefined {
     const labels = labelsOf(own);
     if (labels === undefined) return undefined;
-    // What is derived from a label changes with it.
+    // Find the labels that the rules derive from this one by changing it, and seeing which others change.
     const before = relabel(own, rules()) ?? {};
     const after = relabel({ ...own, [name]: "?" }, rules()) ?? before;
     return Object.fromEntries(

@@ -16,11 +16,11 @@ import {
 /** How far an attempt has come. "greeting" includes TLS, "envelope" the login, and "sent" means that the mail has left. */
 export type SmtpStage = "connecting" | "greeting" | "envelope" | "sent";
 
-/** For a mail that the server has accepted for at least one recipient. */
+/** The result for a mail that the server has accepted for at least one recipient. */
 export interface MailReceipt {
-  /** Says so if it has refused others. */
+  /** Describes the refusal if the server has refused other recipients. */
   readonly caveat: string | undefined;
-  /** Those of them for whom it has asked to try again later. */
+  /** The refused recipients for whom the server has asked to try again later. */
   readonly deferred: readonly string[];
 }
 

@@ -27,13 +27,13 @@ const IMPLICIT_TLS_PORT = 465;
 export interface MailOptions {
   /** Called once the connection is open. */
   readonly onSent?: (() => void) | undefined;
-  /** Default: all of the target. The header `To` names all of them either way. */
+  /** By default, the mail goes to all recipients of the target. The header `To` names all of them either way. */
   readonly recipients?: readonly string[] | undefined;
-  /** For the whole attempt, if somebody is waiting for its result. */
+  /** The time limit for the whole attempt, if somebody is waiting for its result. */
   readonly timeoutMs?: number | undefined;
 }
 
-/** In the terms of nodemailer's options. */
+/** The mail server, in the terms of nodemailer's options. */
 interface Server {
   readonly host: string;
   readonly port: number;
@@ -70,7 +70,7 @@ export async function sendMail(
   const greetingMs = isWrongScheme ? client.timeoutMs : GREETING_MS;
   let stage: SmtpStage = "connecting";
 
-  /** nodemailer reads it only after the server has agreed to take the mail. */
+  /** nodemailer reads the content only after the server has agreed to take the mail. */
   function* data(): Generator<Buffer> {
     stage = "sent";
     yield content;
@@ -174,7 +174,7 @@ function serverOf(target: MailTarget, login: Login | undefined): Server {
   };
 }
 
-/** From the URL or from `basic_auth`, which is kept as an HTTP header. */
+/** The login from the URL or from `basic_auth`, which is kept as an HTTP header. */
 function loginOf({ url, client }: MailTarget): Login | undefined {
   const header =
     loginOfUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];

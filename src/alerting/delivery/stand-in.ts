@@ -6,7 +6,7 @@ import { routeOf } from "../rules/routes.ts";
 import { isPage } from "../rules/text.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
-/** An exporter that is being restarted answers again by then. */
+/** The first check waits this long too, so that an exporter that is being restarted answers again. */
 const CHECK_INTERVAL_MS = 30_000;
 
 export interface StandIn {
@@ -32,7 +32,7 @@ export function createStandIn({
   reachesPeers,
   onNeeded,
 }: StandInDeps): StandIn {
-  /** undefined while no page is left to other nodes. */
+  /** When to check the other members next, or undefined while no page is left to other nodes. */
   let nextCheckMs: number | undefined;
   let isNeeded = false;
 

@@ -5,13 +5,13 @@ import type { Report, Topic } from "../../api/messages.ts";
 import type { View, ViewedNode } from "../messages/view.ts";
 
 interface Timing {
-  /** Before the first in line asks the others. */
+  /** How long the member with the lowest ID waits before it asks the others. */
   readonly groupWaitMs: number;
-  /** For each member with a lower ID. The first has usually claimed the turn by the time the second asks. */
+  /** The extra wait for each member with a lower ID. The first has usually claimed the turn by the time the second asks. */
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
-  /** For a node with a higher ID that was about to send, and is asked whether it has given way. */
+  /** How long to wait for a node with a higher ID that was about to send, and is asked whether it has given way. */
   readonly followUpAnswerMs: number;
   /** For how long to give way to a node that is sending. */
   readonly giveWayMs: number;
@@ -52,7 +52,7 @@ export type AskPeer = (nodeId: number) => Promise<readonly Report[]>;
 export interface TurnDeps {
   /** Resolves with the topics that a peer is about to send, and with none if it does not answer. */
   readonly ask: (nodeId: number) => Promise<readonly string[]>;
-  /** Each answer can change it. */
+  /** Whether a message of the topic is still due, which each answer of a peer can change. */
   readonly isDue: (topic: Topic) => boolean;
   readonly nowMs: () => number;
 }
@@ -64,7 +64,7 @@ export interface Turns {
     view: View,
     send: (onSent: () => void) => Promise<Result>,
   ) => Promise<Result>;
-  /** For peers. */
+  /** The topics that this node is about to send, which it shows to its peers. */
   readonly sending: () => readonly Topic[];
 }
 

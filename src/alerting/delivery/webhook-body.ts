@@ -6,7 +6,7 @@ const NO_END = "0001-01-01T00:00:00Z";
 
 const FNV_OFFSET = 0xcbf29ce484222325n;
 const FNV_PRIME = 0x100000001b3n;
-/** Not valid in UTF-8, so no label contains it. */
+/** This byte is not valid in UTF-8, so no label contains it. */
 const SEPARATOR = 0xff;
 
 /** @param exporterUrl stands in for the URLs of both Prometheus and Alertmanager */
@@ -25,7 +25,7 @@ export function webhookBody(
         status,
         labels,
         annotations,
-        // The clock may have been set back.
+        // The start must not lie after the end, as it would if the clock was set back.
         startsAt: new Date(Math.min(startsAtMs, endsAtMs ?? startsAtMs)),
         endsAt: endsAtMs === undefined ? NO_END : new Date(endsAtMs),
         generatorURL: exporterUrl,
@@ -42,7 +42,7 @@ export function webhookBody(
   });
 }
 
-/** Sorted and without empty values, as in Alertmanager. Receivers show `instance` as the affected host. */
+/** The labels are sorted and without empty values, as in Alertmanager. Receivers show `instance` as the affected host. */
 function webhookLabels(labels: Labels): Labels {
   const instance = labels["peer_name"] ?? labels["node_name"] ?? "";
   const entries = Object.entries({ instance, ...labels })

@@ -35,13 +35,16 @@ import {
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 import { webhookBody } from "./webhook-body.ts";
 
-/** A message cannot be updated, and votes and links are read just after corosync's callback. */
+/**
+ * Wait a moment before sending, because votes and links are read just after corosync's callback, and a message cannot be
+ * updated.
+ */
 const WAIT_FOR_DETAILS_MS = 100;
-/** Long enough for a phone to ring. */
+/** A test alert fires for long enough for a phone to ring. */
 const TEST_MS = 30_000;
 
 export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
-  /** Identifies it in the journal, wherever it is listed. */
+  /** Identifies the webhook in the journal, whatever its position in the configuration. */
   readonly id: () => string;
   readonly savedId: Endpoint["savedId"];
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
@@ -71,13 +74,13 @@ export function startWebhook(
 ): Webhook {
   const { now, generatorUrl, onChange } = deps;
   const endpoint = connectEndpoint("webhook", config, deps);
-  /** The ends of test alerts that are still firing. */
+  /** The resolved messages for test alerts that are still firing. */
   const tests = new Map<NodeJS.Timeout, ResolvedMessage>();
   let alerts: readonly Alert[] = [];
   let outbox = emptyOutbox;
   let routes: AlertRoutes = new Map();
   let { sendResolved } = config;
-  /** By key, for the last message that was not confirmed. */
+  /** The unconfirmed attempts for the last message about each alert, by its key. */
   const doubts = new Map<
     string,
     DeliveryDoubt & { readonly version: string }
@@ -202,7 +205,8 @@ export function startWebhook(
       const outcome = await endpoint.deliver(async ({ url }) => {
         await post(url, notification);
         if (sendResolved) endTestLater(notification);
-        // Only a test says so, because a workflow that converts the format must not count as failing for good.
+        // Only a test reports a service that expects another format, because a workflow may convert it, and must not
+        // count as failing for good.
         return webhookMisfit(url);
       });
       assertFlawless(outcome);

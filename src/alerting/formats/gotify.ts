@@ -27,7 +27,7 @@ export function gotify(message: Message, url: string): Post {
   };
 }
 
-/** Only Gotify's own errors have this field, not those of a proxy. */
+/** Only Gotify's own errors have the field errorDescription, not those of a proxy. */
 export function gotifyRemedy({ status, text }: Refusal): string | undefined {
   // Gotify 3 lets a client send too, but only with the ID of an application.
   const isAboutToken =

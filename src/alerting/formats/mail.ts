@@ -16,7 +16,7 @@ const important: MailHeaders = {
   "X-MSMail-Priority": "High",
 };
 
-/** Mail programs do not agree on one header for it. */
+/** Mail programs do not agree on one header for the priority. */
 const priorities: Readonly<Record<Priority, MailHeaders>> = {
   urgent: important,
   high: important,

@@ -10,7 +10,7 @@ export function titleOf({ title }: Message): string {
   return shorten(printable(title), MAX_TITLE_BYTES);
 }
 
-/** Without control characters other than line breaks. */
+/** The body without control characters other than line breaks. */
 export function bodyOf({ body }: Message): string {
   return body.split("\n").map(printable).join("\n");
 }
@@ -23,7 +23,7 @@ export function shorten(text: string, maxBytes: number): string {
   return text.slice(0, read) + ELLIPSIS;
 }
 
-/** Leaves out what is missing or empty. */
+/** Joins the parts with line breaks, and leaves out those that are missing or empty. */
 export function lines(...parts: readonly (string | undefined)[]): string {
   return parts.filter(Boolean).join("\n");
 }

@@ -11,7 +11,7 @@ import {
 } from "./plain-text.ts";
 import type { Post, Refusal } from "./post.ts";
 
-/** Even if all of it is escaped, it stays below Slack's 40,000 characters. */
+/** Even if every character of a message this long is escaped, it stays below Slack's 40,000 characters. */
 const MAX_BYTES = 4_000;
 
 /** Google Chat refuses fields that it does not know, and a Slack workflow has only the variables that it declares. */
@@ -29,7 +29,7 @@ export function slack(message: Message, url: string): Post {
   return { url: withDiscordVersion(url), body: JSON.stringify(body) };
 }
 
-/** By a word in the answer of Slack or Mattermost. The first match counts. */
+/** Advice, by a word in the answer of Slack or Mattermost. The first match counts. */
 const remedies: readonly (readonly [word: RegExp, remedy: string])[] = [
   [
     /\bchannel_is_archived\b/,

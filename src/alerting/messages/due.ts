@@ -25,7 +25,7 @@ export interface MessageInput {
   readonly view: View;
   readonly warnings: readonly Warning[];
   readonly log: MessageLog;
-  /** Those of the peers that have just answered. */
+  /** The problems of the peers that have just answered. */
   readonly peerProblems: readonly Problem[];
   /** The topics that this node or one of those peers is sending. */
   readonly sending: readonly string[];
@@ -35,9 +35,9 @@ export interface MessageInput {
 export interface DueMessage {
   readonly text: Text;
   readonly priority: Priority;
-  /** On the monotonic clock. */
+  /** The earliest time for the message, on the monotonic clock. */
   readonly notBeforeMs: number;
-  /** For the log, once it is delivered. */
+  /** What to add to the log once the message is delivered. */
   readonly entries: readonly Sent[];
 }
 
@@ -120,7 +120,10 @@ function fault(input: MessageInput): DueMessage | undefined {
   };
 }
 
-/** For failures that are always over before they can be announced. It is not urgent, because the cluster works again. */
+/**
+ * The message for failures that are always over before they can be announced. It is not urgent, because the cluster works
+ * again.
+ */
 function flapping(input: MessageInput): DueMessage | undefined {
   const { view, log } = input;
   const untold = log.problems.filter(

@@ -116,7 +116,7 @@ export function isCleared(problem: Problem, { sent }: MessageLog): boolean {
   );
 }
 
-/** For peers and the journal, with times relative to now. */
+/** The log for peers and the journal, with times relative to now. */
 export function exportLog(log: MessageLog, nowMs: number): MessageLog {
   return shiftLog(prune(log, nowMs), -nowMs);
 }
@@ -173,7 +173,7 @@ export function shiftLog(log: MessageLog, byMs: number): MessageLog {
   };
 }
 
-/** Oldest first. */
+/** The newest entry for each subject and topic, oldest first. */
 function latest<Kept extends LogEntry>(
   entries: readonly Kept[],
 ): readonly Kept[] {
@@ -219,7 +219,8 @@ function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   if (isFollowedByAllClear(entry, log)) return false;
   const problem = log.problems.find((each) => each.subject === subject);
   if (problem === undefined) return nowMs - atMs < CALM_MS;
-  // In doubt an urgent message is repeated. Any other stands until this node has seen its subject recover.
+  // In doubt, an urgent message is sent again. Any other announcement suppresses the next until this node has seen its
+  // subject recover.
   return topic === "outage"
     ? problem.phase === "firing" ||
         nowMs - Math.max(atMs, problem.lastSeenMs) < CALM_MS

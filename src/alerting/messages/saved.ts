@@ -5,7 +5,7 @@ import type { Instant } from "../../instant.ts";
 import { emptyLog, exportLog, resumeLog } from "./log.ts";
 
 export interface SavedLog extends MessageLog {
-  /** CLOCK_REALTIME. The other times are relative to it. */
+  /** When the log was saved, by CLOCK_REALTIME. The other times are relative to that. */
   readonly savedAtMs: number;
 }
 

@@ -19,7 +19,7 @@ export interface Text {
   readonly body: string;
 }
 
-/** What follows the name of one subject, and the names of several. */
+/** The rest of a sentence after the name of one subject, and after the names of several. */
 interface Predicate {
   readonly one: string;
   readonly many?: string;
@@ -284,7 +284,7 @@ function history(problems: readonly Problem[], view: View): readonly string[] {
   });
 }
 
-/** " for 95 s", or " 7 times (4 min in all)" */
+/** How long or how often the problems occurred: " for 95 s", or " 7 times (4 min in all)". */
 function extentOf(group: Group<Problem>): string {
   const [{ count }] = group;
   const times = count > 1 ? ` ${count} times` : "";

@@ -25,7 +25,7 @@ export interface Sources {
   readonly alerts: readonly Alert[];
   readonly availability: Availability;
   readonly departures: Departures;
-  /** Since the previous view. */
+  /** The changes since the previous view. */
   readonly changes: readonly Change[];
   readonly state: State;
   readonly quorum: Current | undefined;
@@ -36,9 +36,9 @@ export interface Sources {
 export interface View {
   readonly clusterName: string;
   readonly self: ViewedNode;
-  /** Including this one, sorted by ID. */
+  /** All nodes, including this one, sorted by ID. */
   readonly nodes: readonly ViewedNode[];
-  /** undefined while corosync does not answer. */
+  /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: Current | undefined;
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
@@ -66,7 +66,7 @@ export interface ViewedNode extends Pick<Problem, "subject" | "name"> {
 }
 
 export interface Symptom extends Pick<Problem, "subject" | "name" | "kind"> {
-  /** On the monotonic clock. undefined for something that was over by the time it was noticed. */
+  /** When the symptom began, on the monotonic clock. It is undefined for one that was over by the time it was noticed. */
   readonly firingSinceMs: number | undefined;
 }
 
@@ -119,7 +119,7 @@ export function viewOf(sources: Sources): View | undefined {
   return { ...view, symptoms };
 }
 
-/** Whether this node can see that a subject is in order. A node that was removed from the configuration is. */
+/** Whether this node can see that a subject is healthy. A node that was removed from the configuration counts as healthy. */
 export function isWell(subject: string, view: View): boolean {
   return view.isWorking && !isAbsent(subject, view);
 }

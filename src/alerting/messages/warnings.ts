@@ -11,7 +11,10 @@ export const WARN_AFTER_MS = 600_000;
 const CHECK_INTERVAL_MS = 5_000;
 
 export interface Warning {
-  /** By code, because each end of a link describes the same fault in other words. */
+  /**
+   * Warnings are deduplicated by the code of their finding, because each end of a link describes the same fault in other
+   * words.
+   */
   readonly subject: string;
   readonly finding: Finding;
   /** The node that has this finding, unless it is this one. */
@@ -19,12 +22,12 @@ export interface Warning {
   readonly sinceMs: number;
 }
 
-/** Unless it says otherwise, a finding counts from when it is first seen, and its code is its subject. */
+/** A finding that may become a warning. By default it counts from when it is first seen, and its code is its subject. */
 export type Concern = Pick<Warning, "finding"> & Partial<Warning>;
 
 /** Times are on the monotonic clock. */
 export interface Warnings {
-  /** The worst first. */
+  /** The warnings that hold now, the worst first. */
   readonly present: readonly Warning[];
   readonly checkedAtMs: number;
 }

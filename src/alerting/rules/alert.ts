@@ -11,7 +11,7 @@ import { CALM_MS, isFlapping } from "./flapping.ts";
  * this time plus two `group_interval`, Alertmanager is certain to page again.
  */
 export const RESOLVE_AFTER_MS = 30_000;
-/** Enough for corosync to start and join. */
+/** After a restart, an unconfirmed alert is held back for long enough for corosync to start and join. */
 const CONFIRM_WITHIN_MS = 60_000;
 
 export const alertNames = [
@@ -39,7 +39,7 @@ export interface Notification {
   readonly labels: Labels;
   readonly annotations: Annotations;
   readonly startsAtMs: number;
-  /** undefined while the alert is open. */
+  /** When the alert resolved, or undefined while the alert is open. */
   readonly endsAtMs: number | undefined;
 }
 
@@ -51,7 +51,7 @@ export interface Peer {
 /** A node has at most one alert per subject. */
 export interface Subject {
   readonly name: AlertName;
-  /** The nodes that it is about, sorted by ID. Empty if it is about this node. */
+  /** The nodes that the alert is about, sorted by ID. Empty if it is about this node. */
   readonly peers: readonly Peer[];
 }
 
@@ -61,7 +61,7 @@ export type Phase =
   /** The condition holds, but not yet for long enough. */
   | { readonly kind: "pending"; readonly since: Instant }
   | { readonly kind: "firing" }
-  /** Neither over nor known to continue, as after a restart of corosync or the exporter. */
+  /** The condition is neither over nor known to continue, as after a restart of corosync or the exporter. */
   | { readonly kind: "unconfirmed"; readonly since: Instant }
   /** The condition is gone, but not yet for long enough. */
   | { readonly kind: "recovering"; readonly since: Instant }
@@ -69,17 +69,20 @@ export type Phase =
 
 export interface Alert extends Subject {
   readonly phase: Phase;
-  /** As last observed. Unless it is `gone`, an end that has not been delivered yet has to wait. */
+  /**
+   * The condition as last observed. Unless it is `gone`, a resolved notification that has not been delivered yet has to
+   * wait.
+   */
   readonly condition?: Condition;
-  /** Including this one. */
+  /** How many incidents have come in a row, including this one. */
   readonly incidentsInARow?: number | undefined;
-  /** undefined while there is nothing to send, or the names of cluster and node are unknown. */
+  /** Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown. */
   readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
   /** When the condition first began in this incident. */
   readonly openedAtMs: number;
-  /** When it last began. Alertmanager gets this time, because it skips `group_wait` for an older alert. */
+  /** When the condition last began. Alertmanager gets this time, because it skips `group_wait` for an older alert. */
   readonly beganAt: Instant;
-  /** `State.life` at that time. */
+  /** Identifies the corosync process that was running when the condition began. */
   readonly life?: string | undefined;
   /** The part of the description that is written once, at the beginning. */
   readonly details?: string | undefined;
@@ -93,18 +96,18 @@ export interface Alert extends Subject {
 
 export type Condition =
   | "present"
-  /** Not what raised the alert, but not healthy either. */
+  /** What raised the alert is gone, but the node is not healthy either. */
   | "unclear"
   | "gone"
   /** corosync does not answer. */
   | "unknown";
 
-/** "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5" */
+/** Identifies an alert, such as "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5". */
 export function keyOf({ name, peers }: Subject): string {
   return [name, ...peers.map(({ nodeId }) => nodeId)].join("/");
 }
 
-/** The nodes that it is still about. */
+/** The nodes of the alert that have not come back yet. */
 export function awaitedPeers({
   peers,
   returnedIds = [],
@@ -127,7 +130,7 @@ export function idleAlert({ name, peers }: Subject, now: Instant): Alert {
   };
 }
 
-/** Whether it has fired and not resolved. */
+/** Whether the alert has fired and not resolved. */
 export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
   switch (phase.kind) {
     case "firing":
@@ -141,7 +144,7 @@ export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
   }
 }
 
-/** Whether it fires, or has been neither over nor confirmed for longer than a restart explains. */
+/** Whether the alert fires, or has been unconfirmed for longer than a restart explains. */
 export function isWorthTelling(phase: Phase, now: Instant): boolean {
   return (
     phase.kind === "firing" ||
@@ -149,7 +152,7 @@ export function isWorthTelling(phase: Phase, now: Instant): boolean {
   );
 }
 
-/** Whether another incident would be in a row with this one. */
+/** Whether the alert resolved so recently that another incident would count as a repetition. */
 export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
   return phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < CALM_MS;
 }
@@ -162,7 +165,7 @@ export function nextPhase(
   now: Instant,
 ): Phase {
   if (condition === "unknown") return phase;
-  // Once it flaps, an alert stays open for as long as the next failure would be in a row with it.
+  // A flapping alert stays open until the next failure would no longer count as a repetition.
   const resolveAfterMs = isFlapping(incidentsInARow)
     ? CALM_MS
     : RESOLVE_AFTER_MS;

@@ -18,11 +18,17 @@ const LASTING_MS = 120_000;
 
 export interface Availability {
   readonly isWorking: boolean;
-  /** Since when this process has seen an outage without interruption. A clean stop of corosync is none. */
+  /**
+   * Since when this process has seen an outage without interruption. A clean stop of corosync does not count as an
+   * outage.
+   */
   readonly downSince: Instant | undefined;
   /** Whether that outage has lasted for longer than a start explains, or corosync has failed once more in a row. */
   readonly isLasting: boolean;
-  /** What becomes of an incident whose own cause is gone: it ends only without any sign of the next failure. */
+  /**
+   * The condition for an alert whose own cause is gone. The alert resolves only while there is no sign of the next
+   * failure.
+   */
   readonly condition: Exclude<Condition, "present">;
   readonly failures: CorosyncFailures;
 }

@@ -10,9 +10,9 @@ export const EXIT_MS = 10_000;
 /** Times are on the monotonic clock. */
 export interface CorosyncFailures {
   readonly inARow: number;
-  /** When the last of them ended. */
+  /** When the last failure ended. */
   readonly endedAtMs: number;
-  /** undefined unless corosync seems to have failed now. */
+  /** The failure that is going on; undefined unless corosync seems to have failed now. */
   readonly present?: { readonly sinceMs: number; readonly isCounted: boolean };
 }
 

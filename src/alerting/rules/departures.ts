@@ -5,9 +5,9 @@ import type { State } from "../../state/quorum/state.ts";
 import type { Peer } from "./alert.ts";
 
 export interface Departures {
-  /** `State.life` */
+  /** Identifies the corosync process that saw these departures. */
   readonly life: string | undefined;
-  /** In the membership change that is in progress. Sorted by ID. */
+  /** The nodes that have vanished in the membership change that is in progress, sorted by ID. */
   readonly vanished: readonly Peer[];
   /** The nodes that were stopped cleanly, and have not joined since. */
   readonly stoppedIds: readonly number[];
@@ -19,7 +19,7 @@ export interface Departures {
 
 export interface FollowedDepartures {
   readonly departures: Departures;
-  /** Reported once, when the membership change is complete and its votes are known. */
+  /** Vanished nodes are reported once, when the membership change is complete and its votes are known. */
   readonly vanished: readonly Peer[];
 }
 

@@ -34,9 +34,9 @@ import {
 import { type Facts, textOf } from "./text.ts";
 
 export interface Evaluation {
-  /** The most urgent first. The same array as long as nothing in it changes. */
+  /** The alerts, the most urgent first. This stays the same array as long as nothing in it changes. */
   readonly alerts: readonly Alert[];
-  /** The same map as long as nothing in it changes. */
+  /** This stays the same map as long as nothing in it changes. */
   readonly routes: AlertRoutes;
   /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
   readonly missed: number;
@@ -149,7 +149,8 @@ function updateAlert(observation: Observation, input: RuleInput): Alert {
     return { ...alert, condition };
 
   const phase = nextPhase(alert, condition, forMs, now);
-  // Receivers may still be owed the end, which has to describe the time at which it ended.
+  // Keep the text of a resolved alert: receivers may still be owed it, and it has to describe the time at which the alert
+  // ended.
   const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
   if (isFinal) return { ...alert, phase, condition };
   const isQuiet =

@@ -1,7 +1,7 @@
 // How often a message is repeated that a receiver may have stored, but has not confirmed. Each repetition can be a
 // duplicate on somebody's phone, and each one that is left out can be a lost page.
 
-/** A connection that broke once costs a second. Then they slow down, and docs/webhooks.md states how. */
+/** The first repetition comes after a second, in case a connection broke once. The manual states all of these delays. */
 const DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
 /** With the default timeout of 9 s, an attempt starts every 10 minutes. */
 const LONGEST_URGENT_DELAY_MS = 591_000;
@@ -14,7 +14,7 @@ export interface Urgency {
 export interface DeliveryDoubt {
   /** How many attempts were not confirmed. */
   readonly attempts: number;
-  /** When the last of them ended. */
+  /** When the last unconfirmed attempt ended. */
   readonly atMs: number;
 }
 

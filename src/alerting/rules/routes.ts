@@ -22,7 +22,7 @@ export interface AlertRoute {
   readonly coveredBy?: "reset" | "peers" | undefined;
 }
 
-/** By `keyOf` the alert. */
+/** The route of each alert, by its key from `keyOf`. */
 export type AlertRoutes = ReadonlyMap<string, AlertRoute>;
 
 const nowhere: AlertRoute = { toAlertmanagers: false, toWebhooks: false };

@@ -35,7 +35,7 @@ const LOSS: Subject = { name: "CorosyncQuorumLost", peers: [] };
 const STUCK: Subject = { name: "CorosyncMembershipStuck", peers: [] };
 
 export interface RuleInput extends Facts {
-  /** Since the previous evaluation. */
+  /** The changes since the previous evaluation. */
   readonly changes: readonly Change[];
   /** Nodes that have just left without a clean stop. */
   readonly vanished: readonly Peer[];
@@ -44,7 +44,7 @@ export interface RuleInput extends Facts {
   readonly availability: Availability;
   /** Whether this node sends pages to webhooks in place of the members with lower IDs, whose exporters do not. */
   readonly isStandIn?: boolean;
-  /** As of the previous evaluation. */
+  /** The alerts as of the previous evaluation. */
   readonly alerts: readonly Alert[];
   readonly alertsByKey: ReadonlyMap<string, Alert>;
 }
@@ -78,7 +78,7 @@ export function observe(input: RuleInput): readonly Observation[] {
   return Object.values(rules).flatMap((rule) => rule(input));
 }
 
-/** Also stands for any other outage that lasts and has no page: a boot without quorum, or a crash of corosync. */
+/** This alert also stands for any other outage that lasts and has no page: a boot without quorum, or a crash of corosync. */
 function quorumLost(input: RuleInput): Observation {
   const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
@@ -292,7 +292,7 @@ function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
   return lacksQdevice(state) ? "present" : "gone";
 }
 
-/** A condition that matters after ten minutes. A restart of corosync starts them again. */
+/** Observes a condition that fires only after ten minutes. A restart of corosync restarts that wait. */
 function whenLasting(
   subject: Subject,
   condition: Condition,

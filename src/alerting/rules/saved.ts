@@ -13,10 +13,10 @@ import {
 import { noAlerts, type Evaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOf } from "./routes.ts";
 
-/** For how long after an alert has resolved a restarted Alertmanager may not have reported that. */
+/** A resolved alert is remembered for this long, because a restarted Alertmanager may not have sent its notification yet. */
 const RECENT_MS = 900_000;
 
-/** Within the years that RFC 3339 can express. */
+/** A time within the years that RFC 3339 can express. */
 export const timeSchema = v.pipe(
   v.number(),
   v.minValue(0),
@@ -31,14 +31,14 @@ export const labelsSchema = v.record(
 
 const savedAlertSchema = v.object({
   startsAtMs: timeSchema,
-  /** Missing while it is open. */
+  /** The end is missing while the alert is open. */
   endsAtMs: v.optional(timeSchema),
   acceptedLabels: v.optional(labelsSchema),
   life: v.optional(v.string()),
   details: v.optional(v.string()),
 
   isPending: v.optional(v.boolean()),
-  /** CLOCK_MONOTONIC, which continues as long as `life` does, even if the clock is set. */
+  /** This is CLOCK_MONOTONIC, which runs on for as long as the same corosync process does, even if the clock is set. */
   pendingSinceMs: v.optional(v.number()),
   openedAtMs: v.optional(timeSchema),
   peers: v.optional(v.array(v.object({ nodeId: count, nodeName: v.string() }))),
@@ -63,7 +63,7 @@ const savedEvaluationSchema = v.fallback(
 );
 
 export interface SavedEvaluation {
-  /** By `keyOf`. */
+  /** The alerts, by their keys from `keyOf`. */
   readonly alerts: Readonly<
     Record<string, SavedAlert & Partial<Alert["text"]>>
   >;

@@ -27,13 +27,13 @@ import { membersWithoutQdevice } from "./qdevice.ts";
 /** What the text of an alert is derived from. */
 export interface Facts {
   readonly state: State;
-  /** undefined while corosync does not answer. */
+  /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: Current | undefined;
   readonly now: Instant;
   readonly explainer: Explainer;
-  /** Added to each alert, unless it has such a label. */
+  /** These labels are added to each alert, unless it has such a label. */
   readonly externalLabels: Labels;
-  /** Of the status page, with a slash at its end. "" if it has none. */
+  /** The URL of the status page, with a slash at its end. "" if it has none. */
   readonly exporterUrl?: string;
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
@@ -41,15 +41,15 @@ export interface Facts {
 
 interface Wording {
   readonly severity: Severity;
-  /** The same on all nodes, so that it is common to Alertmanager's group. */
+  /** The summary is the same on all nodes, so that it is common to Alertmanager's group. */
   readonly summary: string;
   readonly describe: (alert: Alert, names: Names, facts: Facts) => string;
 }
 
 interface Names {
-  /** "Node node1 of cluster prod" */
+  /** For example "Node node1 of cluster prod". */
   readonly self: string;
-  /** "node4, node5" */
+  /** For example "node4, node5". */
   readonly peers: string;
 }
 

@@ -30,14 +30,14 @@ interface Setting {
   readonly code: SettingsCode;
   /** "info" if the difference is harmless, or else shows as a partition. */
   readonly severity: Severity;
-  /** In the plural. */
+  /** The name of the setting, in the plural. */
   readonly name: string;
-  /** undefined if the node does not report it. */
+  /** Returns the value, or undefined if the node does not report it. */
   readonly read: (view: View) => string | undefined;
   readonly advice?: string;
 }
 
-/** The limit of knet. */
+/** knet supports no more links than this. */
 const MAX_LINKS = 8;
 const SAME_FILE = "Use the same corosync.conf on all nodes.";
 

@@ -95,7 +95,7 @@ function bySeverity<Item extends Conclusion>(
     );
 }
 
-/** @param findings the worst first */
+/** Makes a headline of the worst finding. @param findings sorted with the worst first */
 function worstFound(findings: readonly NodeFinding[]): Conclusion | undefined {
   const effective = findings.filter(hasEffect);
   const [worst] = effective;

@@ -7,7 +7,7 @@ import { memberIds } from "../../api/members.ts";
 export interface NodeStatus {
   readonly nodeId: number;
   readonly name: string;
-  /** null if its exporter cannot be queried. */
+  /** The node's status, or null if its exporter cannot be queried. */
   readonly status: StatusDocument | null;
 }
 
@@ -23,7 +23,7 @@ export interface Conclusion<Code extends string = string> {
   readonly severity: Severity;
   /** A clause that can be a headline: "no quorum on node1, node2". */
   readonly text: string;
-  /** Whole sentences. */
+  /** What to do, in whole sentences. */
   readonly advice?: string;
 }
 
@@ -38,7 +38,7 @@ export function viewsOf(nodes: readonly NodeStatus[]): readonly View[] {
   );
 }
 
-/** Whether they have no member in common. */
+/** Whether two views have no member in common. */
 export function areApart(a: View, b: View): boolean {
   const members = new Set(memberIds(a.quorum));
   return a !== b && !memberIds(b.quorum).some((id) => members.has(id));

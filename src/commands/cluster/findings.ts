@@ -11,7 +11,7 @@ import {
 } from "./compare.ts";
 
 export interface NodeFinding extends Finding {
-  /** Of the node that reports it. */
+  /** The name of the node that reports the finding. */
   readonly name: string;
 }
 
@@ -39,7 +39,7 @@ export function findingsNotRuledOut(
     : findings;
 }
 
-/** The worst first. */
+/** The findings of all nodes, the worst first. */
 export function findingsOfViews(
   views: readonly View[],
   nodes: readonly NodeStatus[],

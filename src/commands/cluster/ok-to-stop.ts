@@ -21,7 +21,7 @@ import {
 
 export type StopAnswer = "yes" | "no" | "unknown";
 
-/** By the code of a verdict. Scripts rely on the codes, which docs/maintenance.md lists. */
+/** The answer, by the code of a verdict. Scripts rely on the codes, which docs/maintenance.md lists. */
 export const stopAnswers = {
   "quorum-kept": "yes",
   "not-a-member": "yes",
@@ -39,13 +39,13 @@ export const stopAnswers = {
 
 export interface Verdict {
   readonly code: keyof typeof stopAnswers;
-  /** Continues "YES: ". */
+  /** The text that follows "YES: " or another answer. */
   readonly reason: string;
   readonly advice?: string;
 }
 
 export interface NodeReport extends NamedNode {
-  /** null if its exporter cannot be queried. */
+  /** The node's status, or null if its exporter cannot be queried. */
   readonly status: StatusDocument | null;
 }
 
@@ -125,7 +125,7 @@ function findPartition(
     .filter(({ quorum }) => quorum.quorate)
     .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
   const quorum = (views[0] ?? all[0])?.quorum;
-  // Those of a member if possible.
+  // Prefer the settings of a member.
   const settings = [...views, ...reports]
     .map(({ status }) => status?.config?.quorum ?? {})
     .find((each) => Object.keys(each).length > 0);
@@ -179,7 +179,7 @@ function agreeOnMembership(
   const isSyncing = all.some(
     ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
   );
-  // Links that are down say more.
+  // A link that is down explains more than the sync does, so it is reported first.
   if (isSyncing) return requireLinks(partition) ?? changing;
 
   const memberships = views.map(({ quorum }) => memberIds(quorum));
@@ -198,7 +198,7 @@ function agreeOnMembership(
   return rings.size > 1 ? split : undefined;
 }
 
-/** Holds however a membership change ends. */
+/** Refuses the stop if too few nodes would remain, however a membership change ends. */
 function requireEnoughNodes(
   partition: Partition,
   stopping: readonly Voter[],
@@ -310,7 +310,7 @@ function judgeNonMembers(
   return { code: "not-a-member", reason, advice };
 }
 
-/** It reaches a member, or its corosync has not had the time to find one. */
+/** Whether the node reaches a member, or its corosync has not had the time to find one. */
 function mayBeJoining(view: View, members: readonly Voter[]): boolean {
   const links = linkState(view, members);
   const { observedSeconds } = view.quorum;

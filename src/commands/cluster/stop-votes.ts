@@ -28,19 +28,19 @@ export interface View {
 export interface Partition {
   /** All nodes of the cluster, in the order of their IDs. */
   readonly nodes: readonly Voter[];
-  /** As the node with the highest expected votes reports it, because corosync uses the highest. */
+  /** The quorum as the node with the highest expected votes reports it, because corosync uses the highest. */
   readonly quorum: StatusQuorum;
-  /** Of the nodes that report quorum. */
+  /** The views of the nodes that report quorum. */
   readonly views: readonly View[];
   readonly settings: StatusConfig["quorum"];
 }
 
 export interface VoteCount {
-  /** Of members that report quorum themselves, and of the quorum device if it is sure to vote for them. */
+  /** The votes of members that report quorum themselves, and of the quorum device if it is sure to vote for them. */
   readonly confirmedVotes: number;
-  /** If everything that is unknown turns out well. */
+  /** The votes that remain if everything that is unknown turns out well. */
   readonly possibleVotes: number;
-  /** Enough for certain. */
+  /** The votes that are certain to be enough for quorum. */
   readonly neededVotes: number;
   /** Lower than `neededVotes` if the remaining nodes may or may not win a tie. */
   readonly leastNeededVotes: number;

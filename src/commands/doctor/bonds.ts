@@ -51,7 +51,7 @@ export async function checkBonds(
     .flatMap((bond) => checkBond(bond) ?? []);
 }
 
-/** Empty if `ip` is not installed, or too old to print JSON. */
+/** The network devices; empty if `ip` is not installed, or too old to print JSON. */
 async function readDevices(host: Host): Promise<readonly Device[]> {
   const result = await host.run("ip", ["-json", "-details", "address"]);
   if (result.state !== "succeeded") return [];

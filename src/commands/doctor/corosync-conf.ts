@@ -4,14 +4,14 @@ export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
 
 export interface CorosyncConf {
   readonly clusterName: string | undefined;
-  /** 0 if it is not set. */
+  /** The value of config_version, or 0 if it is not set. */
   readonly configVersion: number;
   readonly logFile: string | undefined;
   readonly nodes: readonly ListedNode[];
 }
 
 export interface ListedNode {
-  /** With udpu, nodes need none. */
+  /** With udpu, nodes need no ID. */
   readonly nodeId: number | undefined;
   readonly name: string | undefined;
   readonly addresses: readonly string[];

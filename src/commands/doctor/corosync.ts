@@ -11,7 +11,7 @@ const MIB = 1024 * 1024;
 /** libqb creates three ring buffers of just over 1 MiB for each connection. */
 const CONNECTION_BYTES = 3.1 * MIB;
 
-/** Why it does not answer. */
+/** Finds out why corosync does not answer. */
 export async function checkCorosyncStart(
   host: Host,
   nodes: readonly NodeStatus[] = [],

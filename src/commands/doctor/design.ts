@@ -6,7 +6,7 @@ import type {
 } from "../../api/status.ts";
 import { type Check, warning } from "./check.ts";
 
-/** Of Debian's package and of crmsh. */
+/** The default cluster names of Debian's package and of crmsh. */
 const DEFAULT_NAMES = ["debian", "hacluster"];
 
 export function checkDesign({

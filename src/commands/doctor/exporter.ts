@@ -124,7 +124,7 @@ export function checkReceivers({
   receivers,
   findings,
 }: StatusDocument): readonly Check[] {
-  // `alertmanagers` also has their clocks.
+  // Alertmanagers are checked from the field `alertmanagers`, which also has their clock skew.
   const others = receivers.filter(({ kind }) => kind !== "alertmanager");
   const checks = [
     ...alertmanagers.map(checkAlertmanager),

@@ -15,17 +15,17 @@ export interface Host {
     program: string,
     args: readonly string[],
   ) => Promise<ToolResult>;
-  /** For ordinary users, on the file system of `path`. undefined if unknown. */
+  /** The free space for ordinary users, on the file system of `path`. undefined if unknown. */
   readonly freeBytes: (path: string) => Promise<number | undefined>;
   /** The IP addresses of a host name, or the IP address itself. Empty if there are none. */
   readonly resolve: (name: string) => Promise<readonly string[]>;
-  /** Of the interfaces that are up and have a carrier. undefined if a sandbox hides them. */
+  /** The IP addresses of the interfaces that are up and have a carrier. undefined if a sandbox hides them. */
   readonly addresses: () => readonly string[] | undefined;
 }
 
 export interface FileContent {
   readonly state: "read" | "missing" | "unreadable" | "timeout";
-  /** Empty unless it was read. */
+  /** The content, which is empty unless the file was read. */
   readonly text: string;
 }
 

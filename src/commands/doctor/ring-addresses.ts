@@ -130,7 +130,7 @@ function isLoopback(address: string): boolean {
   return address.startsWith("127.") || canonical(address) === "::1";
 }
 
-/** Whether they have an IP address in common. */
+/** Whether two lists of hosts have an IP address in common. */
 export function overlap(
   some: readonly string[],
   others: readonly string[],

@@ -11,7 +11,7 @@ import { cannotLoad, NOT_RELOADED } from "../service-config.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
 
-/** Why it does not answer. */
+/** Finds out why the exporter does not answer. */
 export async function checkServiceStart(
   host: Host,
   addonDirectory: string,
@@ -153,7 +153,10 @@ async function checkDisk(
   ];
 }
 
-/** In another process, because the check takes on the user of the service. Other users cannot read its files. */
+/**
+ * Runs --config.check in another process, because the check takes on the user of the service. Other users cannot read its
+ * files.
+ */
 async function checkConfiguration(
   host: Host,
   { command, environmentFiles }: Unit,

@@ -4,7 +4,7 @@ import { type Check, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
 
 const PROXMOX_WATCHDOG_SECONDS = 60;
-/** The most that Proxmox VE allows for with HA. */
+/** The longest token plus consensus timeout that Proxmox VE allows for with HA. */
 const PROXMOX_LIMIT_SECONDS = 45;
 /** Above this, Proxmox VE's manual suggests lowering the token coefficient. */
 const PROXMOX_SUGGESTED_SECONDS = 30;
@@ -12,7 +12,7 @@ const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
 const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
 const SBD_MARGIN_SECONDS = 5;
 
-/** corosync shows nothing of this. */
+/** corosync looks healthy while pmxcfs hangs. */
 const pmxcfsHangs = warning(
   "proxmox-files",
   '/etc/pve hangs: pmxcfs does not answer, and nodes with active HA can be reset. The cause can be on another node, so check "systemctl status pve-cluster" and "journalctl -eu pve-cluster" on all of them.',
@@ -31,7 +31,7 @@ export async function checkWatchdogs(
   ];
 }
 
-/** On Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
+/** Long timeouts are checked on Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
 function checkProxmox({ config }: StatusDocument): readonly Check[] {
   if (!config?.totem) return [];
   const { tokenTimeoutSeconds, consensusTimeoutSeconds } = config.totem;
@@ -89,7 +89,7 @@ async function checkSbd(
   ];
 }
 
-/** undefined if SBD is not running, or uses disks, which have their own timeout. */
+/** SBD's watchdog timeout, or undefined if SBD is not running, or uses disks, which have their own timeout. */
 async function sbdWatchdogSeconds(host: Host): Promise<number | undefined> {
   if ((await host.read("/run/sbd.pid")).text === "") return undefined;
   const files = await Promise.all(

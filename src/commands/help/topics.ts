@@ -6,7 +6,7 @@ export const PROGRAM = "votequorum-exporter";
 export const DOCS_FOLDER = `/usr/share/doc/${PROGRAM}/docs`;
 
 export interface Topic {
-  /** One line, without a full stop. */
+  /** A description in one line, without a full stop. */
   readonly summary: string;
   readonly description: string;
   /** The meaning of each exit code. */
@@ -143,21 +143,21 @@ export const topics: Readonly<Record<ProgramMode, Topic>> = {
   },
 };
 
-/** Accepted with every command, and handled before its flags are parsed. */
+/** These flags are accepted with every command, and handled before its flags are parsed. */
 export const generalFlags: readonly Flag[] = [
   { name: "help", summary: "Show help, then exit; also -h" },
   { name: "help-man", summary: "Print the man page, then exit" },
   { name: "version", summary: "Show the version, then exit" },
 ];
 
-/** "votequorum-exporter why [FLAGS] [NODE]" */
+/** For example "votequorum-exporter why [FLAGS] [NODE]". */
 export function synopsis(mode: ProgramMode): string {
   const command = mode === "exporter" ? PROGRAM : `${PROGRAM} ${mode}`;
   const { flags, words = "" }: Syntax = flagTable[mode];
   return `${command} ${flags.length > 0 ? "[FLAGS]" : ""} ${words}`.trimEnd();
 }
 
-/** "--since=DURATION" */
+/** For example "--since=DURATION". */
 export function flagSyntax({ name, value }: Flag): string {
   return value === undefined ? `--${name}` : `--${name}=${value}`;
 }

@@ -4,10 +4,10 @@ import { dateText, printable } from "../../text.ts";
 
 const MAX_MESSAGE_LENGTH = 500;
 
-/** Its text is safe to print, and so is every part of it. */
+/** An entry of the system log. Its text is safe to print, and so is every part of it. */
 export interface LogEntry {
   readonly timeMs: number;
-  /** Since the boot in which it was written. */
+  /** The time since the boot in which the entry was written. */
   readonly uptimeMs: number;
   /** The name of the program, or "kernel". */
   readonly identifier: string;

@@ -44,7 +44,7 @@ export async function readEvidence(
     .sort((a, b) => a.timeMs - b.timeMs);
 
   const gap = gapIn(log, evidence);
-  // If it is not, the logs of the other nodes are unlikely to be.
+  // If the log of this node is not usable, those of the other nodes are unlikely to be.
   const isUsable = log.failure === undefined && !log.isEmpty;
   const notes = [
     ...(gap === undefined ? [] : [`The system log of ${local.name} ${gap}.`]),
@@ -53,7 +53,7 @@ export async function readEvidence(
   return { evidence, notes };
 }
 
-/** Continues "The system log of node1". */
+/** Says what the log lacks, as the rest of a sentence that begins "The system log of node1". */
 function gapIn(
   log: SystemLog,
   evidence: readonly Evidence[],

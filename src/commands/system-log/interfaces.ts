@@ -59,12 +59,12 @@ function directlyBelow(
       return all.filter(({ master }) => master === upper.ifname);
     case undefined:
     default:
-      // Also a bond: it survives the loss of a port, and logs when it has lost the last one.
+      // The ports of a bond are left out too: it survives the loss of a port, and logs when it has lost the last one.
       return [];
   }
 }
 
-/** With getent, because a lookup in this process could not be cancelled. */
+/** Resolves a name with getent, because a lookup in this process could not be cancelled. */
 async function resolve(
   address: string,
   run: RunTool,

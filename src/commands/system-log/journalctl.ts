@@ -18,7 +18,7 @@ const PACEMAKER_USER = "hacluster";
 export interface SystemLog {
   /** Each program's entries are in the order in which they were written. */
   readonly entries: readonly LogEntry[];
-  /** As on a host without journald. */
+  /** Whether the log has no entries at all, as on a host without journald. */
   readonly isEmpty: boolean;
   /** Whether the log has anything from before the range. */
   readonly reachesBack: boolean;

@@ -20,7 +20,7 @@ const WATCHDOG_ASSUMED: EntryKind = {
   pattern:
     /^notice: Self-fencing \(\w+\) by (?<victim>\S+) for \S+ assumed complete/,
 };
-// Only an intention: a partition without quorum logs it too.
+// This entry shows only an intention: a partition without quorum logs it too.
 const FENCING_PLANNED: EntryKind = {
   identifier: "pacemaker-schedulerd",
   pattern:
@@ -37,7 +37,7 @@ const FENCED_BUT_RUNNING: EntryKind = {
 };
 
 interface Reason {
-  /** Continues "node2 was fenced by node1". */
+  /** The text that is appended to "node2 was fenced by node1". */
   readonly clause: string;
   readonly isCause: boolean;
   readonly entries: readonly LogEntry[];

@@ -8,7 +8,7 @@ export interface LogNode {
   readonly addresses: readonly string[];
 }
 
-/** By the clock of this host. */
+/** A period by the clock of this host. */
 export interface TimeRange {
   readonly fromMs: number;
   readonly untilMs: number;
@@ -39,9 +39,9 @@ export interface Evidence {
   readonly reasonOn?: string;
 }
 
-/** All its text is safe to print. */
+/** What the system log shows. All its text is safe to print. */
 export interface LogReport {
-  /** Oldest first. */
+  /** The evidence, oldest first. */
   readonly evidence: readonly Evidence[];
   /** What is missing, and where to find it. */
   readonly notes: readonly string[];

@@ -19,11 +19,11 @@ import { readYaml } from "../files/yaml.ts";
 export const DEFAULT_CLIENT_FILE = "/etc/votequorum-exporter/client.yml";
 
 export interface ClientFile {
-  /** For messages. The default file need not exist. */
+  /** The path, for messages. The default file need not exist. */
   readonly path: string;
   readonly client: HttpClient;
   readonly hasTlsConfig: boolean;
-  /** By the name, ID or host name of a node. */
+  /** The addresses of peers, by the name, ID or host name of a node. */
   readonly peers: ReadonlyMap<string, PeerAddress>;
 }
 

@@ -6,7 +6,7 @@ import { readBytes } from "../files/read.ts";
 import { basicLogin } from "./http-client.ts";
 
 interface Entry {
-  /** undefined for `default`. */
+  /** The host name, or undefined for `default`. */
   readonly machine: string | undefined;
   login?: string;
   password?: string;
@@ -29,7 +29,7 @@ export async function netrcLogin(
 async function readNetrc({ HOME }: Environment): Promise<string> {
   try {
     const bytes = await readBytes(join(HOME ?? homedir(), ".netrc"));
-    // Byte by byte, because a password can be in any encoding. Without UTF-8's byte order mark.
+    // Decode byte by byte, because a password can be in any encoding, and drop UTF-8's byte order mark.
     return bytes.toString("latin1").replace(/^\xef\xbb\xbf/, "");
   } catch {
     return "";

@@ -20,7 +20,7 @@ import { loadOnce } from "../files/load-once.ts";
 
 /** The client settings of Prometheus. */
 export interface HttpClient {
-  /** Sent with each request. */
+  /** These headers are sent with each request. */
   readonly headers: Readonly<Record<string, string[]>>;
   readonly tls: ConnectionOptions;
   readonly proxy: HttpProxy | undefined;
@@ -48,7 +48,7 @@ export const httpClientKeys = [
 
 type ClientItems = Items<(typeof httpClientKeys)[number]>;
 
-/** Without any settings. */
+/** The client of a receiver without any settings. */
 export const defaultClient: HttpClient = {
   headers: {},
   tls: {},
@@ -61,12 +61,12 @@ export const defaultClient: HttpClient = {
 /** A request that hangs holds back the next attempt, and an urgent message has to be repeated within 10 minutes. */
 export const MAX_TIMEOUT_MS = 600_000;
 
-/** Also reads the files that it names. */
+/** Reads the client settings, and the files that they name. */
 export async function readHttpClient(
   map: ClientItems,
   defaults: Pick<HttpClient, "timeoutMs" | "followRedirects"> = defaultClient,
 ): Promise<HttpClient> {
-  // Checked, but without effect.
+  // enable_http2 is checked, but without effect.
   isOn(map.enable_http2, true);
   const timeoutMs = durationOf(map.timeout) || defaults.timeoutMs;
   const authorization = await readLogin(map);
@@ -82,7 +82,7 @@ export async function readHttpClient(
   };
 }
 
-/** The header `Authorization` */
+/** Returns the value of the header `Authorization`. */
 async function readLogin(map: ClientItems): Promise<string | undefined> {
   const { basic_auth, authorization, bearer_token, bearer_token_file } = map;
   const all = [basic_auth, authorization, bearer_token, bearer_token_file];
@@ -135,12 +135,12 @@ export function basicLogin(user: string, password: string): string {
   return `Basic ${bytes.toString("base64")}`;
 }
 
-/** One character for each byte, as in headers, because a password can be in any encoding. */
+/** Encodes a text with one character for each byte, as in headers, because a password can be in any encoding. */
 function binary(text: string): string {
   return Buffer.from(text).toString("latin1");
 }
 
-/** One of two keys: the text itself, or its file. */
+/** Reads a secret from one of two keys: the text itself, or its file. */
 async function readSecret(
   text: Item | undefined,
   file: Item | undefined,
@@ -153,7 +153,10 @@ async function readSecret(
   return content.toString("latin1").replace(/^[\t-\r ]+|[\t-\r ]+$/g, "");
 }
 
-/** As in Prometheus, without those that belong to the connection or have their own key. */
+/**
+ * The names of headers that can be set: as in Prometheus, without those that belong to the connection or have their own
+ * key.
+ */
 const headerName =
   /^(?!(?:authorization|host|user-agent|connection|keep-alive|transfer-encoding|content-\w+|proxy-\w+|accept-encoding)$)[\w!#$%&'*+.^`|~-]+$/i;
 

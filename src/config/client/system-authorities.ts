@@ -10,7 +10,7 @@ const bundles = [
   "/etc/ssl/ca-bundle.pem",
 ];
 
-/** In PEM format. Resolves with undefined if there are none: then Node.js uses its own. */
+/** The authorities in PEM format. Resolves with undefined if there are none: then Node.js uses its own. */
 export async function systemAuthorities(): Promise<Buffer[] | undefined> {
   const { SSL_CERT_FILE: chosen, NODE_EXTRA_CA_CERTS: extra } = process.env;
   const found = await readAll(chosen ? [chosen] : bundles);

@@ -14,9 +14,9 @@ export interface Item {
   /** Reads the files that it names. */
   readonly read: ReadFile;
   readonly line: number;
-  /** The last known key on the way to it. Other keys can be secrets. */
+  /** The last known key on the way to this value, for errors. Unknown keys can be secrets. */
   readonly name: string;
-  /** undefined for a key without a value. */
+  /** The value, or undefined for a key without a value. */
   readonly value: string | Item[] | Map<string, Item> | undefined;
 }
 
@@ -68,7 +68,7 @@ export function keysOf<const Key extends string>(
     if (ignored.includes(key)) continue;
     const name = names.find((each) => each === key);
     if (name === undefined) {
-      // Without a value, it can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
+      // A key without a value can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
       const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
       const meant = isKey ? nearest(key, names) : undefined;
       throw refusal(value, meant ?? `only ${accepted}`, isKey ? key : "");
@@ -97,7 +97,7 @@ export function listOf(item: Item | undefined): readonly Item[] {
   return value.map((child) => ({ ...child, name }));
 }
 
-/** "" if it is missing. */
+/** The text of a value, or "" if it is missing. */
 export function textOf(item: Item | undefined): string {
   if (item?.value === undefined) return "";
   if (typeof item.value !== "string") {
@@ -138,7 +138,7 @@ export function isOn(item: Item | undefined, byDefault: boolean): boolean {
   throw refusal(item, "true or false");
 }
 
-/** In milliseconds; 0 if it is missing. */
+/** A duration in milliseconds; 0 if it is missing. */
 export function durationOf(item: Item | undefined): number {
   const text = textOf(item) || "0";
   const duration = text === "0" ? 0 : parseDuration(text);

@@ -5,7 +5,7 @@ import { codeOf, errorText } from "../../text.ts";
 import { whyDenied } from "./permissions.ts";
 import { whyHiddenHere } from "./sandbox.ts";
 
-/** Enough for the certificate authorities of a whole system. */
+/** This size is enough for the certificate authorities of a whole system. */
 const MAX_KIB = 1_024;
 
 export type ReadFile = (path: string, maxKib?: number) => Promise<Buffer>;
@@ -37,10 +37,10 @@ export function decode(bytes: Buffer): string {
     .replace(/\r\n?|[\x85\u2028\u2029]/g, "\n");
 }
 
-/** By the byte order mark, or because the first character is in ASCII. */
+/** Recognizes the encoding by the byte order mark, or because the first character is in ASCII. */
 function encodingOf(bytes: Buffer): string {
   const start = bytes.toString("hex", 0, 4);
-  // `TextDecoder` does not know it, and says so.
+  // `TextDecoder` does not support UTF-32, and its error says so.
   if (/^(?:fffe0000|0000feff|000000..|..000000)$/.test(start)) return "utf-32";
   if (/^(?:fffe|..00)/.test(start)) return "utf-16le";
   return /^(?:feff|00)/.test(start) ? "utf-16be" : "utf-8";

@@ -3,7 +3,7 @@ import { readFile, readlink } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 
 export interface SandboxRule {
-  /** As `systemctl show` prints it. */
+  /** The setting of the unit, as `systemctl show` prints it. */
   readonly setting: string;
   readonly folders: readonly string[];
   /** Matches /proc/self/mountinfo of a process for which the setting is in force. */

@@ -6,9 +6,9 @@ import { entriesOf, type Item, listOf, refusal, textOf } from "./item.ts";
 import { loadOnce } from "./load-once.ts";
 import { UsageError } from "../usage-error.ts";
 
-/** Parsing takes 0.2 s then, during which a running exporter does nothing else. */
+/** Parsing a file of this size takes 0.2 s, during which a running exporter does nothing else. */
 const MAX_KIB = 256;
-/** Keys that `<<` copies. */
+/** The most keys that `<<` copies. */
 const MAX_COPIED = 10_000;
 
 const INDENTATION = "the same indentation for all entries of a list or map";
@@ -34,7 +34,7 @@ function expectedSyntax(code: ErrorCode): string {
 }
 
 export interface ReadOptions {
-  /** Default: from the disk. */
+  /** Reads the file and those that it names, by default from the disk. */
   readonly read?: ReadFile;
   /** Whether to leave out the parts that have a mistake, instead of refusing the whole file. */
   readonly skipsMistakes?: boolean;
@@ -62,7 +62,7 @@ export async function readYaml(
   } catch (error) {
     throw new UsageError(`Cannot read ${path}: ${readFailure(error)}`);
   }
-  // Not needed without such a file, and takes memory.
+  // Load the parser lazily, because it takes memory that a setup without files does not need.
   const yaml = await loadYaml();
   const lineCounter = new yaml.LineCounter();
   const options = { lineCounter, prettyErrors: false, uniqueKeys: false };
@@ -110,7 +110,7 @@ export async function readYaml(
       const entries = entriesOf(source);
       copied += entries.size;
       if (copied > MAX_COPIED) throw refusal(source, "fewer keys behind <<");
-      // The first one has precedence.
+      // If several merged maps have a key, the first one has precedence.
       for (const [name, item] of entries) {
         if (!map.has(name)) map.set(name, item);
       }

@@ -15,15 +15,15 @@ export interface Format<T> {
 }
 
 interface NamedFlag {
-  /** Without the dashes. */
+  /** The name of the flag, without the dashes. */
   readonly name: string;
-  /** Half a line, without a full stop. */
+  /** A description in half a line, without a full stop. */
   readonly summary: string;
   /** Further sentences, with literals in backticks. */
   readonly details?: string;
 }
 
-/** One that is called `no-name` is undone by `--name`. */
+/** A flag without a value. One that is called `no-name` is undone by `--name`. */
 interface Switch extends NamedFlag {
   readonly value?: undefined;
   readonly format?: undefined;
@@ -66,7 +66,7 @@ export type FlagValues<Rows extends readonly Flag[]> = {
 export interface CommandLine<Values> {
   readonly flags: Values;
   readonly words: readonly string[];
-  /** One for each flag that a later one overrides. */
+  /** One warning for each flag that a later one overrides. */
   readonly warnings: readonly string[];
 }
 
@@ -185,7 +185,7 @@ function unknownArgument(word: string, { flags }: Syntax): UsageError {
       `Unknown argument "${withoutSecrets(word)}": expected flags, see --help`,
     );
   }
-  // Without the value, which can be a secret.
+  // Name the flag without the value, which can be a secret.
   const [typed = ""] = word.split("=");
   const names = flags.flatMap(spellings).map((name) => `--${name}`);
   const meant = nearest(typed, names);

@@ -5,10 +5,10 @@ export const SERVICE = "votequorum-exporter";
 
 export interface Unit {
   readonly name: string;
-  /** What comes before the flags on its command line. */
+  /** The words before the flags on the unit's command line. */
   readonly command: readonly string[];
   readonly user: string;
-  /** In the order of the unit: a later one overrides variables of an earlier one. */
+  /** The files with its variables, in the order of the unit: a later one overrides variables of an earlier one. */
   readonly environmentFiles: readonly string[];
 }
 

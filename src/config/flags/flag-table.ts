@@ -36,7 +36,7 @@ export type FlagsOf<Mode extends ProgramMode> = FlagValues<
   (typeof flagTable)[Mode]["flags"]
 >;
 
-/** Those of every command that queries exporters. */
+/** The flags of every command that queries exporters. */
 export type ClientFlags = FlagValues<typeof clientFlags>;
 
 function webFlags(defaultAddress: string) {

@@ -19,13 +19,13 @@ export function oneOf<const Word extends string>(
   };
 }
 
-/** In milliseconds. */
+/** The parsed value is in milliseconds. */
 export const duration: Format<number> = {
   accepted: "a duration like 90m, 24h or 7d",
   parse: parseDuration,
 };
 
-/** In milliseconds. */
+/** The parsed value is in milliseconds. */
 export const interval: Format<number> = {
   accepted: "a duration from 100ms to 1m, such as 1s",
   parse(text) {

@@ -7,15 +7,15 @@ export type ListenAddress =
   /** `host` "" means all interfaces, IPv6 and IPv4. */
   | { readonly kind: "tcp"; readonly host: string; readonly port: number }
   | { readonly kind: "unix"; readonly path: string }
-  /** `--web.systemd-socket` */
+  /** A socket that systemd passes with `--web.systemd-socket`. */
   | { readonly kind: "systemd"; readonly fd: number };
 
-/** Limit of the kernel. */
+/** The kernel allows no longer path for a Unix socket. */
 const MAX_SOCKET_PATH_BYTES = 107;
 /** Where systemd's sockets begin, see sd_listen_fds(3). */
 const FIRST_FD = 3;
 
-/** `--web.listen-address` */
+/** The format of `--web.listen-address`. */
 export const listenAddress: Format<ListenAddress> = {
   accepted: ":PORT, HOST:PORT, [IPv6]:PORT or unix:/PATH",
   parse: parseListenAddress,
@@ -39,7 +39,7 @@ function parseListenAddress(text: string): ListenAddress | undefined {
   return { kind: "tcp", host, port: Number(port) };
 }
 
-/** In the format of the flag, for logs and errors. */
+/** An address in the format of the flag, for logs and errors. */
 export function formatListenAddress(address: ListenAddress): string {
   switch (address.kind) {
     case "unix":

@@ -39,13 +39,13 @@ export interface ReceiversConfig {
   readonly notifiers: readonly NotifierConfig[];
   readonly webhooks: readonly WebhookConfig[];
   readonly heartbeats: readonly EndpointConfig[];
-  /** Added to each alert, unless it has such a label. */
+  /** These labels are added to each alert, unless it has such a label. */
   readonly externalLabels: Readonly<Record<string, string>>;
 }
 
 /** What the flags or one file contribute. */
 export interface ReceiversSource extends ReceiversConfig {
-  /** For the Alertmanagers of all sources, before their own rules. */
+  /** The rules for the Alertmanagers of all sources, before their own rules. */
   readonly relabelRules?: readonly RelabelRule[];
 }
 
@@ -57,11 +57,11 @@ export interface ReceiversFile extends ReceiversSource {
 
 /** Its URL has no credentials, and is also its name: `http://10.0.0.9:9093/prefix`. */
 export interface AlertmanagerConfig extends EndpointConfig {
-  /** `alert_relabel_configs` */
+  /** The rules of `alert_relabel_configs`. */
   readonly relabelRules?: readonly RelabelRule[];
 }
 
-/** `--alertmanager.url` */
+/** The format of `--alertmanager.url`. */
 export const alertmanagerUrl: Format<AlertmanagerConfig> = {
   accepted:
     "one http://HOST:PORT or https://HOST:PORT, then a path if it has one",
@@ -73,7 +73,7 @@ export const alertmanagerUrl: Format<AlertmanagerConfig> = {
   },
 };
 
-/** Returns undefined if it is invalid. */
+/** Returns undefined if the URL is invalid. */
 export function alertmanagerFromUrl(
   text: string,
 ): AlertmanagerConfig | undefined {
@@ -83,7 +83,7 @@ export function alertmanagerFromUrl(
     : { name: url, url, client: defaultClient };
 }
 
-/** Without a slash at the end. Returns undefined if invalid. */
+/** The URL without a slash at the end. Returns undefined if invalid. */
 export function normalUrl(text: string): string | undefined {
   const [, typed] = /^https?:\/\/([^@?#\s,/]+)[^@?#\s,]*$/i.exec(text) ?? [];
   if (typed === undefined || !URL.canParse(text)) return undefined;
@@ -194,7 +194,7 @@ function readGlobalLabels(
   return readLabels(global.get("external_labels"), env);
 }
 
-/** One for each target. */
+/** Reads one entry, and returns an Alertmanager for each of its targets. */
 async function readAlertmanager(
   item: Item,
 ): Promise<readonly AlertmanagerConfig[]> {

@@ -20,7 +20,7 @@ import {
 
 /** Where and how to send. */
 export interface Target {
-  /** All that logs, labels, the API and the journal may show. */
+  /** The only part of the URL that logs, labels, the API and the journal may show. */
   readonly name: string;
   readonly url: string;
   readonly client: HttpClient;
@@ -75,7 +75,7 @@ async function readUrl<To>(
   );
 }
 
-/** With any scheme. Returns undefined if it has none, and throws a `Mistake` if it is invalid otherwise. */
+/** Parses a URL with any scheme. Returns undefined if it has none, and throws a `Mistake` if it is invalid otherwise. */
 export function parseSecretUrl(input: string): URL | undefined {
   const text = input.trim();
   if (!/^\w+:\/\/[^/]/.test(text)) return undefined;

@@ -33,8 +33,8 @@ type RuleItems = Items<(typeof ruleKeys)[number]>;
 type Compile = (regex: string) => RE2JS;
 
 /**
- * For all rules together. RE2 takes time in proportion to the text and to its program, which has about one instruction
- * for each character of a plain expression.
+ * This limit is for all rules together. RE2 takes time in proportion to the text and to its program, which has about one
+ * instruction for each character of a plain expression.
  */
 const MAX_INSTRUCTIONS = 5_000;
 /** RE2 copies what a count such as {500} repeats, so compiling even a short expression can fill the heap. */
@@ -48,7 +48,7 @@ export async function readRelabelRules(
 ): Promise<readonly RelabelRule[]> {
   const entries = listOf(item);
   if (item === undefined || entries.length === 0) return [];
-  // Loaded only if there are rules, because it takes memory.
+  // The library is loaded only if there are rules, because it takes memory.
   const { RE2JS } = await import("re2js");
   const compile: Compile = (regex) => RE2JS.compile(regex, RE2JS.DOTALL);
   let instructions = 0;

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type LabelSet, relabel, type RelabelRule } from "./relabel.ts";
 
-/** corosync supplies their values, which are not known yet when the rules are read. */
+/** corosync supplies the values of these labels, which are not known yet when the rules are read. */
 const nameLabels = ["node_name", "peer_name", "cluster_name"];
 
 const ofNode = { cluster_name: "cluster", node_name: "node1", source: "node" };
@@ -12,7 +12,7 @@ const quorumLost: LabelSet = {
   severity: "critical",
 };
 
-/** Their labels before the external labels are added. */
+/** The labels of each alert that goes to Alertmanager, before the external labels are added. */
 const sampleAlerts: readonly LabelSet[] = [
   quorumLost,
   { ...ofNode, alertname: "CorosyncMembershipStuck", severity: "critical" },

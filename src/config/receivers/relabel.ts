@@ -24,7 +24,7 @@ export interface RelabelRule {
   readonly action: RelabelAction;
   readonly sourceLabels: readonly string[];
   readonly separator: string;
-  /** Has to match the whole text. */
+  /** The expression has to match the whole text. */
   readonly regex: RE2JS;
   readonly modulus: bigint;
   readonly targetLabel: string;

@@ -25,7 +25,7 @@ export function hostedService({
   return undefined;
 }
 
-/** Says so if this URL is of a service that does not understand what `--webhook.url` sends. */
+/** Returns a warning if the URL belongs to a service that does not understand what `--webhook.url` sends. */
 export function webhookMisfit(text: string): string | undefined {
   const url = new URL(text);
   if (TEAMS.test(url.hostname))

@@ -14,7 +14,7 @@ export interface WebhookConfig extends EndpointConfig {
   readonly sendResolved: boolean;
 }
 
-/** `--heartbeat.url` */
+/** The format of `--heartbeat.url`. */
 export const endpointUrl: Format<Target> = {
   accepted: "one URL that starts with http:// or https://",
   isSecret: true,
@@ -25,7 +25,7 @@ export const endpointUrl: Format<Target> = {
   },
 };
 
-/** `--webhook.url` */
+/** The format of `--webhook.url`. */
 export const webhookUrl: Format<WebhookConfig> = {
   ...endpointUrl,
   parse(text) {

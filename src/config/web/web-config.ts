@@ -14,11 +14,11 @@ import type { TlsConfig } from "./web-tls.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
 export interface WebConfig {
-  /** undefined for plain HTTP. */
+  /** The TLS settings, or undefined for plain HTTP. */
   readonly tls: TlsConfig | undefined;
   /** Bcrypt hashes by user name. If empty, no login is required. */
   readonly users: ReadonlyMap<string, string>;
-  /** Added to every response. */
+  /** These headers are added to every response. */
   readonly headers: Readonly<Record<string, string>>;
   readonly rateLimit: RateLimit | undefined;
   /** The file itself, and the certificates and keys that it names, by path. */

@@ -12,7 +12,7 @@ import {
 import { readAuthorities, readKeyPair, tlsVersions } from "../files/pem.ts";
 
 export interface TlsConfig {
-  /** For `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
+  /** The options for `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
   readonly options: TlsOptions;
   readonly clientAuth: ClientAuth;
   /** The client certificate must have one of these names. If empty, any name is allowed. */
@@ -53,7 +53,7 @@ const curves = {
   X25519: "X25519",
 } as const;
 
-/** Always enabled, as in Go. Without them Node.js would disable TLS 1.3. */
+/** The ciphers of TLS 1.3 are always enabled, as in Go. Without them Node.js would disable TLS 1.3. */
 const TLS13_CIPHERS =
   "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256";
 
@@ -124,7 +124,7 @@ export async function readTls(
   }
   const options = {
     ...pair,
-    // If undefined, Node.js would trust public CAs.
+    // If `ca` were undefined, Node.js would trust public CAs.
     ca: ca ?? [],
     // As in Go, an intermediate CA certificate is enough.
     allowPartialTrustChain: true,
@@ -145,7 +145,7 @@ export async function readTls(
   return { options, clientAuth, clientAllowedSans: sans };
 }
 
-/** @param chosen "" for those of TLS 1.3 */
+/** @param chosen OpenSSL's names of the cipher suites, with "" for each of TLS 1.3 */
 function cipherList(chosen: readonly string[], minVersion: string): string {
   const older = chosen.filter(Boolean);
   const list =

@@ -12,13 +12,13 @@ export interface AppOptions {
   readonly isControl: boolean;
 }
 
-/** The health check is there already. */
+/** Adds routes to an app that already has the health check. */
 export type AddRoutes = (app: Express, options: AppOptions) => void;
 
-/** Required by Prometheus 3. */
+/** This content type is required by Prometheus 3. */
 export const METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-/** The web config can override them. */
+/** The web config can override these headers. */
 const securityHeaders = {
   "Cache-Control": "no-store",
   "Content-Security-Policy":
@@ -40,7 +40,7 @@ export function createApp(
     response.set({ ...securityHeaders, ...web().headers });
     next();
   });
-  // Without login, because probes have no password.
+  // The health check works without login, because probes have no password.
   app.get("/-/healthy", (_request, response) => {
     sendText(response, 200, "votequorum-exporter is healthy.");
   });
@@ -53,7 +53,7 @@ export function createApp(
       response.writeHead(400).end("Bad request\n");
       return;
     }
-    // Express would print errors there as well.
+    // Express' own final handler would print errors to standard error.
     app(request as Request, response as Response, (error: unknown) => {
       sendError(response as Response, error, warn);
     });

@@ -16,11 +16,11 @@ type CheckLogin = (
   credentials: Credentials,
 ) => Promise<boolean>;
 
-/** More than can wait for a comparison, so that guesses do not displace logins that succeeded. */
+/** More logins are cached than can wait for a comparison, so that guesses do not displace logins that succeeded. */
 const MAX_LOGINS = 2_000;
-/** Takes about 0.3 s. Each step doubles the time. */
+/** A comparison at this cost takes about 0.3 s. Each step doubles the time. */
 const MAX_QUICK_COST = 12;
-/** Compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
+/** This hash is compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
 const NOBODY = "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
 
 export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
@@ -72,7 +72,7 @@ function createLogins(web: () => WebConfig): CheckLogin {
   }
 
   return async (client, { user, password }) => {
-    // Includes the hash, so that a changed password invalidates the login.
+    // The cache key includes the hash, so that a changed password invalidates the login.
     const login = createHmac("sha256", secret)
       .update(JSON.stringify([user, web().users.get(user), password]))
       .digest("base64");

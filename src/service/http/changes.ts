@@ -24,7 +24,7 @@ const PARAMETERS = ["since", "until", "before", "kind", "limit"];
 const DEFAULT_LIMIT = 100;
 const MAX_LIMIT = 1000;
 
-/** Newest first. */
+/** Lists events, newest first. */
 export function listChanges({ history }: ChangeSource): RequestHandler {
   return (request, response) => {
     const query = queryOf(request);
@@ -106,7 +106,7 @@ function refusal(name: string, value: string, expected: string): HttpError {
   );
 }
 
-/** Shorter than the server's timeout for idle connections. */
+/** This interval is shorter than the server's timeout for idle connections. */
 const HEARTBEAT_MS = 5_000;
 const MAX_MISSED = 1000;
 const MAX_UNSENT_BYTES = 256 * 1024;
@@ -155,7 +155,7 @@ function send(response: Response, changes: readonly RecordedEvent[]): void {
       `id: ${change.id}\nevent: ${change.kind}\ndata: ${JSON.stringify(change)}\n\n`,
   );
   response.write(events.join(""));
-  // Node.js would send it after the alert has been written.
+  // Flush the event now, because Node.js would send it only after the alert has been written.
   response.socket?.uncork();
   // The client reads too slowly. It can reconnect and receive the rest.
   if (response.writableLength > MAX_UNSENT_BYTES) response.destroy();

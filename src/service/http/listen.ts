@@ -12,7 +12,7 @@ import { keepNewest } from "./connection-limit.ts";
 import type { Warn } from "./http-error.ts";
 
 export interface Binding {
-  /** With the port that the system chose, if 0 was requested. */
+  /** The address, with the port that the system chose, if 0 was requested. */
   readonly address: ListenAddress;
   readonly close: () => Promise<void>;
 }
@@ -20,7 +20,7 @@ export interface Binding {
 /** Not a `UsageError`, because the address may be available a moment later. */
 export class ListenError extends Error {}
 
-/** Each takes about 60 KB with TLS. */
+/** Each connection takes about 60 KB with TLS. */
 const MAX_CONNECTIONS = 256;
 
 const reasons: Readonly<Record<string, string>> = {
@@ -50,7 +50,7 @@ export async function resolveAddress(
   }
 }
 
-/** Not by `os.networkInterfaces()`, which needs a netlink socket. The unit of the service forbids those. */
+/** This avoids `os.networkInterfaces()`, which needs a netlink socket. The unit of the service forbids those. */
 function hasIpv6(): boolean {
   try {
     return readFileSync("/proc/net/if_inet6", "utf8") !== "";
@@ -82,7 +82,7 @@ export async function listen(
     // Without a host, Node.js binds "::", or "0.0.0.0" if there is no IPv6.
     listener.listen(address);
     await once(listener, "listening");
-    // Until then only this user can connect.
+    // Until the mode is set, only this user can connect.
     if (address.kind === "unix") chmodSync(address.path, mode);
   } catch (error) {
     throw failed(address, error);
@@ -120,7 +120,7 @@ async function removeStale(path: string): Promise<void> {
   try {
     const socket = connect(path);
     await once(socket, "connect");
-    // Listening fails then.
+    // Another process still answers on the socket, so listening will fail.
     socket.destroy();
   } catch (error) {
     if (codeOf(error) !== "ECONNREFUSED") throw error;

@@ -15,7 +15,7 @@ import { type ChangeSource, queryOf, readEventId } from "./changes.ts";
 import { HttpError } from "./http-error.ts";
 
 export interface PageDeps extends ChangeSource {
-  /** `--web.telemetry-path` */
+  /** The value of `--web.telemetry-path`. */
   readonly telemetryPath: string;
   readonly status: () => StatusDocument;
   readonly state: () => State;

@@ -8,7 +8,7 @@ import { addPages, type PageDeps } from "./pages.ts";
 import { addRunbooks } from "./runbooks.ts";
 
 export interface RouteDeps extends PageDeps {
-  /** In Prometheus' text format. */
+  /** Renders the metrics in Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
   /** Part of the status, from which a peer also learns that it has reached the right node. */

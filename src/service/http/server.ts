@@ -25,7 +25,7 @@ export interface ServerOptions {
   readonly webConfigFile?: string | undefined;
   /** Path of a Unix socket for root and this user, without login and with POST /-/test-alert and /-/reload. */
   readonly controlSocket?: string | undefined;
-  /** For tests. */
+  /** How often to check the web config; tests shorten it. */
   readonly webConfigIntervalMs?: number;
 }
 
@@ -44,9 +44,9 @@ export interface Server {
   readonly close: () => Promise<void>;
 }
 
-/** For clients that send nothing or do not read the response. */
+/** The timeout for clients that send nothing or do not read the response. */
 const SILENCE_MS = 10_000;
-/** Longer than a scrape interval, so that Prometheus reuses its connection. */
+/** Idle connections are kept for longer than a scrape interval, so that Prometheus reuses its connection. */
 const KEEP_ALIVE_MS = 75_000;
 const WILDCARD_HOSTS = ["::", "0.0.0.0"];
 
@@ -107,7 +107,7 @@ export async function startServer(
     try {
       bound.push(await listen(address, 0o600, () => control, warn));
     } catch (error) {
-      // Not fatal: only the commands need it.
+      // A missing control socket is not fatal, because only the commands need it.
       problems.push(`Commands cannot connect: ${errorText(error)}`);
       log.warn({ error: errorText(error) }, "Commands cannot connect");
     }
@@ -131,7 +131,7 @@ export async function startServer(
   };
 }
 
-/** Does not listen itself. */
+/** Creates a server that does not listen itself. */
 async function createHttpServer(
   app: RequestListener,
   tls: TlsConfig | undefined,
@@ -141,7 +141,7 @@ async function createHttpServer(
     IncomingMessage: SingleRequest,
     keepAliveTimeout: KEEP_ALIVE_MS,
   };
-  // Only for TLS, because it takes memory.
+  // Load node:https only for TLS, because it takes memory.
   const https = tls && (await import("node:https"));
   const server: HttpServer =
     https?.createServer({ ...options, ...tls?.options }, app) ??

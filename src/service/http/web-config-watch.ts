@@ -101,7 +101,7 @@ export async function watchWebConfig(
   };
 }
 
-/** By path. A text says why the file cannot be read. */
+/** The contents of files by path. A text says why the file cannot be read. */
 type FileContents = ReadonlyMap<string, Buffer | string>;
 
 async function readFiles(paths: Iterable<string>): Promise<FileContents> {

@@ -8,16 +8,16 @@ import type { Tone } from "./tone.ts";
 /** A later layer covers an earlier one. */
 export interface Layer {
   readonly fill: Fill;
-  /** Oldest first. */
+  /** The periods, oldest first. */
   readonly periods: readonly Period[];
-  /** For tooltips and screen readers. */
+  /** The text for tooltips and screen readers. */
   readonly title?: string;
 }
 
 type Fill = Tone | "plain";
 
 const COLUMNS = 400;
-/** For the newest periods of each layer. */
+/** Only this many of the newest periods of each layer get a tooltip. */
 const MAX_TOOLTIPS = 6;
 
 export function renderBar(
@@ -50,7 +50,7 @@ export function renderBar(
   </svg>`;
 }
 
-/** At least one column. `end` is exclusive. */
+/** The columns that a period covers, which is at least one. `end` is exclusive. */
 function columnsOf(
   { startMs, endMs }: Period,
   window: Period,

@@ -73,7 +73,7 @@ function renderNewest(
     ${events.length > count && html`<p class="more"><a href="events?before=${oldest.id}">Older events</a></p>`}`;
 }
 
-/** In the words of the log. */
+/** Describes an event in the words of the log. */
 function renderEvent(event: RecordedEvent, nodes: Nodes): Html {
   if (!isKnownChange(event)) return html`${genericText(event)}`;
   const { level, message } = changeLines[event.kind];

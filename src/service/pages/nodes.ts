@@ -15,9 +15,9 @@ export interface ShownNode {
   readonly nodeId: number;
   readonly name: string;
   readonly isOwn: boolean;
-  /** Of its status page. */
+  /** The URL of the node's status page. */
   readonly url: string | undefined;
-  /** undefined while corosync does not answer. */
+  /** The node as corosync sees it, or undefined while corosync does not answer. */
   readonly seen: StatusNode | undefined;
   readonly links: readonly StatusLink[];
 }
@@ -126,7 +126,7 @@ function renderLink({
   lossRatio,
 }: StatusLink): Html {
   if (!connected) return marked("bad", "down");
-  // Not knet's long-term average, which hides a link that has become slow.
+  // Show the recent latency, not knet's long-term average, which hides a link that has become slow.
   const latency =
     typeof recentLatencySeconds === "number"
       ? `${(recentLatencySeconds * 1000).toFixed(1)} ms`

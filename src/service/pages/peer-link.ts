@@ -11,7 +11,7 @@ export interface OwnPage {
 }
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1)$/;
-/** Not a bare number, which is the name of a node without one. */
+/** A host name is not a bare number, which is the name of a node without one. */
 const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
 
 /** undefined if the exporters do not listen on the network, or the node has neither a usable name nor an address. */

@@ -38,7 +38,7 @@ export interface Past {
 }
 
 interface Replay {
-  /** Only what falls into it is kept. */
+  /** Only what falls into this window is kept. */
   readonly window: Period;
   readonly nodeIds: readonly number[];
   /** The subjects whose state is known in this stretch of observation. */
@@ -50,7 +50,7 @@ interface Replay {
     Subject,
     { readonly up: Period[]; readonly down: Period[] }
   >;
-  /** Also before the window. */
+  /** The subjects that were ever up, including before the window. */
   readonly wereUp: Set<Subject>;
   readonly nearMisses: NearMiss[];
   readonly unobserved: Period[];
@@ -142,7 +142,7 @@ function apply(replay: Replay, change: RecordedChange): void {
       endStall(replay, atMs);
       break;
     case "token-late": {
-      // The report can come up to an hour later. Of several, only the start of the first is known.
+      // Late tokens are recorded up to an hour later. If several are combined, only the start of the first is known.
       const { count, gapSeconds } = change;
       const endMs =
         count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
@@ -181,7 +181,7 @@ function apply(replay: Replay, change: RecordedChange): void {
   }
 }
 
-/** The past of a node ID is not that of the node that gets it. */
+/** A new node that reuses an ID does not inherit the past of that ID. */
 function startAnew(
   replay: Replay,
   subject: Subject,
@@ -211,7 +211,7 @@ function endStall(replay: Replay, endMs: number): void {
   set(replay, "token", true, endMs);
 }
 
-/** The stall before it was no near miss. */
+/** If a node left, the stall of the token before that was no near miss. */
 function blameDeparture(replay: Replay, atMs: number): void {
   set(replay, "token", true, atMs);
   if (replay.nearMisses.at(-1) === replay.lastStall) replay.nearMisses.pop();

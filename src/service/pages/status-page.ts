@@ -23,7 +23,7 @@ import { type Verdict, verdictOf } from "./verdict.ts";
 
 export interface PageContent {
   readonly status: StatusDocument;
-  /** Both oldest first. */
+  /** Events and incidents are both sorted with the oldest first. */
   readonly events: readonly RecordedEvent[];
   readonly incidents: readonly ExplainedIncident[];
   readonly nodes: readonly ShownNode[];

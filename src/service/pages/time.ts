@@ -6,12 +6,12 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;
 export const DAY_MS = 24 * HOUR_MS;
 
-/** "2026-01-31" */
+/** For example "2026-01-31". */
 export function dayText(ms: number): string {
   return dateText(ms).slice(0, 10);
 }
 
-/** "12:00:05" */
+/** For example "12:00:05". */
 export function clockText(ms: number): string {
   return dateText(ms).slice(11);
 }
@@ -29,7 +29,7 @@ export function renderTime(ms: number, text = timeText(ms)): Html {
   >`;
 }
 
-/** With its age, unless the clock has been set back since. */
+/** Renders a time with its age, unless the clock has been set back since. */
 export function renderPastTime(ms: number, nowMs: number): Html {
   return html`${ms <= nowMs && `${durationText(nowMs - ms)} ago, `}${renderTime(ms)}`;
 }

@@ -193,7 +193,7 @@ function nodeRow(
   };
 }
 
-/** Not wholly, because quorum changes only at the end of a membership change. */
+/** Most of the period is enough, because quorum changes only at the end of a membership change. */
 function isMostlyIn(
   { startMs, endMs }: Period,
   periods: readonly Period[],

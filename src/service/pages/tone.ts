@@ -1,9 +1,9 @@
 import { type Html, html } from "./html.ts";
 
-/** Also the CSS class. */
+/** A tone is also the CSS class. */
 export type Tone = "good" | "warning" | "bad" | "unknown";
 
-/** For readers who cannot tell the colours apart. */
+/** These symbols are for readers who cannot tell the colours apart. */
 export const symbols: Readonly<Record<Tone, string>> = {
   good: "✓",
   warning: "▲",

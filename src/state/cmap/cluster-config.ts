@@ -1,6 +1,6 @@
 // The running configuration of corosync, from cmap.
 
-/** Without keys that do not exist. */
+/** Values by cmap key, without keys that do not exist. */
 export type CmapValues = Readonly<Record<string, string | number>>;
 
 /** A field is undefined if its key does not exist, or if an older exporter saved the configuration. */
@@ -18,7 +18,7 @@ export interface ClusterConfig {
   readonly configVersion?: number | undefined;
   readonly tokenTimeoutSeconds?: number | undefined;
   readonly consensusTimeoutSeconds?: number | undefined;
-  /** The longest of all links. */
+  /** The longest ping timeout of all links. */
   readonly knetPingTimeoutSeconds?: number | undefined;
   /** knet, udp or udpu. */
   readonly transport?: string | undefined;
@@ -36,7 +36,7 @@ export interface ClusterConfig {
   /** Only if `nodes` is empty: the nodes that corosync has seen since its start, sorted by ID. */
   readonly discoveredNodes?: readonly DiscoveredNode[] | undefined;
   readonly hasQdevice: boolean;
-  /** No quorum until all nodes have been members at the same time. */
+  /** Whether there is no quorum until all nodes have been members at the same time. */
   readonly isWaitingForAll?: boolean | undefined;
   readonly isReloadFailed?: boolean | undefined;
   /** The options and the runtime state of votequorum, by cmap key. */
@@ -45,10 +45,10 @@ export interface ClusterConfig {
 
 export interface ConfiguredNode {
   readonly nodeId: number;
-  /** The node ID if corosync.conf gives no name. */
+  /** The name, or the node ID if corosync.conf gives no name. */
   readonly name: string;
   readonly votes: number;
-  /** In the order of the link numbers. */
+  /** The ring addresses, in the order of the link numbers. */
   readonly addresses: readonly string[];
 }
 
@@ -68,7 +68,7 @@ const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 /** Only corosync 2 has this key, from its start on. */
 const COROSYNC_2_KEY = "runtime.totem.pg.mrp.srp.mtt_rx_token";
 
-/** Not all: the commands of `quorum.device.heuristics` can contain secrets. */
+/** Only these keys of `quorum` are read, because the commands of `quorum.device.heuristics` can contain secrets. */
 const quorumNames: readonly string[] = [
   "provider",
   "expected_votes",
@@ -106,7 +106,7 @@ const votequorumNames: readonly string[] = [
 export const changeNames: readonly string[] = [
   // Counts reloads, also those that fail.
   "runtime.services.cfg.3.rx",
-  // Count what votequorum sends when a key of `quorum` or `nodelist` is set, and when votes are set.
+  // These keys count what votequorum sends when a key of `quorum` or `nodelist` is set, and when votes are set.
   "runtime.services.votequorum.0.rx",
   "runtime.services.votequorum.1.rx",
   // These can change without a message.
@@ -329,7 +329,7 @@ function longestPingTimeoutSeconds(values: CmapValues): number | undefined {
   return timeouts.length > 0 ? Math.max(...timeouts) : undefined;
 }
 
-/** From "r(0) ip(10.0.0.1) r(1) ip(10.0.1.1) ". */
+/** Parses the addresses from "r(0) ip(10.0.0.1) r(1) ip(10.0.1.1) ". */
 function memberAddresses(
   values: CmapValues,
   nodeId: number,
@@ -339,12 +339,12 @@ function memberAddresses(
 }
 
 export function isReloadFailed(values: CmapValues): boolean | undefined {
-  // It does not record the result of a reload.
+  // corosync 2 does not record the result of a reload.
   if (isCorosync2(values)) return undefined;
   return (
     (number(values, "config.reload_status") ?? CS_OK) !== CS_OK ||
     text(values, "config.reload_error_message") !== undefined ||
-    // Stays 1 if the file could not be parsed. corosync does not update the status then.
+    // This flag stays 1 if the file could not be parsed. corosync does not update the status then.
     flag(values, "config.totemconfig_reload_in_progress") === true
   );
 }

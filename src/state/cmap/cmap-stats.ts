@@ -15,7 +15,7 @@ export const CMAP_INTERVAL_MS = 5_000;
 export interface CmapStats {
   /** Only the knet transport has statistics for each link. */
   readonly links: readonly KnetLink[];
-  /** `links` are those of the read before. */
+  /** Set if `links` are those of the previous read. */
   readonly areLinksReused?: true;
   /** Only corosync 2 has redundant rings. */
   readonly rings: readonly RedundantRing[];
@@ -30,13 +30,13 @@ export interface KnetLink extends LinkId {
   readonly connected: boolean;
   /** knet's long-term average. undefined while disconnected, when knet keeps the last value, and before the first answer. */
   readonly latencySeconds: number | undefined;
-  /** Starts at 1, because every link is down when corosync starts. */
+  /** The count starts at 1, because every link is down when corosync starts. */
   readonly downCount: number;
   readonly upCount: number;
   readonly rxBytes: number | undefined;
   readonly txBytes: number | undefined;
   readonly txErrors: number | undefined;
-  /** undefined while disconnected, and until knet has probed it. */
+  /** The MTU is undefined while disconnected, and until knet has probed it. */
   readonly mtuBytes: number | undefined;
   /** The divisor of the average latency. */
   readonly latencySamples: number | undefined;
@@ -54,7 +54,7 @@ interface RedundantRing {
 }
 
 interface TotemStats {
-  /** In operation. Each loss starts a membership change. */
+  /** How often the token was lost in totem's operational state. Each loss starts a membership change. */
   readonly tokenLost: number | undefined;
   readonly consensusTimeouts: number | undefined;
   /** How often totem began to gather members. */
@@ -81,7 +81,7 @@ export interface StatsSource {
 }
 
 const COROSYNC_3: StatsSource = { map: "stats", totem: "stats.srp", lagMs: 0 };
-/** It copies its counters to cmap every 1.5 s. The rest is for a late timer. */
+/** corosync 2 copies its counters to cmap every 1.5 s. The rest of the lag allows for a late timer. */
 const COROSYNC_2: StatsSource = {
   map: "icmap",
   totem: "runtime.totem.pg.mrp.srp",

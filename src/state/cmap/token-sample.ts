@@ -10,7 +10,7 @@ export interface Sampling {
   readonly names: readonly string[];
   /** One of `names`. The rest changes only after it, and so is read only then, during a stall and for the first sample. */
   readonly signal: string;
-  /** During a stall it is a third of this. */
+  /** The time between samples. During a stall it is a third of this. */
   readonly intervalMs: number;
   /** How long the first key may stay the same without being reported. */
   readonly restMs: number;
@@ -22,7 +22,7 @@ export interface Sample {
   readonly movedAt: Instant;
   /** How long the first key has stayed the same, at least; 0 if it has moved. */
   readonly stillMs: number;
-  /** Whether that is longer than `restMs`. */
+  /** Whether `stillMs` is longer than `restMs`. */
   readonly isStalled: boolean;
 }
 
@@ -42,7 +42,7 @@ export interface TokenSample {
 }
 
 const SAMPLES_PER_TIMEOUT = 20;
-/** That of the default timeout. Shorter ones would cost too much CPU time. */
+/** This is the sampling interval for the default token timeout. Shorter ones would cost too much CPU time. */
 const SHORTEST_INTERVAL_MS = 150;
 const LONGEST_INTERVAL_MS = 1_000;
 /** An idle ring holds the token for `hold`, by default 19% of the timeout. */
@@ -61,7 +61,7 @@ export function tokenSampling(config: CmapValues): Sampling | undefined {
   );
   return {
     map,
-    // They are read one by one. In this order, the end of a membership change is never seen before its beginning.
+    // The keys are read one by one. In this order, the end of a membership change is never seen before its beginning.
     names: [
       `${totem}.orf_token_rx`,
       membershipsName(config),

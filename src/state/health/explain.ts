@@ -21,7 +21,7 @@ import {
 import { type FindingCode, worstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
 
-/** "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed" */
+/** For example "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed". */
 export function summary(quorum: Current): string {
   const { quorate, totalVotes, expectedVotes, neededVotes } = quorum;
   const votes = `${totalVotes} of ${expectedVotes} votes`;

@@ -2,7 +2,7 @@
 export interface Finding<Code extends string = string> {
   readonly code: Code;
   readonly severity: Severity;
-  /** Whole sentences. */
+  /** What was found, in whole sentences. */
   readonly message: string;
   /** What to check or do, one sentence each. */
   readonly nextSteps: readonly string[];

@@ -23,7 +23,7 @@ const quorumPending: Detected = {
   nextSteps: [],
 };
 
-/** The worst first. Empty if the cluster works. */
+/** The outages, the worst first. Empty if the cluster works. */
 export function outages(quorum: Current): readonly Finding<FindingCode>[] {
   const { quorate, blockedSince, isQuorumPending } = quorum;
   return toFindings([

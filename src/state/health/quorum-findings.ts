@@ -23,7 +23,7 @@ import type { State } from "../quorum/state.ts";
 interface Facts {
   readonly state: State;
   readonly quorum: Current;
-  /** These two are undefined unless they are current. */
+  /** `config` and `stats` are undefined unless they are current. */
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
   readonly absences: readonly Absence[];

@@ -30,7 +30,7 @@ export interface Redundancy {
 export interface Absence {
   readonly nodeIds: readonly number[];
   readonly message: string;
-  /** Whether they left as after a clean stop, so that the network is no suspect. */
+  /** Whether the nodes left as after a clean stop, so that the network is not suspected. */
   readonly isStopped: boolean;
 }
 
@@ -43,7 +43,7 @@ export function isStopped(
   );
 }
 
-/** As in the alert CorosyncQuorumAtRisk. One missing voter is ordinary maintenance. */
+/** The same threshold as in the alert CorosyncQuorumAtRisk. One missing voter is ordinary maintenance. */
 const MISSING_VOTERS_AT_RISK = 2;
 
 export function redundancyFindings(

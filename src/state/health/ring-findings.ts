@@ -20,7 +20,7 @@ import { lateInLastHour } from "../ring/token-gaps.ts";
 
 type Found = Detected | undefined;
 
-/** As in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
+/** The same threshold as in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
 const LATE_TOKENS_TO_WARN = 3;
 /** A fault on this node affects all its links. */
 const MAX_NAMED_LINKS = 3;

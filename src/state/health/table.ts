@@ -4,15 +4,15 @@ import { type Finding, severities, type Severity } from "./finding.ts";
 export type Effect =
   /** The services that need corosync do not work on this node. */
   | "outage"
-  /** They work, but a part of the cluster is broken. */
+  /** The services work, but a part of the cluster is broken. */
   | "fault"
-  /** They work, but are less safe than they should be. That can be planned work. */
+  /** The services work, but are less safe than they should be. That can be planned work. */
   | "risk"
   /** The network has lost redundancy, or shows an early sign of failure. */
   | "degraded"
   /** The cluster works, but its next failure may page nobody. */
   | "unmonitored"
-  /** It explains the state, or may be intended. */
+  /** The finding only explains the state, or may be intended. */
   | "none";
 
 export interface Meaning {
@@ -25,7 +25,7 @@ export interface Meaning {
   readonly isInSummary?: true;
 }
 
-/** The most urgent first. The codes are part of the API. */
+/** All findings, the most urgent first. The codes are part of the API. */
 export const healthTable = {
   "no-quorum": {
     effect: "outage",
@@ -226,7 +226,7 @@ export type FindingCode = keyof typeof healthTable;
 
 /** What a detector returns. The severity is for the table to decide. */
 export interface Detected extends Omit<Finding<FindingCode>, "severity"> {
-  /** Worth a note, but too slight to have its effect. */
+  /** Set if the finding is worth a note, but too slight to have its effect. */
   readonly isHarmless?: boolean;
 }
 
@@ -239,7 +239,7 @@ const severityOfEffect: Readonly<Record<Effect, Severity>> = {
   none: "info",
 };
 
-/** For the codes of a newer version. */
+/** The effect for the codes of a newer version. */
 const effectOfSeverity: Readonly<Record<Severity, Effect>> = {
   critical: "outage",
   warning: "risk",
@@ -281,7 +281,7 @@ export function isAboutExporter(finding: Finding): boolean {
   return meaningOf(finding).effect === "unmonitored";
 }
 
-/** By this version's table, whichever version reported the finding. */
+/** The severity by this version's table, whichever version reported the finding. */
 export function severityOf(finding: Finding): Severity {
   return severityOfEffect[meaningOf(finding).effect];
 }

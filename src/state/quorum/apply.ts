@@ -41,7 +41,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         // After a restart of corosync everything starts anew: a node that boots has not lost quorum.
         ...(event.life !== state.life && {
           ...nothingKnown,
-          // But a loss lasts until quorum is back.
+          // A loss of quorum outlasts the restart, until quorum is back.
           known: state.known.quorate === false ? { quorate: false } : {},
           startedAfter: state.absentAt,
         }),
@@ -245,7 +245,8 @@ function memberChanges(
       .map((nodeId): Change => ({
         kind: "node-joined",
         nodeId,
-        // Not from `names`: a new node can join with the ID of a removed one before the node list is read again.
+        // The name is not from `names`: a new node can join with the ID of a removed one before the node list is read
+        // again.
         nodeName: nodeName(before.config, nodeId),
         ...seen,
       })),
@@ -275,7 +276,7 @@ function tokenAtDeparture(
   return wasCirculating ? { isTokenLost: false } : {};
 }
 
-/** Reported at the first read too, so that the journal has the settings for each of its incidents. */
+/** The settings are reported at the first read too, so that the journal has the settings for each of its incidents. */
 function settingsChanges(
   before: State,
   after: State,

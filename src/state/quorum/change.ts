@@ -31,7 +31,7 @@ export type ChangeFacts =
   /** The node list has a new entry. What was recorded about its ID before belongs to an earlier node. */
   | ({
       readonly kind: "node-added";
-      /** It can join before the node list is read again. */
+      /** A new node can join before the node list is read again. */
       readonly isMember: boolean;
     } & Peer)
   /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
@@ -44,7 +44,7 @@ export type ChangeFacts =
   /** What the PID file shows about the exit that `corosync-lost` reported. A later one replaces it. */
   | {
       readonly kind: "corosync-exited";
-      /** Missing if that has become doubtful. */
+      /** This is missing if it has become doubtful whether corosync crashed. */
       readonly hasCrashed?: boolean;
     }
   | { readonly kind: "corosync-back" }
@@ -65,7 +65,7 @@ export type ChangeFacts =
       readonly kind: "observation-started";
       readonly quorate: boolean;
       readonly members: readonly number[];
-      /** Only if corosync has just started, and has joined others already. */
+      /** The ring ID is set only if corosync has just started, and has joined others already. */
       readonly ringId?: string;
     }
   /** The settings in force from now on. Recorded at the first read after a start, and when they change. */
@@ -86,7 +86,7 @@ export type ChangeFacts =
       readonly kind: "ring-degraded";
       readonly signs: readonly DegradationSign[];
       readonly retransmits: number;
-      /** Only the worst ones. */
+      /** Only the worst links are listed. */
       readonly links: readonly DegradedLink[];
     };
 
@@ -114,11 +114,11 @@ export interface DegradedLink extends Peer {
 }
 
 interface Member extends Peer {
-  /** Of the new membership, if its forming was observed. All its members record it at the same moment. */
+  /** The ring ID of the new membership, if its forming was observed. All its members record it at the same moment. */
   readonly ringId?: string;
 }
 
-/** The members of a ring record it at most so far apart, even on a busy host. */
+/** The members of a new ring record it at most this far apart, even on a busy host. */
 export const RING_AGREEMENT_MS = 2_000;
 
 /** How the log and the status page show a change. */
@@ -175,11 +175,11 @@ export function isChangeKind(kind: string): kind is ChangeKind {
 
 /** What all recorded changes have, including those of a newer version. */
 export interface RecordedEvent {
-  /** Increases, also across restarts. */
+  /** The ID increases, also across restarts. */
   readonly id: number;
   /** RFC 3339 in UTC. */
   readonly time: string;
-  /** Only if it was not observed directly: it happened between `since` and `time`. */
+  /** Set only if the event was not observed directly: it happened between `since` and `time`. */
   readonly since?: string;
   /** CLOCK_MONOTONIC at `time`. Nobody can set it, and it starts anew with each boot. */
   readonly monotonicSeconds?: number;

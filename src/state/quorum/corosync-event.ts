@@ -31,7 +31,7 @@ export type CorosyncEvent = { readonly at: Instant } &
     | {
         readonly kind: "connected";
         readonly life: string;
-        /** If not, the exporter cannot see corosync's PID file, as in a container. */
+        /** Whether the exporter can see corosync's PID file. In a container it may not. */
         readonly hasPidFile?: boolean;
       }
     /** Quorum callback: a sync has ended, or the quorum state changed. */
@@ -72,7 +72,7 @@ export type CorosyncEvent = { readonly at: Instant } &
     | {
         readonly kind: "cmap";
         readonly config: ClusterConfig;
-        /** undefined with `--no-collector.cmap`, or if reading them failed. */
+        /** The statistics are undefined with `--no-collector.cmap`, or if reading them failed. */
         readonly stats: CmapStats | undefined;
       }
   );

@@ -8,9 +8,9 @@ export interface Counters {
   readonly expectedVotesDown: number;
   readonly totalVotesUp: number;
   readonly totalVotesDown: number;
-  /** By node ID. */
+  /** The counters of each node, by node ID. */
   readonly nodes: Readonly<Record<number, NodeCounters>>;
-  /** CLOCK_REALTIME in milliseconds; 0 if never. */
+  /** The time of the last loss, as CLOCK_REALTIME in milliseconds; 0 if never. */
   readonly lastQuorumLossMs: number;
   readonly lastQuorumGainMs: number;
   /** The last sign of life before the host was reset. */

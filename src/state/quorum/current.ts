@@ -12,7 +12,10 @@ import { type CurrentToken, describeToken } from "../ring/token.ts";
 
 export interface Current {
   readonly quorate: boolean;
-  /** Too few votes so far in a sync. corosync declares the result at its end, which a quorum device can delay. */
+  /**
+   * Whether there are too few votes so far in a sync. corosync declares the result at its end, which a quorum device can
+   * delay.
+   */
   readonly isQuorumPending: boolean;
   readonly expectedVotes: number;
   readonly highestExpectedVotes: number;
@@ -37,7 +40,7 @@ export interface Current {
   readonly blockedSince: Instant | undefined;
   /** How long the exporter has been connected to this corosync process. */
   readonly observedSeconds: number;
-  /** undefined while it cannot be observed. */
+  /** The state of the token, or undefined while it cannot be observed. */
   readonly token: CurrentToken | undefined;
   /** Names of the members to which all links are down. */
   readonly unreachable: readonly string[];
@@ -53,7 +56,7 @@ export interface SeenNode {
   readonly name: string;
   /** MEMBER, DEAD, LEAVING or an unknown number. */
   readonly state: number;
-  /** undefined if corosync has not seen the node since its start. */
+  /** The node's votes, or undefined if corosync has not seen the node since its start. */
   readonly votes: number | undefined;
   readonly expectedVotes: number | undefined;
   /** Whether it is a member for which the quorum device votes. */
@@ -128,7 +131,7 @@ export function currentStats(
   return isCmapCurrent(state, state.statsAt, now) ? state.stats : undefined;
 }
 
-/** Includes the time since the last answer if corosync does not answer now. */
+/** The unobserved time, which includes the time since the last answer if corosync does not answer now. */
 export function unobservedMs(state: State, now: Instant): number {
   const gapMs = now.monotonicMs - state.countedUntil.monotonicMs;
   const { unobservedMs } = state.counters;

@@ -10,7 +10,7 @@ export interface Exit {
 
 interface Before {
   readonly wasConnected: boolean;
-  /** When the connection was made. */
+  /** Whether the PID file existed when the connection was made. */
   readonly hadPidFile: boolean;
 }
 

@@ -108,12 +108,12 @@ function linkChanges(
     nodeName: nodeName(state.config, link.nodeId),
     link: link.link,
     at,
-    // Until then it was seen in its last state, which tells whether a link failed before its node left.
+    // Until the previous read, the link was seen in its last state, which tells whether it failed before its node left.
     ...(state.statsAt && { since: state.statsAt }),
   });
   const shown =
     before.connected === link.connected ? [] : [change(link.connected)];
-  // Down and up again between two reads: reported once, however often it happened.
+  // A link that went down and up again between two reads is reported once, however often that happened.
   const shownLosses = before.connected && !link.connected ? 1 : 0;
   if (link.downCount - before.downCount <= shownLosses) return shown;
   return [change(!before.connected), change(before.connected), ...shown];

@@ -8,9 +8,9 @@ import type { MemberChange, State } from "./state.ts";
 
 /** A sync takes milliseconds. */
 const LONGEST_SYNC_MS = 10_000;
-/** For several failures in a row, in addition to the consensus timeout. */
+/** This time allows for several failures in a row, in addition to the consensus timeout. */
 const LONGEST_GATHERING_MS = 20_000;
-/** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
+/** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
 const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 
 /** Whether totem has gathered members again, and votequorum has not called back since. Only a callback ends that. */

@@ -11,7 +11,7 @@ export function nodeName(
   return node?.name ?? String(nodeId);
 }
 
-/** With the ID if two nodes have the same name. */
+/** The name of a node, with the ID if two nodes have the same name. */
 export function distinctName(
   { name, nodeId }: { readonly name: string; readonly nodeId: number },
   nodes: readonly { readonly name: string }[],
@@ -48,7 +48,7 @@ export function readableName(
   return [...addresses, hostname].find(isHostName) ?? `node ${nodeId}`;
 }
 
-/** As opposed to an IP address or a node ID. */
+/** Whether the text is a host name, as opposed to an IP address or a node ID. */
 export function isHostName(text: string): boolean {
   return /^[\w.-]{1,253}$/.test(text) && /[a-z]/i.test(text);
 }

@@ -60,12 +60,12 @@ interface LifeState {
   readonly statsAt: Instant | undefined;
   /** Whether `corosync-cmapctl -C` has cleared the link counters, including the initial "down". */
   readonly areLinksCleared: boolean;
-  /** The last five minutes, oldest first. */
+  /** The traffic of the last five minutes, oldest first. */
   readonly traffic: readonly Traffic[];
 }
 
 export interface StateOptions {
-  /** Changes when the host boots. */
+  /** The boot ID changes when the host boots. */
   readonly bootId: string;
   /** How long the answer to a poll is current: poll interval plus timeout. */
   readonly freshForMs: number;
@@ -93,11 +93,14 @@ export interface State extends LifeState, StateOptions {
 
   /** The last known configuration. */
   readonly config: ClusterConfig | undefined;
-  /** undefined if `config` was restored from the journal. */
+  /** When `config` was read, or undefined if `config` was restored from the journal. */
   readonly configAt: Instant | undefined;
-  /** As last polled when `config` was read. A reload changes both, but the configuration is read seconds later. */
+  /**
+   * The expected votes as last polled when `config` was read. A reload changes both, but the configuration is read
+   * seconds later.
+   */
   readonly expectedVotesAtConfig: number | undefined;
-  /** By node ID. Kept, because a node leaves only after it was removed from corosync.conf. */
+  /** Node names by node ID. Kept, because a node leaves only after it was removed from corosync.conf. */
   readonly names: Readonly<Record<number, string>>;
   /** Whether corosync.conf no longer lists this node. Then `config` is the last one that did. */
   readonly isUnlisted: boolean;
@@ -112,7 +115,7 @@ export interface State extends LifeState, StateOptions {
   readonly counters: Counters;
   /** Up to when `inquorateMs` and `unobservedMs` are added up. */
   readonly countedUntil: Instant;
-  /** By name of a `cs_error_t`, since this process started. */
+  /** Failed connections, by name of a `cs_error_t`, since this process started. */
   readonly connectionErrors: Readonly<Record<string, number>>;
 }
 

@@ -12,7 +12,7 @@ import {
   sustainedLatencySeconds,
 } from "./link-quality.ts";
 
-/** A cable that is simply cut shows none of them. */
+/** The signs of a degrading network. A cable that is simply cut shows none of them. */
 export const degradationSigns = [
   "loss",
   "latency",
@@ -50,7 +50,7 @@ export interface JudgedLink {
 export const LOSS_WINDOW_MS = 300_000;
 /** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
 const LOSS_RATIO = 0.01;
-/** With a long token timeout, a single ping is more than that. */
+/** With a long token timeout, a single lost ping is more than 1%, so it takes at least this many. */
 const FEW_PINGS = 3;
 /** One short outage shows in up to two reads. */
 const SEPARATE_READS = 3;
@@ -60,9 +60,12 @@ const SLOW_SECONDS = 0.005;
 const FEW_RETRANSMITS = 10;
 /** A message that never gets through is resent with every token. */
 const MANY_RETRANSMITS = 100;
-/** Of the messages that a node receives, which include those that it has resent. Random loss stays far below. */
+/**
+ * Retransmits as a share of the messages that a node receives, which include those that it has resent. Random loss stays
+ * far below.
+ */
 const STORM_RATIO = 0.5;
-/** Two reads. */
+/** This window covers two reads. */
 const STORM_WINDOW_MS = 10_000;
 /** Besides the regular reads, there is one for each membership change. */
 const MAX_TRAFFIC_READS = 150;
@@ -162,7 +165,7 @@ function isSlow(quality: LinkQuality): boolean {
   return (sustainedLatencySeconds(quality) ?? 0) > limitSeconds;
 }
 
-/** By link number. Links with other numbers are other networks, which may have other MTUs on purpose. */
+/** The highest MTU, by link number. Links with other numbers are other networks, which may have other MTUs on purpose. */
 function highestMtus(
   qualities: readonly LinkQuality[],
 ): ReadonlyMap<number, number> {
@@ -191,7 +194,7 @@ function sumTraffic(reads: readonly Traffic[]): Omit<Traffic, "at"> {
   };
 }
 
-/** undefined if the counter is unknown or was cleared. */
+/** The increase of a counter, or undefined if the counter is unknown or was cleared. */
 function increase(
   from: number | undefined,
   to: number | undefined,

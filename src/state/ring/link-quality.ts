@@ -8,9 +8,9 @@ import {
 import type { Instant } from "../../instant.ts";
 
 export interface LinkQuality extends LinkId {
-  /** Since the exporter started. */
+  /** The pings since the exporter started. */
   readonly pings: Pings;
-  /** The last ten minutes, oldest first. */
+  /** The periods of the last ten minutes, oldest first. */
   readonly periods: readonly Period[];
   /** knet's counters at the last read that showed a new answer. undefined during an outage. */
   readonly answeredUntil: Pings | undefined;
@@ -27,9 +27,9 @@ interface UsualLatency {
 }
 
 interface Period extends Loss, Latency {
-  /** CLOCK_MONOTONIC */
+  /** The start, by CLOCK_MONOTONIC. */
   readonly startMs: number;
-  /** 0 if unknown. */
+  /** The highest MTU of the period, or 0 if unknown. */
   readonly highestMtuBytes: number;
 }
 
@@ -42,7 +42,7 @@ export interface Loss {
 
 interface Latency {
   readonly roundTrips: number;
-  /** Their sum, at least. */
+  /** A lower bound for the sum of the round trips. */
   readonly roundTripSeconds: number;
 }
 
@@ -138,7 +138,7 @@ export function sustainedLatencySeconds({
   return means.length > 1 ? Math.min(...means) : undefined;
 }
 
-/** Of the last ten minutes; 0 if unknown. */
+/** The highest MTU of the last ten minutes; 0 if unknown. */
 export function highestMtuBytes({ periods }: LinkQuality): number {
   return sum(periods).highestMtuBytes;
 }
@@ -224,7 +224,10 @@ function addToPeriods(
   ];
 }
 
-/** Those that began within the window. A period ends only with a read, so the two of a minute can take two reads longer. */
+/**
+ * The periods that began within the window. A period ends only with a read, so the two of a minute can take two reads
+ * longer.
+ */
 function periodsWithin(
   { periods }: LinkQuality,
   windowMs: number,

@@ -8,7 +8,7 @@ export type TokenFacts =
   | {
       readonly kind: "token-late";
       readonly count: number;
-      /** The longest of them. */
+      /** The longest of these gaps. */
       readonly gapSeconds: number;
       readonly tokenTimeoutSeconds: number;
     }

@@ -3,14 +3,14 @@ import type { TokenChange } from "./token-change.ts";
 import { earlier, type Instant } from "../../instant.ts";
 import { LATE_SHARE, type TokenGap } from "./token.ts";
 
-/** Since the exporter started. */
+/** The gaps of the token since the exporter started. */
 export interface TokenGaps {
   /** How many gaps reached each share of the token timeout. */
   readonly counts: readonly {
     readonly share: number;
     readonly count: number;
   }[];
-  /** Oldest first. */
+  /** The recent gaps, oldest first. */
   readonly recent: readonly TokenGap[];
   /** Near misses that are not in the journal yet. */
   readonly unreported: NearMisses | undefined;
@@ -27,7 +27,7 @@ export interface NearMisses {
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** As long as the longest scrape interval that works with Prometheus. */
+/** This window is as long as the longest scrape interval that works with Prometheus. */
 const LONGEST_GAP_WINDOW_MS = 5 * MINUTE_MS;
 /** An hour holds no more late tokens than this with the default timeout. */
 const MAX_RECENT = 2_400;
@@ -99,7 +99,7 @@ export function reportNearMisses(
   };
 }
 
-/** Includes losses after which the same members met again. */
+/** The late tokens of the last hour, which includes losses after which the same members met again. */
 export function lateInLastHour(
   { recent }: TokenGaps,
   now: Instant,
@@ -109,7 +109,7 @@ export function lateInLastHour(
     .reduce<NearMisses | undefined>(addNearMiss, undefined);
 }
 
-/** Of the last five minutes; 0 if there was none. */
+/** The longest gap of the last five minutes; 0 if there was none. */
 export function longestGapMs({ recent }: TokenGaps, now: Instant): number {
   return recent
     .filter((gap) => endedWithin(gap, LONGEST_GAP_WINDOW_MS, now))

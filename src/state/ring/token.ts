@@ -25,7 +25,7 @@ export interface Token {
 
 interface Gathering {
   readonly since: Instant;
-  /** At least, as of the latest sample. */
+  /** How long it has lasted at least, as of the latest sample. */
   readonly lastedMs: number;
 }
 
@@ -44,7 +44,7 @@ export interface TokenGap {
 
 export interface Membership {
   readonly haveMembersChanged: boolean;
-  /** If not, it may have formed long before it was noticed. */
+  /** Whether the exporter watched the membership form. If not, it may have formed long before it was noticed. */
   readonly wasWatched: boolean;
 }
 
@@ -192,7 +192,10 @@ function hasTimedOut(
   );
 }
 
-/** For a gathering that ends now. With short timers or lagging counters, no sample may have shown in time how long it took. */
+/**
+ * Whether a gathering that ends now has waited for the consensus timeout. With short timers or lagging counters, no
+ * sample may have shown that in time.
+ */
 function hasWaitedForConsensus(
   { gathering, sample }: Token,
   { consensusMs }: Timers,
@@ -206,7 +209,7 @@ function hasWaitedForConsensus(
   return at.monotonicMs - gathering.since.monotonicMs >= limitMs;
 }
 
-/** Begins a loss, or continues it. */
+/** Begins a loss of the token, or continues it. */
 function lose(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
   const seenAt = token.loss?.seenAt ?? lastSeen(token, tokenMs, at);
   const gapMs = Math.max(token.loss?.gapMs ?? tokenMs, token.awayMs);

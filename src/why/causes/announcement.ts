@@ -11,11 +11,11 @@ import { wasDownAround } from "./downtime-match.ts";
 
 export type Announcement =
   | "received"
-  /** The others would have received one. */
+  /** The other nodes would have received an announcement, and did not. */
   | "missing"
   | "unknown";
 
-/** Of an exit for which the others dropped the node. */
+/** Whether corosync announced an exit for which the others dropped the node. */
 export function announcementAtDrop(
   { startMs: exitMs }: Downtime,
   departure: Departure,
@@ -42,7 +42,10 @@ export function announcementAtDrop(
   return wasRingWhole && haveOthersWaited ? "missing" : "unknown";
 }
 
-/** Nobody dropped the node for this exit. So it was not announced, provided that the ring worked and somebody listened. */
+/**
+ * Nobody dropped the node for this exit, so corosync did not announce it, provided that the ring worked and another node
+ * listened.
+ */
 export function announcementWithoutDrop(
   exit: Downtime,
   timeline: Timeline,
@@ -74,13 +77,14 @@ function dropDelay(
   exitMs: number,
 ): "none" | "timeouts" | "unclear" {
   if (!timers.areKnown) return "unclear";
-  // The token timeout may already be running at a crash, but the consensus timeout is more than half of the sum.
+  // The token timeout may already be running at a crash, but the consensus timeout is not, and that is over half of the
+  // detection time.
   const share = (droppedMs - exitMs) / timers.detectionMs;
   if (Math.abs(share) < 1 / 3) return "none";
   return share > 1 / 2 ? "timeouts" : "unclear";
 }
 
-/** Counted back from the drop, the token had stopped well before the exit. */
+/** Whether the token had stopped well before the exit, judging by the time at which the node was dropped. */
 function wereTimeoutsRunning(
   { droppedMs, timers }: Departure,
   exitMs: number,
@@ -91,7 +95,7 @@ function wereTimeoutsRunning(
   );
 }
 
-/** The token had stopped before the exit, or the node was about to be dropped for another failure. */
+/** Whether the token had stopped before the exit, or the node was about to be dropped for another failure. */
 function wasRingBroken(
   { node, startMs }: Downtime,
   { stalls, separations, timersAt }: Timeline,

@@ -24,7 +24,7 @@ export function findBreakups(timeline: Timeline): readonly Breakup[] {
   );
 }
 
-/** If two nodes meet and part again within one group, their second separation begins the next. */
+/** If two nodes meet and part again within one group of separations, their second separation begins a new group. */
 function groupSeparations({
   separations,
 }: Timeline): readonly (readonly Separation[])[] {

@@ -11,7 +11,7 @@ import type {
 import { LAST_SIGN_MS, SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
-/** The faults that were found so far. */
+/** The faults that were found so far, and the timeline. */
 export interface Known {
   readonly faults: PeriodIndex<Fault>;
   readonly timeline: Timeline;
@@ -112,7 +112,10 @@ export function faultBehindExpectedVotes(
   );
 }
 
-/** The latest recent fault, or else one of the same nodes: a node that left hours ago does not cost others quorum now. */
+/**
+ * Blames a change of quorum on the latest recent fault, or else on one of the same nodes. A node that left hours ago does
+ * not cost others quorum now.
+ */
 export function faultBehindQuorumChange(
   change: Period,
   known: Known,
@@ -133,7 +136,10 @@ export function faultBehindQuorumChange(
   );
 }
 
-/** Those that last at a time or have just ended. A failed link that parts no nodes changes no votes. */
+/**
+ * The faults that are going on at a time or have just ended, except for failed links that separate no nodes and so change
+ * no votes.
+ */
 function faultsAffectingVotes(
   atMs: number,
   { faults }: Known,
@@ -144,7 +150,7 @@ function faultsAffectingVotes(
     .filter(({ cause }) => cause !== "link");
 }
 
-/** From a fault until the last node has its new votes: that node's own timeouts, and then the quorum device's. */
+/** The time from a fault until the last node has its new votes: that node's own timeouts, and then the quorum device's. */
 function longestVoteDelayMs(
   atMs: number,
   { timersAt, qdeviceWaitMs }: Timeline,

@@ -4,13 +4,13 @@ import type { Extent } from "./extent.ts";
 import type { Doubt, Fault } from "./fault.ts";
 
 export interface RuleTable<Facts> {
-  /** The first one that applies wins. */
+  /** The first rule that applies wins. */
   readonly rules: readonly CauseRule<Facts>[];
   readonly otherwise: Conclusion;
 }
 
 export interface Conclusion {
-  /** Unique, so that the output of `why --debug` leads to one place in the code. */
+  /** The name is unique, so that the output of `why --debug` leads to one place in the code. */
   readonly name: string;
   readonly cause: Cause;
   readonly doubt?: Doubt;
@@ -32,7 +32,7 @@ export function decide<Facts extends object>(
   );
 }
 
-/** For an observation that can have only one cause. */
+/** Decides without a table, for an observation that can have only one cause. */
 export function conclude(
   { name, cause, doubt }: Conclusion,
   extent: Extent,

@@ -21,11 +21,14 @@ import {
 export interface Departure extends Drop, DowntimeMatch {
   /** All separations that began at about that time, also between other nodes. */
   readonly breakup: readonly Separation[];
-  /** If so, the times in the node's own journal prove nothing. */
+  /** Whether the node was in a pause of unknown time. If so, the times in its own journal prove nothing. */
   readonly isInUndatedPause: boolean;
 }
 
-/** Undefined if nobody dropped the node, or if it dropped most of those that did, which proves that it ran. */
+/**
+ * Returns undefined if nobody dropped the node, or if it dropped most of those that did, which proves that it was
+ * running.
+ */
 export function departureOf(
   node: NodeId,
   breakup: readonly Separation[],

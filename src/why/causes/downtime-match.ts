@@ -18,7 +18,7 @@ import { lastTokenBefore } from "./extent.ts";
 /** What the other nodes recorded when they dropped one. */
 export interface Drop {
   readonly node: NodeId;
-  /** When it was first dropped. */
+  /** When the node was first dropped. */
   readonly droppedMs: number;
   readonly timers: TotemTimers;
   /** The separations that only the others recorded. */
@@ -61,7 +61,7 @@ const objections: readonly Objection[] = [
   { name: "pause-too-late", holds: isPauseTooLate },
 ];
 
-/** The first downtime around that time to which there is no objection. */
+/** The first downtime around the drop that nothing rules out as its reason. */
 export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
   const lastTokenMs =
@@ -108,7 +108,7 @@ export function wasDownAround(
   );
 }
 
-/** Whether it is a clean shutdown of the host, or the stop of corosync with which one begins. */
+/** Whether the downtime is a clean shutdown of the host, or the stop of corosync with which one begins. */
 export function isPartOfShutdown(
   downtime: Downtime,
   timeline: Timeline,
@@ -165,7 +165,7 @@ function isUnannouncedShutdown(
   return token === "lost" && isOnlyOne && isPartOfShutdown(downtime, timeline);
 }
 
-/** It began only after the node was back, or was over and belongs to the time before the two nodes last met. */
+/** Whether the downtime began only after the node was back, or ended before the two nodes last met. */
 function isOfAnotherAbsence(
   { startMs, endMs }: Downtime,
   { drops: [drop] }: DropContext,

@@ -28,15 +28,15 @@ export interface DowntimeEvidence {
   readonly isDropped: boolean;
   /** Whether another node went on with this one as a member, for much longer than it takes to miss one. */
   readonly isContradicted: boolean;
-  /** Of an exit: whether the PID file was left behind. Undefined if the exporter could not tell. */
+  /** For an exit, whether the PID file was left behind. Undefined if the exporter could not tell. */
   readonly hasCrashed?: boolean | undefined;
-  /** Of an exit. */
+  /** For an exit, whether corosync announced it to the other nodes. */
   readonly announcement?: Announcement;
-  /** Of an exit: whether a clean shutdown of the host followed at once. */
+  /** For an exit, whether a clean shutdown of the host followed at once. */
   readonly isBeforeShutdown?: boolean;
-  /** Of a reboot that the exporter did not see: whether other nodes stalled or were reset at that time. */
+  /** For a reboot that the exporter did not see, whether other nodes stalled or were reset at that time. */
   readonly hadOthersTrouble?: boolean;
-  /** Only for `--debug`. */
+  /** The downtimes that were ruled out, which are kept only for `--debug`. */
   readonly ruledOut?: readonly string[];
 }
 
@@ -79,7 +79,7 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
       when: ({ record }) => record === "paused",
       cause: "paused",
     },
-    // Only exits are left. The node's own PID file counts for more than what the others saw.
+    // The remaining rules are about exits. The node's own PID file counts for more than what the others saw.
     { name: "crash", when: isCrash, cause: "crashed" },
     {
       name: "stop-before-shutdown",
@@ -117,7 +117,7 @@ export function downtimeFault({ evidence, ...extent }: DowntimeCase): Fault {
   return decide(downtimeRules, evidence, extent);
 }
 
-/** Of a downtime for which the others dropped the node. */
+/** Collects the evidence of a downtime for which the others dropped the node. */
 export function droppedCase(
   downtime: Downtime,
   departure: Departure,
@@ -145,7 +145,7 @@ export function droppedCase(
   };
 }
 
-/** Of a downtime for which nobody dropped the node: it was out already, or back in time. */
+/** Collects the evidence of a downtime for which nobody dropped the node: it was out already, or back in time. */
 export function undroppedCase(
   downtime: Downtime,
   timeline: Timeline,

@@ -16,22 +16,22 @@ import { isReportedBy, type Loss } from "../timeline/losses.ts";
 import type { Downtime, Separation, Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 
-/** It starts when it happened, which can be a minute before anybody noticed. */
+/** An extent starts when the fault happened, which can be a minute before anybody noticed. */
 export interface Extent extends Period {
-  /** When it was first recorded: usually, when the other nodes dropped these. */
+  /** When the fault was first recorded, which is usually when the other nodes dropped these. */
   readonly noticedMs: number;
-  /** When it was last recorded to begin. */
+  /** When a beginning of the fault was last recorded. */
   readonly lastNoticedMs: number;
-  /** How often at least, if it began again soon after its end. */
+  /** How often the fault occurred at least, if it began again soon after its end. */
   readonly times: number;
-  /** For how long it must have blocked the cluster, by its timers. 0 if that is not known. */
+  /** For how long the fault must have blocked the cluster, by corosync's timeouts. 0 if that is not known. */
   readonly blockedMs: number;
-  /** If links failed: their numbers. */
+  /** The numbers of the links that failed, if any. */
   readonly links: readonly number[];
   readonly separations: readonly Separation[];
   /** Each downtime belongs to at most one fault. */
   readonly downtimes: readonly Downtime[];
-  /** Those of the downtimes that are boots after the fault, while the node was still out. */
+  /** The downtimes that are boots after the fault, while the node was still out. */
   readonly boots: readonly Downtime[];
 }
 
@@ -55,7 +55,10 @@ export function extentOf(periods: readonly Period[]): Extent {
   };
 }
 
-/** Of losses that may have been flapping. Both ends of a pair report each episode, so only one end's reports count. */
+/**
+ * The extent of losses that may have been flapping. Both ends of a pair report each episode, so only one end's reports
+ * count.
+ */
 export function flappingExtent(
   losses: readonly (Period & Pick<Loss, "reports">)[],
 ): Extent {
@@ -71,12 +74,12 @@ export function flappingExtent(
   };
 }
 
-/** Of nodes that were dropped as soon as it happened. */
+/** The extent of a fault whose nodes were dropped as soon as it happened. */
 export function immediateExtent(separations: readonly Separation[]): Extent {
   return { ...flappingExtent(separations), separations };
 }
 
-/** Of nodes that were dropped only when the timeouts had run out. It is dated back to when the token stopped. */
+/** A node that was dropped by timeout failed earlier, so date the fault from the last token. */
 export function timedOutExtent(
   separations: readonly Separation[],
   timeline: Timeline,
@@ -95,7 +98,7 @@ export function timedOutExtent(
     links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
   );
   const linkFailure = dateLinkFailure(linksUpMs, timers);
-  // If all these links still worked after the last token, that had stopped for an earlier fault.
+  // If all these links still worked after the last token, the token had stopped because of an earlier fault.
   const failedMs =
     linkFailure && linkFailure.earliestMs > lastTokenMs
       ? linkFailure.likelyMs

@@ -9,15 +9,15 @@ import type {
 } from "../timeline/timeline.ts";
 import type { Extent } from "./extent.ts";
 
-/** Only `decide()` makes one, and nothing changes its cause afterwards. */
+/** Only `decide()` creates a fault, and nothing changes its cause afterwards. */
 export interface Fault extends Extent {
   readonly cause: Cause;
   readonly doubt: Doubt | undefined;
-  /** One for each of the faults that were joined into this one. */
+  /** The rule that matched, for each of the faults that were joined into this one. */
   readonly decisions: readonly RuleMatch[];
   /** What the network was like in the minute before. */
   readonly degradations: readonly Degradation[];
-  /** The decreases of expected votes that restored quorum while it lasted. */
+  /** The decreases of expected votes that restored quorum while the fault lasted. */
   readonly forcedQuorum: readonly VotesChange[];
 }
 
@@ -25,7 +25,7 @@ export interface Fault extends Extent {
 export interface RuleMatch {
   readonly rule: string;
   readonly nodes: readonly NodeId[];
-  /** All that the rules of its table were given. */
+  /** The facts from which the rules decided. */
   readonly evidence: object;
 }
 
@@ -43,7 +43,7 @@ export type Doubt =
   | "undated"
   /** Running nodes lost each other, and a full journal has evicted the link events that would show how. */
   | "links-evicted"
-  /** Nobody saw it begin. */
+  /** No node saw the fault begin. */
   | "found-late";
 
 /** Whether a failure of the ring network can be behind a cause. */
@@ -79,7 +79,7 @@ export function keepsRingUnstable({ cause }: Fault): boolean {
   return cause === "path" || cause === "packet-loss";
 }
 
-/** The nodes that booted in this way after a fault. */
+/** The nodes that had a boot of this kind after a fault. */
 export function bootedAfter(
   { boots }: Pick<Fault, "boots">,
   kind: DowntimeKind,

@@ -68,7 +68,7 @@ export function withDowntimes(
   ];
 }
 
-/** The downtimes that belong to none of these yet. */
+/** The downtimes that belong to none of these faults yet. */
 export function unclaimed(
   extents: readonly Extent[],
   { downtimes }: Timeline,
@@ -152,7 +152,7 @@ function faultBeforeBoot(
   return wasStillOut && isLatestFault ? fault : undefined;
 }
 
-/** Any further boot is a fault of its own, so that each round of a fence loop gets its time. */
+/** Only a node's first boot belongs to the fault before it, so that each round of a fence loop gets its own time. */
 function firstOfEachNode(
   boots: readonly DowntimeCase[],
 ): readonly DowntimeCase[] {

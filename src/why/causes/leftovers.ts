@@ -221,7 +221,7 @@ function quorumLosses(known: Known): readonly Fault[] {
   );
 }
 
-/** Grouped by time. */
+/** What no fault explains, grouped by time. */
 function unexplained<Item extends Period>(
   periods: readonly Item[],
   faultBehind: (period: Item, known: Known) => Fault | undefined,
@@ -297,14 +297,14 @@ function isRegistration(
   return !isDecrease && hasVoterReturned && !hasCostQuorum;
 }
 
-/** By the node that saw most of them. */
+/** Counts the stalls as seen by the node that saw most of them. */
 function countStalls(stalls: Group<Stall>): number {
   return maxOf(nodesOf(stalls), (node) =>
     stalls.filter(concerns(node)).reduce((sum, { times }) => sum + times, 0),
   );
 }
 
-/** Those that no fault explains, and that began while the token was away or were read just afterwards. */
+/** The link failures that no fault explains, and that began while the token was away or were read just afterwards. */
 function linkFailuresDuring(
   stalls: Group<Stall>,
   known: Known,

@@ -11,7 +11,7 @@ import type { Fault } from "./fault.ts";
 
 interface MissingNode {
   readonly node: NodeId;
-  /** The latest in which another node found it missing. */
+  /** The latest loss of contact in which another node found this one missing. */
   readonly loss: Loss;
 }
 
@@ -43,7 +43,7 @@ export function missingNow(known: Known): readonly Fault[] {
   );
 }
 
-/** Undefined if a running node has it as a member, or a known fault explains its absence. */
+/** Returns undefined if a running node has this node as a member, or a known fault explains its absence. */
 function asMissing(
   node: NodeId,
   { faults, timeline }: Known,

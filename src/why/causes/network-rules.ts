@@ -20,15 +20,15 @@ import {
 interface NetworkEvidence {
   /** Of how many of the separated pairs a link stayed up. */
   readonly linksUp: "all" | "some" | "none" | "evicted";
-  /** Undefined if the nodes did not fall into sides. */
+  /** Which side to blame, or undefined if the nodes did not fall into sides. */
   readonly suspect: Suspect["kind"] | undefined;
   readonly haveVotesFallen: boolean;
-  /** Only for `--debug`. */
+  /** What showed the sides, which is kept only for `--debug`. */
   readonly sidesFrom?: "links" | "quorum-device" | "memberships";
   readonly signsOfLife: readonly string[];
 }
 
-/** For nodes that fell into sides. */
+/** The rules for nodes that fell into sides. */
 export const sideRules: RuleTable<Pick<NetworkEvidence, "suspect">> = {
   rules: [
     {
@@ -78,7 +78,7 @@ const networkRules: RuleTable<NetworkEvidence> = {
 /** A quorum device that chooses a side withdraws its vote no earlier than this before the other side notices the split. */
 const QDEVICE_CHOICE_MS = 2_000;
 
-/** One for each side that was cut off, or one in all if there are no sides. */
+/** One fault for each side that was cut off, or one in all if there are no sides. */
 export function networkFaults(
   { betweenRunning: separations, signsOfLife }: Breakup,
   timeline: Timeline,
@@ -153,7 +153,7 @@ interface Suspects {
   readonly suspects: readonly Suspect[];
 }
 
-/** From the best source that shows sides. Memberships do not if they part nodes that had a link. */
+/** Finds the sides in the best source that shows any. Memberships are not used if they separate nodes that had a link. */
 function findSuspects(
   separations: readonly Separation[],
   timeline: Timeline,

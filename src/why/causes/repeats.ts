@@ -9,7 +9,10 @@ import { joinExtents } from "./extent.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 import { hadLinkUp } from "./sides.ts";
 
-/** Their rules have already decided which nodes belong together: the sides of a split, or hosts that failed at once. */
+/**
+ * The rules for these causes have already decided which nodes belong together: the sides of a split, or hosts that failed
+ * at once.
+ */
 const decidedForGroups: readonly Cause[] = [
   "isolated",
   "split",
@@ -17,7 +20,7 @@ const decidedForGroups: readonly Cause[] = [
   "power-failure",
 ];
 
-/** The same happened to several nodes at once. */
+/** Joins faults in which the same happened to several nodes at once. */
 export function joinSimultaneous(faults: readonly Fault[]): readonly Fault[] {
   return groupSimultaneous(
     faults,
@@ -56,7 +59,10 @@ export function beganTogether(first: Period, next: Period): boolean {
   return next.startMs - first.startMs < RECORDING_LAG_MS;
 }
 
-/** The same happened to the same nodes again, soon after it had ended, and with nothing else in between. */
+/**
+ * Joins faults in which the same happened to the same nodes again, soon after it had ended, and with nothing else in
+ * between.
+ */
 export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
   const groups: [Fault, ...Fault[]][] = [];
   const latest = new Map<NodeId, [Fault, ...Fault[]]>();

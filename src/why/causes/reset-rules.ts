@@ -27,7 +27,7 @@ const resetRules: RuleTable<ResetEvidence> = {
   otherwise: { name: "reset-together", cause: "power-failure" },
 };
 
-/** Whether its cause depends on which other hosts were reset at that time. */
+/** Whether the downtime is a reset, whose cause depends on which other hosts were reset at that time. */
 export function isReset({ evidence }: DowntimeCase): boolean {
   return evidence.record === "reset" && !evidence.isContradicted;
 }

@@ -70,7 +70,10 @@ export function hadLinkUp({ links }: Separation): boolean {
   return links.kind === "up";
 }
 
-/** Undefined if all nodes reach each other, or if one reaches two that do not reach each other. */
+/**
+ * Groups the nodes that reach each other. Returns undefined if all do, or if one reaches two that do not reach each
+ * other.
+ */
 function closedGroups(
   nodes: readonly NodeId[],
   areLinked: (a: NodeId, b: NodeId) => boolean,

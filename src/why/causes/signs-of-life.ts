@@ -20,7 +20,7 @@ const signs: readonly SignOfLife[] = [
   { name: "stayed-with-witness", holds: stayedWithWitness },
 ];
 
-/** The name of the first sign that holds. */
+/** The name of the first sign that shows that the node was running. */
 export function signOfLife(
   departure: Departure,
   timeline: Timeline,
@@ -32,7 +32,7 @@ export function signOfLife(
   return signs.find(({ holds }) => holds(departure, timeline))?.name;
 }
 
-/** knet notices a dead link long before corosync drops a node. This node noticed it for each of those that dropped it. */
+/** Whether the node saw its links fail to all nodes that dropped it. knet notices that long before corosync drops a node. */
 function sawLinksFail(departure: Departure, timeline: Timeline): boolean {
   const { node, drops, downtime } = departure;
   const untilMs = lastRecordMs(departure);
@@ -79,7 +79,7 @@ function sawTokenLoss(departure: Departure, timeline: Timeline): boolean {
     );
 }
 
-/** A running node dropped others at that time, but not this one. So this one is on its side of a split. */
+/** Whether a running node dropped others at that time, but not this one, which is therefore on its side of a split. */
 function stayedWithWitness(
   { node, drops, breakup, downtime, droppedMs }: Departure,
   timeline: Timeline,
@@ -103,7 +103,7 @@ function failureMs({ downtime, droppedMs }: Departure): number {
   return downtime?.startMs ?? droppedMs;
 }
 
-/** What the node recorded until this time, it recorded before that failure. */
+/** Whatever the node recorded until this time, it recorded before it failed. */
 function lastRecordMs({ downtime, droppedMs, timers }: Departure): number {
   if (downtime === undefined) return droppedMs + SKEW_MS;
   return (
@@ -111,7 +111,7 @@ function lastRecordMs({ downtime, droppedMs, timers }: Departure): number {
   );
 }
 
-/** Of all nodes, from a time until that failure. */
+/** The downtimes of all nodes from a given time until this node failed. */
 function otherDowntimes(
   departure: Departure,
   fromMs: number,

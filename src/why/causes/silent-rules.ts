@@ -12,14 +12,14 @@ import type { Fault } from "./fault.ts";
 import { haveVotesFallen } from "./removal.ts";
 import { beganTogether, groupSimultaneous } from "./repeats.ts";
 
-/** Of nodes that left together, and in the same way. */
+/** The evidence about nodes that left together, and in the same way. */
 interface SilentEvidence {
   readonly ownJournal: OwnJournal;
   readonly appearance: Appearance;
-  /** Whether they are several, and the node that reports them has no other left. */
+  /** Whether several nodes left, and the node that reports them has no other member left. */
   readonly areAllOthers: boolean;
   readonly haveVotesFallen: boolean;
-  /** Only for `--debug`. */
+  /** The downtimes that were ruled out, which are kept only for `--debug`. */
   readonly ruledOut: readonly string[];
 }
 
@@ -35,7 +35,7 @@ const silentRules: RuleTable<SilentEvidence> = {
       doubt: "stood-still",
     },
     {
-      // That does not prove that the node ran: its clock may have stopped with it.
+      // That the node recorded nothing does not prove that it ran: its clock may have stopped with it.
       name: "dropped-without-noticing",
       when: ({ ownJournal }) => ownJournal === "claims-all-was-well",
       cause: "vanished",
@@ -79,10 +79,10 @@ interface SilentNode
     Extent,
     Pick<SilentEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
 
-/** A little more than token + consensus as cloud providers recommend them. */
+/** This is a little more than token + consensus as cloud providers recommend them. */
 const LONGEST_USUAL_DETECTION_MS = 75_000;
 
-/** Of those departures that no downtime explains. */
+/** The faults for the departures that no downtime explains. */
 export function silentFaults(
   departures: readonly Departure[],
   timeline: Timeline,
@@ -135,7 +135,7 @@ function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
   );
 }
 
-/** The same time from the side of the node that was left. It is alone until the first of the others is back. */
+/** The same extent as a fault of the node that was left behind. It is alone until the first of the others is back. */
 function ofReporter(extent: Extent): Extent {
   return {
     ...extent,

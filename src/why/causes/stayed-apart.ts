@@ -82,7 +82,8 @@ function firstUnexplainedPart(loss: Loss, known: Known): Period | undefined {
   const parts = without(loss, explainedParts(loss, known));
   if (timers.links.length > 0)
     return parts.flatMap((part) => timesWithoutLinks(part, timeline))[0];
-  // Without knet there is only the wait. But totem lets nobody in during a membership change, so stalls do not count.
+  // Without knet, only the length of the wait shows a failure. Stalls do not count, because totem lets nobody in during a
+  // membership change.
   const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
   return parts.find((part) =>
     without(part, stalls).some((idle) => outlastsLinkUp(idle, timeline)),
@@ -138,7 +139,10 @@ function isStillOutAfterPause({ doubt, endMs }: Fault): boolean {
   return doubt === "stood-still" && endMs === Infinity;
 }
 
-/** Any failure of the network can. But that two nodes lost each other does not explain why a third reaches neither. */
+/**
+ * Whether a fault can keep these two nodes apart. Any network failure can, but one between two nodes does not explain why
+ * a third reaches neither.
+ */
 function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
   if (fault.cause !== "apart") return canBeNetwork[fault.cause];
   const third = loss.nodes.find((node) => !fault.nodes.includes(node));
@@ -149,8 +153,8 @@ function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
 }
 
 /**
- * The rest of a time in which both nodes ran, from each failure of their links on that outlasts knet's start-up. Links can
- * come up and fail again before the nodes have joined.
+ * The parts of a period in which both nodes ran, each starting with a link failure that outlasts knet's start-up. Links
+ * can come up and fail again before the nodes have joined.
  */
 function timesWithoutLinks(
   part: Period,

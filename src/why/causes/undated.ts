@@ -20,7 +20,10 @@ export interface UndatedPart extends Downtime {
   readonly cause: Cause | undefined;
 }
 
-/** Each becomes part of the fault that kept its node out. Without one, it is a fault of its own whose time is a guess. */
+/**
+ * Each undated downtime becomes part of the fault that kept its node out. Without one, it is a fault of its own whose
+ * time is a guess.
+ */
 export function withUndated(
   faults: readonly Fault[],
   timeline: Timeline,

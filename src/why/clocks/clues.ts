@@ -7,7 +7,7 @@ interface WithChange {
   readonly change: UsedChange;
 }
 
-/** Other nodes record a failure at the same time as one of these. */
+/** When a node records one of these events, other nodes record a failure at the same time. */
 const failures: readonly UsedKind[] = [
   "token-lost",
   "node-left",
@@ -51,7 +51,7 @@ export function mayFollowBoot({ change }: WithChange): boolean {
   return change.kind === "exporter-started" && change.since === undefined;
 }
 
-/** Of a boot: CLOCK_MONOTONIC of the previous one at its last sign of life. */
+/** For a boot event, CLOCK_MONOTONIC of the previous boot at its last sign of life. */
 export function previousUptimeSeconds({
   change,
 }: WithChange): number | undefined {
@@ -81,7 +81,7 @@ export function isJoinOf({ change }: WithChange, node: NodeId): boolean {
   return change.kind === "node-joined" && change.nodeId === node;
 }
 
-/** As opposed to a corosync that runs or hangs. */
+/** Whether corosync has exited by the end of these entries, as opposed to running or hanging. */
 export function endsWithExit(entries: readonly WithChange[]): boolean {
   const last = entries.findLast(
     ({ change }) =>

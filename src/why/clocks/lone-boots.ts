@@ -139,7 +139,8 @@ function keepAfterEarlierBoots(
       moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
       if (next && waitMs >= roomMs) undate([...entries.slice(1), next]);
     }
-    // A `since` from before the boot was read from the previous boot's clock, and has been moved by this one's error.
+    // A `since` from before the boot was read from the previous boot's clock, so correcting this boot's clock has moved
+    // it wrongly.
     for (const entry of entries) {
       const { sinceMs, atMs } = entry;
       if (sinceMs !== undefined && (sinceMs < first.atMs || sinceMs > atMs))
@@ -148,7 +149,10 @@ function keepAfterEarlierBoots(
   });
 }
 
-/** A boot that shares no ring has no time if it fits in two places, or was put before one that does. */
+/**
+ * A boot that shares no ring with another node stays undated if it fits in two places, or was put before a boot that
+ * does.
+ */
 function undateGuesses(stretches: readonly Stretch[]): void {
   let isGuess = false;
   for (const [index, stretch] of [...stretches.entries()].reverse()) {
@@ -164,7 +168,7 @@ function undateGuesses(stretches: readonly Stretch[]): void {
   }
 }
 
-/** Whether it also fits between its neighbours if its clock was right, or as wrong as in the next boot. */
+/** Whether the stretch would also fit between its neighbours if its clock was right, or as wrong as in the next boot. */
 function fitsElsewhere(
   { first, endMs, wallEndMs }: Stretch,
   previous: Stretch,
@@ -180,7 +184,7 @@ function fitsElsewhere(
     );
 }
 
-/** From the first time that a node saw others join until they saw it join. Infinity if either is not recorded. */
+/** The time from when a node first saw others join until they saw it join. Infinity if either is not recorded. */
 function untilWelcomed(
   { by, entries }: Stretch,
   all: readonly Stretch[],

@@ -10,7 +10,7 @@ import { findStretches, type JournalEntry, moveStretch } from "./stretches.ts";
 import { readTimers, type TimersAt } from "./timers.ts";
 
 export interface MergedJournals {
-  /** Oldest first. */
+  /** The entries of all nodes, oldest first. */
   readonly entries: readonly JournalEntry[];
   readonly standstills: readonly Standstill[];
   readonly timersAt: TimersAt;
@@ -37,7 +37,7 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
   const timersAt = readTimers(entries, cluster);
   const standstills = resolveSlips(slips, journals, timersAt);
   for (const stretches of journals) {
-    // A guess starts from the error of the next boot's clock, which a slip has changed.
+    // Guess again, because each guess starts from the error of the next boot's clock, which resolving a slip has changed.
     if (slips.length > 0) guessEarlierClocks(stretches, all);
     placeLoneBoots(stretches, all, nowMs);
   }

@@ -6,7 +6,7 @@ import { endsWithExit, isBootAfterStop, ringIdOf } from "./clues.ts";
 import { timesLinked } from "./sightings.ts";
 import { type Draft, type Stretch, undate } from "./stretches.ts";
 
-/** Takes away the times of such a shutdown, and of what the node recorded since its last ring. */
+/** Marks such a shutdown as undated, together with what the node recorded since its last ring. */
 export function undateOutlivedShutdowns(
   journals: readonly (readonly Stretch[])[],
 ): void {
@@ -29,13 +29,13 @@ export function undateOutlivedShutdowns(
 }
 
 interface Shutdown {
-  /** The boot that it ended. */
+  /** The stretch that the shutdown ended. */
   readonly stretch: Stretch;
-  /** The first entry of the next one. */
+  /** The first entry of the next boot. */
   readonly boot: Draft;
 }
 
-/** Those whose beginning and end are on the cluster's clock. */
+/** The shutdowns whose beginning and end are on the cluster's clock. */
 function shutdownsIn(journal: readonly Stretch[]): readonly Shutdown[] {
   return journal.flatMap((stretch, index) => {
     const next = journal[index + 1];

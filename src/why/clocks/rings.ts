@@ -11,15 +11,15 @@ import {
 
 /** Between two comparisons, a clock lost time. All of `entries` are dated by the later one. */
 export interface Slip {
-  /** From the earlier comparison until before the later one. */
+  /** The entries from the earlier comparison until before the later one. */
   readonly entries: readonly Draft[];
   readonly untilMs: number;
-  /** Negative if it gained time. */
+  /** The time that the clock lost; negative if it gained time. */
   readonly lostMs: number;
   /** Whether one of the comparisons only assumes that the wall clock was right, at that end of the stretch. */
   readonly assumes: "nothing" | "beginning" | "end";
   readonly stretch: Stretch;
-  /** The node's stretch before that one. */
+  /** The node's previous stretch. */
   readonly previous: Stretch | undefined;
 }
 
@@ -29,9 +29,9 @@ interface Cursor {
   readonly previous: Stretch | undefined;
   /** The first entry of the node's next stretch. */
   readonly next: Draft | undefined;
-  /** The entries from here on are done. */
+  /** The entries from this index on are already corrected. */
   index: number;
-  /** What has to be added to the times before. */
+  /** What has to be added to the times of the entries before that index. */
   moveMs: number;
   /** The time of the comparison that was used last. */
   atMs: number;
@@ -135,7 +135,7 @@ function advance(cursor: Cursor, index: number): readonly Draft[] {
   return entries;
 }
 
-/** Newest first. */
+/** The rings that several nodes recorded, newest first. */
 function sharedRings(
   cursors: readonly Cursor[],
 ): readonly (readonly RingEntry[])[] {
@@ -162,7 +162,7 @@ function sharedRings(
     .map(({ ring }) => ring);
 }
 
-/** Those whose clock agreed with that of the next member in some ring. */
+/** The stretches whose clock agreed with that of the next member in some ring. */
 function agreeingStretches(
   rings: readonly (readonly RingEntry[])[],
 ): ReadonlySet<Stretch> {
@@ -208,7 +208,7 @@ function earliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(timeOf).sort((a, b) => a - b);
 }
 
-/** If nothing ties the ring to the present. The most likely time is first. */
+/** The possible times of a ring that nothing ties to the present, the most likely first. */
 function timesOfEarlierBoots(
   members: readonly RingEntry[],
   onceRight: ReadonlySet<Stretch>,

@@ -18,7 +18,10 @@ type SeenRunning = Period;
 
 /** What a node records about its own joining follows within this time. */
 const FOLLOW_UP_MS = 1000;
-/** The same for its leaving: libqb can take 2 s to fail a poll that the exit has overtaken. */
+/**
+ * What a node records about its own exit follows within this time: libqb can take 2 s to fail a poll that the exit has
+ * overtaken.
+ */
 const EXIT_SEEN_MS = 2500;
 
 /**

@@ -26,25 +26,25 @@ import {
 
 export interface Standstill extends Period {
   readonly node: NodeId;
-  /** If not, the node stood still for some part of this period. */
+  /** Whether the time of the pause is known. If not, the node was paused for some part of this period. */
   readonly isDated: boolean;
-  /** If not, somebody may just have set the clock forward. */
+  /** Whether the pause is certain. If not, somebody may just have set the clock forward. */
   readonly isProven: boolean;
   /** The time that the clock lost. */
   readonly lostMs: number;
-  /** Where that was put between the node's entries. */
+  /** Where the lost time was inserted between the node's entries. */
   readonly assumedAtMs: number;
 }
 
 type StandstillEstimate = Omit<Standstill, "lostMs" | "assumedAtMs">;
 
-/** A clock that nobody disciplines is off by less than this share of the time. */
+/** A clock without NTP drifts by less than this share of the time. */
 const MAX_DRIFT = 0.0005;
 
 /** What a node records this shortly before the ring that shows its pause, it has recorded after the pause. */
 const RESUME_MS = 500;
 
-/** Also moves the entries that came before the loss of time to where they belong. */
+/** Finds the pauses that explain the slips, and moves the entries from before each pause to their true times. */
 export function resolveSlips(
   slips: readonly Slip[],
   journals: readonly (readonly Stretch[])[],
@@ -82,9 +82,9 @@ function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
   return { nodes: [stretch.by], startMs, endMs: untilMs };
 }
 
-/** Whether only a standstill can explain it. */
+/** Whether only a pause can explain the slip. */
 function isCertain(slip: Slip): boolean {
-  // Each of the two comparisons has its margin.
+  // Each of the two clock comparisons has its own margin of error.
   const noiseMs = 2 * RING_AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
   return slip.assumes === "nothing" && slip.lostMs > noiseMs;
 }
@@ -98,7 +98,8 @@ function findStandstill(
   const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
   const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
   if (wasWrongFromBoot(slip, unseen, isProven)) return undefined;
-  // The node has to be unseen for the lost time. If the stretch ends there, it is also missed for going down, so ask for more.
+  // The node must have been unseen for at least the lost time. If the stretch ends there, going down also made it unseen,
+  // so require more.
   const shortestMs =
     assumes === "end"
       ? lostMs + tokenHoldMs(timers)
@@ -171,14 +172,17 @@ function wasWrongFromBoot(
     first.wallMs <= previous.endMs + RING_AGREEMENT_MS
   )
     return true;
-  // What the others saw is no stronger than a proof of the pause, which rests on the same records.
+  // What the others saw cannot overrule a proven pause, because the proof rests on the same records.
   if (isPauseProven) return false;
   const { atMs, sinceMs = atMs } = first;
   const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
   return unseen.during(lastSignMs, atMs - lostMs).length === 0;
 }
 
-/** What it takes to believe in a standstill if the clock may also have drifted, or been wrong. */
+/**
+ * Whether the others missed the node while it recorded nothing. Only that shows a pause if the clock may also have
+ * drifted, or been wrong.
+ */
 function wasSilentlyMissed(
   { startMs }: Period,
   slip: Slip,
@@ -212,7 +216,10 @@ function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
   );
 }
 
-/** The entries that came before the loss of time. If the slip rests on an assumption and no standstill fits, it never was. */
+/**
+ * The entries that came before the clock lost time. If the slip rests on an assumption and no pause fits, the clock lost
+ * none.
+ */
 function beforeLoss(
   { entries, untilMs, lostMs, assumes }: Slip,
   standstill: StandstillEstimate | undefined,

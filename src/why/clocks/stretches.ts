@@ -17,7 +17,7 @@ export interface JournalEntry {
   readonly atMs: number;
   readonly sinceMs: number | undefined;
   readonly change: UsedChange;
-  /** The clock was wrong by an unknown amount. Of a boot, this is about the end of the previous one. */
+  /** Set if the clock was wrong by an unknown amount. For a boot event, this is about the end of the previous boot. */
   readonly isUndated?: boolean;
 }
 
@@ -26,27 +26,30 @@ export interface Draft extends JournalEntry {
   atMs: number;
   sinceMs: number | undefined;
   isUndated?: boolean;
-  /** As it was recorded. */
+  /** The time as it was recorded. */
   readonly wallMs: number;
 }
 
-/** Its times start out as those of the node's wall clock, as that was set at the end of the stretch. */
+/**
+ * A part of a journal with known times between its events. They start out on the node's wall clock, as that was set at
+ * the end of the stretch.
+ */
 export interface Stretch {
   readonly by: NodeId;
   readonly first: Draft;
   readonly entries: Draft[];
   /** The last sign of life. */
   endMs: number;
-  /** The same, as it was recorded. */
+  /** The last sign of life, as it was recorded. */
   wallEndMs: number;
-  /** Whether it is known where it lies on the cluster's clock. */
+  /** Whether it is known where the stretch lies on the cluster's clock. */
   isPlaced: boolean;
 }
 
 /** Events are recorded at most so far out of order, unless the clock was set back. */
 const DISORDER_MS = 10_000;
 
-/** Oldest first. */
+/** The stretches of a journal, oldest first. */
 export function findStretches(
   by: NodeId,
   record: NodeRecord,

@@ -5,16 +5,16 @@ import type { ClusterRecords } from "../records.ts";
 import { SKEW_MS } from "../tolerances.ts";
 import type { JournalEntry } from "./stretches.ts";
 
-/** `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT` */
+/** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
 const SYNC_TIMEOUT_MS = 30_000;
 /** With a short token timeout, the exporter's interval between readings of the links matters more than knet's timers. */
 const MIN_LINK_DELAY_MS = 20_000;
 
 export interface TotemTimers {
-  /** False if no exporter reports them. Then these are corosync's defaults. */
+  /** False if no exporter reports the timeouts. Then these are corosync's defaults. */
   readonly areKnown: boolean;
   readonly tokenMs: number;
-  /** From a failure until the others drop the node: token + consensus. */
+  /** The time from a failure until the others drop the node: token + consensus. */
   readonly detectionMs: number;
   /** The links whose state can be read. Only knet has that for each peer. */
   readonly links: readonly number[];
@@ -77,7 +77,7 @@ export function pauseExcessMs({ tokenMs }: TotemTimers): number {
   return Math.round(tokenMs / 3);
 }
 
-/** How long an idle ring rests the token. It can have been last seen so long before a failure. */
+/** How long an idle ring holds the token, which can therefore have been last seen this long before a failure. */
 export function tokenHoldMs({ tokenMs }: TotemTimers): number {
   return tokenMs / 5;
 }
@@ -93,7 +93,7 @@ function timersOf(totem: TotemSettings): TotemTimers {
   };
 }
 
-/** As in corosync.conf(5), with the links that any node has seen. */
+/** The default timeouts, as in corosync.conf(5), with the links that any node has seen. */
 function defaultTimers(
   entries: readonly JournalEntry[],
   { nodeIds, records }: ClusterRecords,

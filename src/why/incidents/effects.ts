@@ -39,7 +39,7 @@ export interface Effects {
 
 /** Two nodes each had quorum without the other. */
 interface SplitBrain extends Period {
-  /** The nodes whose reset ended it. */
+  /** The nodes whose reset ended the split brain. */
   readonly reset: readonly NodeId[];
 }
 
@@ -98,7 +98,10 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
     .filter((split) => isLongEnough(split) && outlastsPauses(split, timeline));
 }
 
-/** A node may have spent all of a shorter time in a pause, and have dropped the other only afterwards. */
+/**
+ * Whether the period is longer than any pause in it. A node may have been paused throughout a shorter one, and have
+ * dropped the other only afterwards.
+ */
 function outlastsPauses(period: Period, timeline: Timeline): boolean {
   return undatedPausesIn(timeline, period).every(
     ({ lostMs }) => lengthOf(period) > lostMs,
@@ -167,7 +170,7 @@ function endedWithDeviceVote(
     .some((loss) => loss.endMs < endMs + SKEW_MS);
 }
 
-/** Each is the downtime of the last node to go down, until the first one is up again. */
+/** A blackout lasts from the downtime of the last node to go down until the first one is up again. */
 function findBlackouts({
   downtimes,
   answering,

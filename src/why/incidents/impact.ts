@@ -21,7 +21,7 @@ export type Impact =
       readonly kind: "split-brain";
       readonly nodes: readonly NodeId[];
       readonly lengthMs: number;
-      /** The nodes whose reset ended it. */
+      /** The nodes whose reset ended the split brain. */
       readonly reset: readonly NodeId[];
     }
   | { readonly kind: "all-down"; readonly isOngoing: boolean }
@@ -42,7 +42,7 @@ export type Impact =
   /** No node is known to have lost or kept quorum. `down` lists the nodes that answer, if all of them were down. */
   | { readonly kind: "unknown"; readonly down: readonly NodeId[] };
 
-/** The nodes that one failure costs quorum record that within this time, each by its own timeouts and clock. */
+/** All nodes that lose quorum through one failure record that within this time, each by its own timeouts and clock. */
 const SAME_LOSS_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;

@@ -23,14 +23,14 @@ import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
 export interface Incident {
   /** When quorum was lost, or else when the first fault began. */
   readonly startMs: number;
-  /** Infinity while it is ongoing. */
+  /** The end, or Infinity while the incident is ongoing. */
   readonly endMs: number;
   readonly faults: Group<Fault>;
   readonly impact: Impact;
   readonly quorumLost: readonly NodeId[];
   /** The longest loss of quorum. Infinity if no end is recorded. */
   readonly lostMs: number;
-  /** More than that if a pause of unknown time may have come during a loss. */
+  /** This exceeds `lostMs` if a pause of unknown time may have come during a loss. */
   readonly maxLostMs: number;
   /** Whether some node is known to have kept quorum. */
   readonly isKept: boolean;
@@ -61,7 +61,10 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
     .map((group) => createIncident(group, effectsOf(group), timeline));
 }
 
-/** Such a node may have been off for days. Its time is only that of some start, and relates it to no other fault. */
+/**
+ * A node that was found missing may have been off for days. Its fault is dated by some start, and so is related to no
+ * other fault.
+ */
 function isFoundMissing({ cause, doubt }: Fault): boolean {
   return cause === "vanished" && doubt === "found-late";
 }
@@ -99,7 +102,7 @@ function createIncident(
   };
 }
 
-/** Without and with the pauses of unknown time that can lie in it. */
+/** The length of a period without and with the pauses of unknown time that can lie in it. */
 function possibleLength(
   loss: Period,
   timeline: Timeline,

@@ -4,11 +4,11 @@ import type { Incident } from "./incidents.ts";
 
 export interface IncidentQuery {
   readonly sinceMs: number;
-  /** Empty for the whole cluster. */
+  /** The nodes that were asked about; empty for the whole cluster. */
   readonly nodes: readonly NodeId[];
 }
 
-/** Includes those that began earlier and lasted into that time. */
+/** The incidents of the requested time, including those that began earlier and lasted into it. */
 export function selectIncidents(
   incidents: readonly Incident[],
   { sinceMs, nodes }: IncidentQuery,
@@ -25,8 +25,8 @@ export function selectIncidents(
 }
 
 /**
- * The one to explain in full: the latest whose impact goes on, else the latest that matters, else the latest. A node that
- * is only still off, such as a spare, must not hide for days what happens after it.
+ * The incident to explain in full: the latest whose impact goes on, else the latest that matters, else the latest. A node
+ * that is only still off, such as a spare, must not hide for days what happens after it.
  */
 export function mainIncident(
   selected: readonly Incident[],

@@ -14,7 +14,7 @@ export interface DegradationText {
   readonly nextStep: string;
 }
 
-/** Undefined if there were no signs. */
+/** Returns undefined if the network showed no signs of degradation. */
 export function explainDegradation(
   degradations: readonly Degradation[],
   nameOf: NameOf,

@@ -22,7 +22,7 @@ import {
 
 export interface ExplainedIncident {
   readonly startMs: number;
-  /** Infinity while it is ongoing. */
+  /** The end, or Infinity while the incident is ongoing. */
   readonly endMs: number;
   readonly headline: string;
   readonly affectsQuorum: boolean;
@@ -32,7 +32,7 @@ export interface ExplainedIncident {
 export interface ExplainedFault {
   readonly cause: Cause;
   readonly startMs: number;
-  /** Infinity if no end is recorded. */
+  /** The end, or Infinity if none is recorded. */
   readonly endMs: number;
   /** One short sentence without a full stop. */
   readonly summary: string;
@@ -47,7 +47,7 @@ export interface ExplainedFault {
 export interface LogFact {
   readonly nodeId: NodeId;
   readonly timeMs: number;
-  /** Whether it is why the node left, rather than a consequence. */
+  /** Whether the fact is why the node left, rather than a consequence. */
   readonly isCause: boolean;
   readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
   readonly message: string;
@@ -67,7 +67,7 @@ export const NO_LOCAL_KNOWLEDGE: LocalKnowledge = {
 
 /** How long a fence agent usually takes to confirm a reset. */
 const FENCING_MS = 30_000;
-/** Proxmox VE acknowledges it only when the locks of the node have expired. */
+/** Proxmox VE acknowledges a fencing only when the locks of the node have expired. */
 export const SLOWEST_FENCING_MS = 180_000;
 
 export function explainIncident(

@@ -5,16 +5,16 @@ import type { Doubt } from "../causes/fault.ts";
 export interface CauseWording {
   /** What is certain, without a full stop. */
   readonly summary: string;
-  /** What else can be said, such as the possible reasons. Continues the summary, from its punctuation on. */
+  /** What else can be said, such as the possible reasons. It is appended to `summary`, and must start with punctuation. */
   readonly detail?: string;
   readonly nextSteps: readonly string[];
 }
 
 export interface FaultSubject {
-  /** "node1 and node2" */
+  /** For example "node1 and node2". */
   readonly nodes: string;
   readonly was: "was" | "were";
-  /** "link 0 and link 1" */
+  /** For example "link 0 and link 1". */
   readonly links: string;
   readonly commands: ManagerCommands;
 }
@@ -22,9 +22,9 @@ export interface FaultSubject {
 export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
 
 interface ManagerCommands {
-  /** Shows whether a node was fenced. */
+  /** What to check that shows whether a node was fenced. */
   readonly fencingHistory: string;
-  /** Shows why corosync was stopped. */
+  /** What to check that shows why corosync was stopped. */
   readonly stopLog: string;
 }
 
@@ -185,7 +185,7 @@ export const wordings: Readonly<
   }),
 };
 
-/** They replace the words for the cause. */
+/** For a fault with an uncertainty, these words replace those for its cause. */
 export const doubtWordings: Readonly<
   Record<Doubt, (subject: FaultSubject, cause: Cause) => CauseWording>
 > = {

@@ -34,16 +34,19 @@ export type LinkState =
   | { readonly kind: "unknown" }
   /** No failure is recorded, but a full journal has evicted link events of that time. */
   | { readonly kind: "evicted" }
-  /** At least one was up, and stayed up. */
+  /** At least one link was up, and stayed up. */
   | { readonly kind: "up" }
   | LinksDown;
 
 export interface LinksDown {
-  /** `down-later`: one was still read as up, but only for as long as that can be so for a node that is gone. */
+  /**
+   * `down-later` means that one link was still read as up, but only for as long as knet takes to notice a node that is
+   * gone.
+   */
   readonly kind: "down" | "down-later";
-  /** When the last one was first read as down. */
+  /** When the last link was first read as down. */
   readonly downMs: number;
-  /** When either end last read it as up. -Infinity if that is not recorded. */
+  /** When either end last read that link as up. -Infinity if that is not recorded. */
   readonly lastUpMs: number;
   readonly lastFailure: Loss;
 }

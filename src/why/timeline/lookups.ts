@@ -7,9 +7,9 @@ import type { Loss } from "./losses.ts";
 import type { Downtime, Timeline } from "./timeline.ts";
 
 export type RunState =
-  /** Its journal covers all of the time, and has no downtime in it. */
+  /** The node's journal covers all of the time, and has no downtime in it. */
   | "ran"
-  /** Its journal has a downtime in some of the time. */
+  /** The node's journal has a downtime in some of the time. */
   | "down"
   | "unknown";
 
@@ -75,7 +75,7 @@ export function undatedPausesIn(
   return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
 }
 
-/** If so, it is not known whether it began before or after the pause. */
+/** Whether a period begins within a pause of unknown time, so that the order of the two is not known. */
 export function beginsInUndatedPause(
   { undatedPauses }: Pick<Timeline, "undatedPauses">,
   { nodes, startMs }: Pick<Period, "nodes" | "startMs">,

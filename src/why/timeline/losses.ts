@@ -7,7 +7,7 @@ import type { NodeId } from "../records.ts";
 export interface LossReport {
   readonly by: NodeId;
   readonly atMs: number;
-  /** If it was not observed directly: it happened between this and `atMs`. */
+  /** Set if the change was not observed directly: it happened between this time and `atMs`. */
   readonly sinceMs: number | undefined;
 }
 
@@ -15,20 +15,20 @@ export interface LossReport {
 export type TokenBefore = "lost" | "kept" | "unknown";
 
 export interface Loss extends Period {
-  /** Of its beginning. Empty if it was already so when the node started. */
+  /** The reports of its beginning. Empty if the loss already existed when the node started. */
   readonly reports: readonly LossReport[];
-  /** Of a loss of contact: what the nodes that reported it saw of the token. */
+  /** For a loss of contact, what the nodes that reported it saw of the token. */
   readonly token: TokenBefore;
-  /** The nodes that found it without having seen it begin. */
+  /** The nodes that found the loss without having seen it begin. */
   readonly foundBy?: readonly NodeId[] | undefined;
-  /** Whether it ends only because the next one begins. */
+  /** Whether this loss ends only because the next one begins. */
   readonly isContinued?: boolean;
 }
 
 /** All losses of one node, or of one pair. */
 export interface LossHistory {
   readonly nodes: readonly NodeId[];
-  /** Oldest first. */
+  /** The losses, oldest first. */
   readonly losses: readonly Loss[];
 }
 
@@ -41,7 +41,7 @@ export interface LossTracker {
     token?: TokenBefore,
   ) => void;
   readonly end: (report: LossReport, peer?: NodeId) => void;
-  /** Takes a loss that began at some earlier time. */
+  /** Records a loss that began at some unknown earlier time. */
   readonly find: (report: LossReport, peer?: NodeId) => void;
   /** The beginning of a loss that has not ended. */
   readonly lostSince: (node: NodeId, peer?: NodeId) => number | undefined;
@@ -155,7 +155,7 @@ export function trackLosses(
     end({ by, atMs }, peer) {
       const { nodes, losses } = historyOf(by, peer);
       const last = losses.at(-1);
-      // If both nodes saw it begin, both record its end. It lasts until the later of the two.
+      // If both nodes saw the loss begin, both record its end, and it lasts until the later of the two.
       if (last && (last.endMs === Infinity || hasWatched(last, by)))
         last.endMs = atMs;
       else addSinceStart({ nodes, losses }, by, atMs);

@@ -25,7 +25,7 @@ export interface Observations {
   readonly contactLosses: readonly LossHistory[];
   readonly quorumLosses: readonly LossHistory[];
   readonly qdeviceLosses: readonly LossHistory[];
-  /** By link number. */
+  /** The losses of links, by link number. */
   readonly linkLosses: ReadonlyMap<number, readonly LossHistory[]>;
   /** By node: until when its journal lacks link events even during incidents. */
   readonly linksEvictedUntil: ReadonlyMap<NodeId, number>;
@@ -71,7 +71,7 @@ interface Reading {
 
 interface Pause extends Period {
   readonly node: NodeId;
-  /** True if it was found by comparing clocks; false if corosync has measured it. */
+  /** True if the pause was found by comparing clocks; false if corosync has measured it. */
   readonly hasClockStopped: boolean;
 }
 
@@ -313,7 +313,7 @@ function isOldNews(
   const frozenMs = lengthOf(freeze);
   // A freeze that is too short to cost the token only delays the node's records by its length.
   if (frozenMs <= tokenMs) return atMs < freeze.endMs + frozenMs;
-  // After a longer one, the node's own timeouts have to run out before it notices that it was dropped.
+  // After a longer freeze, the node's own timeouts have to run out before it notices that it was dropped.
   const apartMs = reading.contact.lostSince(by, peer) ?? atMs;
   return apartMs < freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_MS);
 }

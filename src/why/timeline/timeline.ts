@@ -14,9 +14,9 @@ export interface Timeline {
   readonly nodeIds: readonly NodeId[];
   /** The nodes whose journal was read. */
   readonly answering: readonly NodeId[];
-  /** Those of them whose exporter is new enough to record boots and pauses. */
+  /** The answering nodes whose exporter is new enough to record boots and pauses. */
   readonly recordingDowntimes: ReadonlySet<NodeId>;
-  /** Those whose exporter is new enough to record when it has reached corosync. */
+  /** The nodes whose exporter is new enough to record when it has reached corosync. */
   readonly recordingStarts: ReadonlySet<NodeId>;
   /** How long a node can keep its old quorum state while it waits for the quorum device. */
   readonly qdeviceWaitMs: number;
@@ -32,7 +32,7 @@ export interface Timeline {
 
   /** Times in which two nodes were not in one partition. */
   readonly contactLosses: PeriodIndex<Loss>;
-  /** Those of them that a node saw begin. */
+  /** The losses of contact that a node saw begin. */
   readonly separations: PeriodIndex<Separation>;
   /** A node's losses of contact that ended after a time, in the order of their ends. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<Loss>;
@@ -53,7 +53,7 @@ export interface Downtime extends Period {
   readonly kind: DowntimeKind;
   /** Whether its beginning is only a guess. */
   readonly isUndated?: boolean;
-  /** Of an exit, if the PID file showed it. */
+  /** For an exit, whether corosync crashed, if the PID file showed that. */
   readonly hasCrashed?: boolean | undefined;
 }
 
@@ -75,7 +75,7 @@ export type DowntimeKind =
 export interface Separation extends Loss {
   /** Its counterpart in `contactLosses`. */
   readonly loss: Loss;
-  /** When it began. */
+  /** The state of the links when the separation began. */
   readonly links: LinkState;
   /** When the previous separation of the two ended; 0 without one. */
   readonly togetherSinceMs: number;
