@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
 
-test("one ticket for a host with a quorum device, one for a lost cluster, and none from the nodes about the same", () => {
+test("a dead quorum device host raises one ticket, a disconnected cluster one, and the nodes add none", () => {
   const rules = "alerts/qnetd.rules.yml";
   execFileSync("promtool", ["check", "rules", "--lint-fatal", rules]);
   execFileSync("promtool", ["test", "rules", "test/alerts/qnetd.test.yml"]);

@@ -87,7 +87,7 @@ test(
 );
 
 test(
-  "the last samples of a dead node raise no page, and hold none back",
+  "the last samples of a dead node neither raise a page nor suppress one",
   withPrometheus,
   () => {
     play(
@@ -172,7 +172,7 @@ test(
 );
 
 test(
-  "without the push rules, neither does one that is removed without stale markers",
+  "without the push rules, a cluster that is removed without stale markers pages nobody",
   withPrometheus,
   () => {
     play([{ cluster: "removed", ...PUSHED_DEATH }], [firedUntil("10m", [])], {
@@ -182,7 +182,7 @@ test(
 );
 
 test(
-  "a dead cluster pages whatever became of its label instance",
+  "a dead cluster pages however its instance label was relabelled",
   withPrometheus,
   () => {
     const relabelled = (cluster: string, instance: string) => ({
@@ -290,7 +290,7 @@ test(
 );
 
 test(
-  "nodes that are off while the configuration changes are no second cluster",
+  "nodes that are off while the configuration changes are not taken for a second cluster",
   withPrometheus,
   () => {
     const node = (

@@ -69,7 +69,7 @@ const withCut = (changes: Partial<FaultDocument>) => ({
   faults: [{ ...cut, ...changes }, crash],
 });
 
-test("the truth is right, and a list of possibilities is open", () => {
+test("the judge calls the injected cause right, and a list of possible causes open", () => {
   assert.equal(verdictOf({}), "right");
   assert.equal(verdictOf(withCut({ cause: "vanished" })), "open");
 });
@@ -119,7 +119,7 @@ test("a power failure may be dated to a pause only if the node has not run in be
   assert.equal(verdictAfterPauseUntil(29_000), "wrong");
 });
 
-test("what is told without a time counts once, and only beside a decided cause", () => {
+test("the judge counts an undated event once, and only under a fault with a definite cause", () => {
   const pause = (fromMs: number): Injection => ({
     action: "pause",
     nodeId: 3,
@@ -188,7 +188,7 @@ test("a split may name either side, but no other nodes", () => {
   assert.equal(verdictNaming("node2", "node3"), "wrong");
 });
 
-test("a seed decides its chain", () => {
+test("the same seed draws the same chain of faults", () => {
   assert.deepEqual(randomChain(7), randomChain(7));
   assert.notDeepEqual(randomChain(7), randomChain(8));
 });

@@ -48,7 +48,7 @@ test("knet counts the start of a link as its first loss, and a stopped node leav
   await cluster.node(3).corosync.start();
 });
 
-test("all clients, also in a container, see the same life of corosync until its process ends", async () => {
+test("all clients, also in a container, identify a corosync process alike until it exits", async () => {
   const node = cluster.node(1);
   const corosync = watch(node);
   const { life } = await corosync.next("connected");
@@ -77,7 +77,7 @@ test("all clients, also in a container, see the same life of corosync until its 
   assert.notEqual((await corosync.next("connected")).life, life);
 });
 
-test("a corosync that was stopped has not crashed", async () => {
+test("a clean stop of corosync is not reported as a crash", async () => {
   const node = cluster.node(3);
   const corosync = watch(node);
   await corosync.next("cmap");

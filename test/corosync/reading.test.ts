@@ -183,7 +183,7 @@ test("a quick check renews the counters of totem and the pauses", async () => {
   }
 });
 
-test("a link that goes down or up makes the read complete", async () => {
+test("a link that goes down or up causes a read of all statistics", async () => {
   for (const key of [
     "stats.knet.node32.link0.down_count",
     "stats.knet.node32.link1.up_count",
@@ -196,7 +196,7 @@ test("a link that goes down or up makes the read complete", async () => {
   }
 });
 
-test("knet's retries are not pings", async () => {
+test("knet's retries are not counted as pings", async () => {
   const { stats } = await statsOf({
     ...cmapOf(2),
     "stats.knet.node2.link0.tx_ping_packets": 19,

@@ -122,7 +122,7 @@ test("after a pause of the host, corosync gets the whole timeout before it is sa
   assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
-test("an answer that arrives while the exporter is stopped tells how old it can be", async () => {
+test("an answer that arrives while the exporter is stopped carries the time of its question", async () => {
   await using standin = await startStandin();
   const { answers } = standin;
   const child = standin.start(watchArguments);

@@ -73,7 +73,7 @@ test("the fleet shows the lowest token headroom of the time range, and none for 
 });
 
 // Grafana's numericComparer returns NaN for an empty cell, which leaves the whole table unsorted.
-test("a cluster whose link is only slow has a packet loss to be sorted by", () => {
+test("a cluster whose link is only slow still has a value for packet loss, so that the table can be sorted", () => {
   assertQuery(
     queryOf(fleet, "Lossy and slow links, worst first"),
     {

@@ -77,7 +77,7 @@ test("a restarted exporter resolves its open alert, and test-alert reaches Alert
   }
 });
 
-test("an Alertmanager that is down is one ticket, not one for each cluster", async () => {
+test("an Alertmanager that is down raises one ticket, not one for each cluster", async () => {
   const url = `${monitoring.alertmanagers[0]?.url ?? ""}/api/v2/alerts`;
   const alertname = "VotequorumAlertsNotDelivered";
   const alertmanager = "http://am1:9093";

@@ -104,7 +104,7 @@ test("an exporter that was stopped for a while does not show old values", async 
   assert.deepEqual(scrape.all("votequorum_quorate"), []);
 });
 
-test("an exporter whose JavaScript hung does not deny what corosync has answered meanwhile", async () => {
+test("after its JavaScript hung, the exporter uses the answers that corosync gave meanwhile", async () => {
   const node = cluster.node(1);
   const unobserved = "votequorum_unobserved_seconds_total";
   const before = await agree(node, exporter, "quorum", (status) => {

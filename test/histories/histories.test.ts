@@ -2,5 +2,5 @@
 import { test } from "node:test";
 import { assertHistories, assertRules } from "./property.ts";
 
-test("alerts follow the rules of every history", () =>
+test("alerts keep all guarantees in random histories of faults", () =>
   assertHistories(assertRules, 40));

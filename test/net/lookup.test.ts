@@ -7,7 +7,7 @@ import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createClient } from "../../src/net/client.ts";
 import { isNoSuchName } from "../../src/net/lookup.ts";
 
-test("while DNS is down, retries share one lookup, and peers take four", async (t) => {
+test("while DNS is down, retries share one lookup, and at most four lookups run for peers", async (t) => {
   const asked: string[] = [];
   const hanging: ((error: Error) => void)[] = [];
   t.mock.method(

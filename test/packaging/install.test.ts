@@ -133,7 +133,7 @@ test("the package has a man page and a folder for configuration files", async ()
   assert.match(files, /^\/etc\/votequorum-exporter$/m);
 });
 
-test("molly-guard finds its question, and a terminal finds the runbooks", async () => {
+test("the package installs the molly-guard hook and the runbooks", async () => {
   const listed = await debian.run(`
     run-parts --test /etc/molly-guard/run.d
     ls /usr/share/doc/votequorum-exporter/docs/runbooks/CorosyncQuorumLost.md`);

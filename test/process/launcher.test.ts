@@ -44,13 +44,13 @@ test("a reader that leaves early causes no message, and does not change the exit
   });
 });
 
-test("output that cannot be written is reported in one line, and is no success", async () => {
+test("output that cannot be written is reported in one line, with a failing exit code", async () => {
   const { exitCode, stderr } = await shell('"$@" --help >/dev/full');
   assert.match(stderr, /^votequorum-exporter: Cannot write .*ENOSPC.*\n$/);
   assert.equal(exitCode, 3);
 });
 
-test("an unexpected error is one line without a stack trace, and is no success", async (t) => {
+test("an unexpected error is reported in one line without a stack trace, with a failing exit code", async (t) => {
   const folder = folderOf(t, {
     "broken.cjs":
       'require("os").hostname = () => { throw new Error("no host name"); };',

@@ -79,7 +79,7 @@ test("clusters and nodes that have gone are remembered, also after a restart, un
   );
 });
 
-test("an answer longer than 32 KiB is read whole; a half, an unknown and an endless one are corosync_qnetd_up 0 and one log line", async (t) => {
+test("an answer longer than 32 KiB is read whole; truncated, unrecognised or unbounded ones set corosync_qnetd_up to 0 and log one line", async (t) => {
   const qnetd = await startQnetd(t);
   const { device, scrape, log, clock } = qnetd.startExporter();
   qnetd.clusters = Object.fromEntries(

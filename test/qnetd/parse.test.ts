@@ -56,7 +56,7 @@ test("a node has the vote only if the last answer that counts was ACK", () => {
   }
 });
 
-test("an answer that ends anywhere is no answer, or only the last vote is unknown", () => {
+test("an answer that is truncated at any point is refused, or leaves only the last vote unknown", () => {
   const whole = { list: list(clusters), status: status(clusters) };
   const withoutVote = { ...clusters, 'so"uth': [{ ...south, vote: "" }] };
   const partial = parseAnswers(list(withoutVote), whole.status);
@@ -71,7 +71,7 @@ test("an answer that ends anywhere is no answer, or only the last vote is unknow
   }
 });
 
-test("unknown lines anywhere, with more below them, change no value", () => {
+test("unknown lines and their indented details change no value, wherever they are", () => {
   const lines = list(clusters).trimEnd().split("\n");
   const expected = parseAnswers(list(clusters), status(clusters));
   const place = fc.nat({ max: lines.length - 1 });

@@ -28,7 +28,7 @@ test("waits are short in a unit test, but not where a file or one of its tests n
   assert.ok(!hasShortWaits("test/dashboards/dashboards.test.ts"));
 });
 
-test("no pattern and no stage is left without files after a move", () => {
+test("every pattern and every stage of the runner matches some test file", () => {
   const patterns = [
     ...Object.values(groupPatterns),
     ...fileNeeds.map(({ files }) => files),

@@ -26,7 +26,7 @@ test("a node that lost all others does not say that they failed", () => {
   assert.doesNotMatch(isBack.join(), /lost contact with all other/);
 });
 
-test("why another node left is open, unless its links stayed up", () => {
+test("a single node leaves the cause of another's departure open, unless the links stayed up", () => {
   const cut = explainMissing([3], state, recorded(gone("node3")));
   assert.match(cut.join(), /^Contact with node3 was lost: network failure, po/);
   const stopped = recorded(absence(100, "node3", "up").slice(0, 2));
@@ -34,7 +34,7 @@ test("why another node left is open, unless its links stayed up", () => {
   assert.match(found.join(), /^node3 left as if corosync had been stopped/);
 });
 
-test("a link that failed long before is reported as well, and that it was not the reason", () => {
+test("a link that failed long before a departure is reported separately, not as its cause", () => {
   const first = { nodeName: "node3", link: 1 };
   const lines = recorded([[10, "link-down", first], ...gone("node3")]);
   const found = explainMissing([3], state, lines);
@@ -45,7 +45,7 @@ test("a link that failed long before is reported as well, and that it was not th
   assert.deepEqual(explainMissing([2], state, lines), []);
 });
 
-test("that a node was removed from corosync.conf is not for one node to say", () => {
+test("a single node does not conclude that another was removed from corosync.conf", () => {
   const fewer = { from: 3, to: 2 };
   const lines = recorded([
     ...gone("node3"),
@@ -58,7 +58,7 @@ test("a node that came back while nobody watched is not explained", () => {
   assert.deepEqual(explainMissing([], state, recorded(gone("node3"))), []);
 });
 
-test("a reset after a loss of the network is a consequence, one of a healthy node is open", () => {
+test("a reset after a network failure is reported as its consequence, and that of a healthy node with an open cause", () => {
   const boot: Lines = [
     [150, "host-booted", { since: timeOf(110), wasStopped: false }],
   ];

@@ -157,7 +157,7 @@ test("a boot with the hardware clock behind is put in its place, also in the jou
   assert.deepEqual(told(seen, reset, { wall }), ["reset 100-160"]);
 });
 
-test("the error of a clock is not carried back to a boot that would then outlast the next", () => {
+test("a clock error is not applied to an earlier boot that would then overlap the next one", () => {
   const n1 = merged(seen, misses("n2", 163, 200));
   const n2 = merged(
     [
@@ -204,7 +204,7 @@ test("the pause is still found after the next boot", () => {
   );
 });
 
-test("a clock that is still behind when all nodes lose power does not make two faults of that", () => {
+test("a power failure of all nodes is one fault, although one clock is still behind", () => {
   const boots = (peer: string) =>
     merged(
       [[355, "host-booted", { since: 295, wasStopped: false }]],
@@ -268,7 +268,7 @@ test("an exit is given no time if it can have come before or after a pause, unle
   );
 });
 
-test("a pause for a part of an absence leaves its cause open", () => {
+test("a pause that covers only a part of an absence leaves the cause of the absence open", () => {
   const n1 = merged(begins("n2"), misses("n2", 100, 400));
   const n2 = merged(begins("n1"), misses("n1", 158, 400));
   assert.deepEqual(told(n1, n2, { wall: stopping, monotonic: stopping }), [
@@ -310,7 +310,7 @@ test("an exit of unknown time does not show that all nodes were down at once", (
   );
 });
 
-test("a pause while corosync was stopped is told without a time", () => {
+test("a pause while corosync was stopped is reported without a time", () => {
   const n1 = seesStopUntil(400);
   const n2 = merged(
     begins("n1"),
@@ -388,7 +388,7 @@ test("a node is not said to have kept quorum while it may have been paused", () 
   assert.equal(incident?.isKept, false);
 });
 
-test("a time that a pause can have filled is no split brain", () => {
+test("no split brain is reported for a time in which a node may have been paused", () => {
   function impactIfApartFor(seconds: number) {
     const n1 = merged(begins("n2"), misses("n2", 100, 400), [
       [107 + seconds, "corosync-lost", ended],
@@ -402,7 +402,7 @@ test("a time that a pause can have filled is no split brain", () => {
   assert.equal(impactIfApartFor(70), "split-brain");
 });
 
-test("the network is not blamed for a time that a pause can have filled", () => {
+test("the network is not blamed for a time in which a node may have been paused", () => {
   const n1 = merged(
     begins("n2"),
     [[91, "node-left", { nodeName: "n2", isTokenLost: false }]],
@@ -426,7 +426,7 @@ test("the network is not blamed for a time that a pause can have filled", () => 
   );
 });
 
-test("a clock that is set forward while corosync is stopped is not told as a pause", () => {
+test("a clock that is set forward while corosync is stopped is not reported as a pause", () => {
   const n1 = seesStopUntil(300);
   const n2 = merged(
     begins("n1"),
@@ -446,7 +446,7 @@ test("a clock that is set forward while corosync is stopped is not told as a pau
   assert.doesNotMatch(told(n1, n2, clocks).join(), /paused/);
 });
 
-test("a clock that drifts has not stood still, also if the drift shows all at once", () => {
+test("clock drift is not reported as a pause, even if it is corrected in one step", () => {
   // Each difference is within the margin of a busy host, but not their sum.
   const clock = (at: number) => at + (at < 150 ? 3.4 : at < 500 ? 1.9 : 0);
   const parts = (peer: string) => merged(begins(peer), misses(peer, 100, 160));
@@ -454,14 +454,14 @@ test("a clock that drifts has not stood still, also if the drift shows all at on
   assert.match(told(parts("n2"), parts("n1"), clocks).join(), /^apart [\d-]+$/);
 });
 
-test("clocks that are all set forward have not stood still", () => {
+test("clocks that are all set forward are not reported as a pause", () => {
   const wall = (at: number) => (at < 900 ? at - 58 : at);
   const n2 = merged(begins("n1"), misses("n1", 100, 160));
   const clocks = { wall, monotonic: right };
   assert.deepEqual(told(seen, n2, clocks, clocks), ["apart 100-160"]);
 });
 
-test("a reset by a clock that was never compared with another gets no time", () => {
+test("a reset gets no time if the node's clock was never compared with another", () => {
   const n1 = merged(
     begins("n2"),
     [[100, "node-left", { nodeName: "n2", isTokenLost: false }]],

@@ -57,7 +57,7 @@ for (const [version, exporter] of Object.entries({ old, current })) {
   });
 }
 
-test("a journal that cannot be one is unknown, and the others are used", async () => {
+test("a node with an invalid journal is listed as unknown, and the other journals are used", async () => {
   const { prose } = await why([
     old(left),
     { events: [{ id: 1, time: "yesterday", kind: "" }] },
@@ -66,7 +66,7 @@ test("a journal that cannot be one is unknown, and the others are used", async (
   assert.match(prose, /Cannot query n2: [^.]*not from/);
 });
 
-test("a damaged event is skipped with a note, and one of a newer version without", async () => {
+test("a damaged event is skipped with a note, and an event of a newer version silently", async () => {
   const withEvent = (kind: string) =>
     why([
       old(left),
@@ -130,7 +130,7 @@ test("two nodes with the same name are told apart", async () => {
   assert.match(prose, /UTC n2 \(ID 3\) lost quorum/);
 });
 
-test("that nothing is recorded is an answer", async () => {
+test("with empty journals, why says that nothing is recorded", async () => {
   const { exitCode, text } = await why([old(), old()]);
   assert.equal(exitCode, 0);
   assert.match(text, /^No incidents are recorded since /);

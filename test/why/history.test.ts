@@ -52,7 +52,7 @@ test("a stop soon after a reset is not a second reset", () => {
   ]);
 });
 
-test("an exit of a node that is cut off is told, with its cause if the node knows it", () => {
+test("an exit of corosync on a node that is cut off is reported, with its cause if the node knows it", () => {
   for (const [known, cause] of [
     [{}, "ended"],
     [{ hasCrashed: true }, "crashed"],
@@ -66,7 +66,7 @@ test("an exit of a node that is cut off is told, with its cause if the node know
   }
 });
 
-test("a corosync that is killed while it hangs did both", () => {
+test("a corosync that is killed while it hangs is reported with both the hang and the exit", () => {
   assert.deepEqual(
     told(
       [
@@ -79,7 +79,7 @@ test("a corosync that is killed while it hangs did both", () => {
   );
 });
 
-test("each boot of a node that stays out is told", () => {
+test("each boot of a node that stays out is reported", () => {
   assert.deepEqual(told(merged(out, boot(110, 130), boot(140, 170)), gone), [
     "isolated: n3, reset: n3",
     "reset: n3",
@@ -175,7 +175,7 @@ test("nodes that take some seconds to meet after a start are not blamed for one 
   ]);
 });
 
-test("a node that nobody saw leave is told while it is missing", () => {
+test("a node that nobody saw leave is reported while it is missing", () => {
   const seen: Lines = [
     [100, "observation-started", { quorate: true, members: [1, 2] }],
   ];
@@ -210,7 +210,7 @@ test("links that fail between a few nodes and the rest name the few", () => {
   assert.deepEqual(toldOf([1, 2, 3, 4], [2, 3]), ["link: n1 n2 n3 n4"]);
 });
 
-test("journals that contradict each other decide nothing", () => {
+test("journals that contradict each other leave the cause open", () => {
   const doubts = (n3: Lines, seen: Lines) =>
     faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, doubt }) => [
       cause,
@@ -224,7 +224,7 @@ test("journals that contradict each other decide nothing", () => {
   ]);
 });
 
-test("a stall with which a node left is not said to have been without one", () => {
+test("a stall during which a node left is not reported as one in which no node left", () => {
   const n1 = merged(stall(100, 166), [[166, "node-left", { nodeName: "n2" }]]);
   const [incident] = incidentsOf(
     { n1, n2: [[125, "corosync-lost", ended]] },
@@ -233,7 +233,7 @@ test("a stall with which a node left is not said to have been without one", () =
   assert.equal(incident?.faults[0].doubt, "may-have-left");
 });
 
-test("a quorum device that registers has not been configured anew", () => {
+test("a quorum device that registers is not reported as a change of expected votes", () => {
   const n1: Lines = [
     [100, "expected-votes-changed", { from: 2, to: 3 }],
     [101, "qdevice-vote-gained"],
@@ -241,7 +241,7 @@ test("a quorum device that registers has not been configured anew", () => {
   assert.deepEqual(faultsOf({ n1, n2: n1 }), []);
 });
 
-test("what is not over comes before an earlier loss of quorum", () => {
+test("an ongoing incident is explained in preference to an earlier loss of quorum", () => {
   const seen = merged(left, before(950, absence(900, "n3", "up")));
   const n3 = merged(cutOff(100, "n1", "n2"), [[900, "corosync-lost", ended]]);
   const main = mainIncident(incidentsOf({ n1: seen, n2: seen, n3 }), {
@@ -322,7 +322,7 @@ test("the links to a silent node are not blamed if all of them fail soon after a
   ]);
 });
 
-test("a clean stop is seen as one by a node that has rejoined after a pause", () => {
+test("a node that has rejoined after a pause still recognizes the clean stop of another", () => {
   const n1 = merged(watching, [
     [80, "corosync-paused", { seconds: 20 }],
     [80.1, "node-left", { nodeName: "n2", isTokenLost: true }],
@@ -386,7 +386,7 @@ test("a node that reaches others, but has not joined them yet, is not cut off", 
   ]);
 });
 
-test("a silent node whose link was never read takes no side", () => {
+test("a silent node whose link was never read is put on neither side of a split", () => {
   const n1 = merged(
     [[1, "observation-started", { quorate: true, members: [1, 2] }]],
     absence(100, "n2"),
@@ -398,7 +398,7 @@ test("a silent node whose link was never read takes no side", () => {
   ]);
 });
 
-test("a boot is not told with a fault if another came in between", () => {
+test("a boot is not attached to a fault if another fault came in between", () => {
   const n3 = merged(
     watching,
     [
@@ -501,7 +501,7 @@ test("an exit that cost the token is a crash although a shutdown follows some se
   );
 });
 
-test("a node whose link came back during a long stall did not leave although the links were up", () => {
+test("a node whose link came back during a long stall is not reported as leaving with its links up", () => {
   const link = { nodeName: "n3", link: 0 };
   const drop = merged(stall(100, 204), [
     [204, "node-left", { nodeName: "n3", isTokenLost: true }],
@@ -563,7 +563,7 @@ test("other nodes have not kept quorum if they lose it before the first is back"
   assert.deepEqual([first?.quorumLost, first?.isKept], [[3], false]);
 });
 
-test("a node that joined before its host booted was not reset before that", () => {
+test("a reset is not dated before the time at which others last saw the node join", () => {
   const n3: Lines = [
     [
       250,
@@ -593,7 +593,7 @@ test("expected votes that fall on a node that has dropped nobody do not mean tha
   ]);
 });
 
-test("a node that is cut off has not stayed with one that it drops later than the others do", () => {
+test("a node that is cut off is not put on the side of a peer that it merely drops late", () => {
   const lose = (seconds: number, ...peers: readonly string[]): Lines =>
     merged(
       ...peers.map((nodeName): Lines => [

@@ -167,7 +167,7 @@ const leaves = (nodeName: string): Lines => [
   [160, "node-joined", { nodeName }],
 ];
 
-test("links that are not read decide nothing", () => {
+test("links that were never read are not evidence for any cause", () => {
   const seen = leaves("n3");
   const found = causes({ n1: seen, n2: seen, n3: null }, udpu);
   assert.deepEqual(found, ["vanished: n3"]);
@@ -184,7 +184,7 @@ test("some links of a node stayed up: a single path is broken", () => {
   );
 });
 
-test("a node that saw its link fail was running, even if it has dropped nobody: the path", () => {
+test("a node that saw its link fail was running even if it dropped nobody, so the path is blamed", () => {
   const started = (...gap: readonly string[]): Lines => [
     [10, "exporter-started"],
     ...gap.map((since) => [120, "exporter-started", { since }] as const),
@@ -272,13 +272,13 @@ test("nodes that still reached each other are one side of a split", () => {
   );
 });
 
-test("the other side of a loss is no new one, even if it is noticed 31 s later", () => {
+test("the second node's report of the same loss is not a new fault, even if it comes 31 s later", () => {
   const late = [...absence(131, "n1"), ...absence(131, "n2")];
   const found = causes({ n1: left, n2: left, n3: late });
   assert.deepEqual(found, ["isolated: n3"]);
 });
 
-test("a node that hung blames nobody when it runs on", () => {
+test("a node that resumes after a hang does not blame the others", () => {
   const n3: Lines = [
     [95, "corosync-lost", hung],
     [112, "corosync-back"],
@@ -290,7 +290,7 @@ test("a node that hung blames nobody when it runs on", () => {
   assert.deepEqual(causes({ n1: left, n2: left, n3 }), ["hung: n3"]);
 });
 
-test("all hosts end at once: one power failure", () => {
+test("hosts that all go down at once are reported as one power failure", () => {
   const off = (back: number): Lines => [[back, "host-booted", boot(93, false)]];
   const found = causes({ n1: off(150), n2: off(200), n3: off(250) });
   assert.deepEqual(found, ["power-failure: n1 n2 n3"]);
@@ -302,7 +302,7 @@ test("exporters of an older version that find no corosync after a boot blame nob
   assert.deepEqual(causes({ n1: old, n2: old, n3: old }), []);
 });
 
-test("corosync that crashes and is restarted before its peers notice", () => {
+test("a crash of corosync is reported although it is restarted before its peers notice", () => {
   const n3: Lines = [
     [100, "corosync-lost", ended],
     [101, "corosync-back"],
@@ -316,7 +316,7 @@ test("a node that flaps is one fault", () => {
   assert.deepEqual(found, ["vanished: n3 3x"]);
 });
 
-test("links that failed without a node that left are reported for the node that they share", () => {
+test("link failures for which no node left are reported for the node that they have in common", () => {
   const flap: Lines = [
     [100, "link-down", { nodeName: "n2", link: 1 }],
     [110, "link-up", { nodeName: "n2", link: 1 }],
@@ -359,7 +359,7 @@ test("of two sides that lost each other, the quorum device votes for one", () =>
   assert.deepEqual(found, ["apart: n1 n2"]);
 });
 
-test("nodes that were stopped before, have just booted, were paused or were added later kept no quorum", () => {
+test("nodes that were stopped before, have just booted, were paused or were added later do not count as having kept quorum", () => {
   const lost: Lines = [...left, [101, "quorum-lost"], [161, "quorum-gained"]];
   const nodes: Nodes = {
     n1: lost,
@@ -433,7 +433,7 @@ test("nodes that are shut down one after the other have no packet loss", () => {
   ]);
 });
 
-test("quorum that is lost because all nodes were paused has a reason", () => {
+test("a quorum loss because all nodes were paused is attributed to the pause", () => {
   const still = (peer: string): Lines => [
     [108, "corosync-paused", { seconds: 8 }],
     [108.1, "node-left", { nodeName: peer }],
@@ -466,7 +466,7 @@ test("nodes without contact do not prove that corosync crashed", () => {
   assert.deepEqual(found, ["stopped: n1", "stopped: n2", "ended: n3"]);
 });
 
-test("corosync that refuses the exporter has not exited", () => {
+test("a corosync that refuses the exporter is not reported as having exited", () => {
   const n1: Lines = [
     [100, "corosync-lost", { ...ended, code: "CS_ERR_ACCESS" }],
   ];

@@ -54,7 +54,7 @@ test("each cause says what is known, and what is not", () => {
   for (const cause of causes) assert.match(message(cause), sentences[cause]);
 });
 
-test("a doubt is said", () => {
+test("the text of an uncertain fault says what is uncertain", () => {
   for (const [cause, doubt, expected] of [
     [
       "vanished",
@@ -82,7 +82,7 @@ test("a doubt is said", () => {
     assert.match(message(cause, { doubt }), expected);
 });
 
-test("a downtime of unknown time is told without one", () => {
+test("a downtime of unknown time is reported without a time", () => {
   const hang: Downtime = { ...period, node: 3, kind: "hung", isUndated: true };
   assert.match(
     message("vanished", { doubt: "stood-still", downtimes: [hang] }),

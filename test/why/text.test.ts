@@ -98,7 +98,7 @@ test("quorum moves with the vote of the device, soon or much later", () => {
   }
 });
 
-test("a vote that returns while the other node is silent has not moved", () => {
+test("quorum is not reported as moved if the device's vote returns while the other node is silent", () => {
   const n2 = merged(gone("n1"), losesVote(100), gainsVote(130));
   assert.match(headlines({ n1: null, n2 }).join(), /^n2 lost quorum for 30 s/);
 });

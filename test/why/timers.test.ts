@@ -31,7 +31,7 @@ const reset = (since: number, seconds: number): Lines => [
 /** The token is last seen at 100 s, and n2 is dropped 66 s later. */
 const timedOut = merged(started, stall(100, 166), drops(166, "n2"));
 
-test("the timers of the time apply, not today's", () => {
+test("an incident is dated with the timeouts that were in force then, not today's", () => {
   const lowered: Lines = [[900, "totem-configured", { ...totemOf(1, "udpu") }]];
   const n1 = merged(timedOut, lowered);
   assert.deepEqual(

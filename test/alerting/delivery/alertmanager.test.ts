@@ -9,7 +9,7 @@ import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import { startAlertmanager as startSender } from "../../../src/alerting/delivery/alertmanager.ts";
 import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";
 
-test("one quorum loss is one notification and one resolved, even if the exporter is killed in between", async () => {
+test("a quorum loss sends one firing and one resolved notification, even if the exporter is killed in between", async () => {
   const network = await startNetwork();
   after(() => network.hub.end());
   const webhook = await startWebhook(network.hostAddress);

@@ -69,7 +69,7 @@ test("a stuck disk is read once, and loses no message", async (t) => {
   assert.deepEqual([receiver.requests.length, reload.mock.callCount()], [2, 1]);
 });
 
-test("a login page with status 200 is no delivery, but Slack's ok is", async () => {
+test("a login page with status 200 does not count as delivered, but Slack's ok does", async () => {
   const target = notifyUrl.parse("slack+http://chat/a") ?? assert.fail();
   const kindOf = async (text: string) =>
     (
@@ -94,7 +94,7 @@ test("Healthchecks' 200 for an unknown UUID is an error", async (t) => {
   await assert.rejects(heartbeat.test(notification), /check the UUID/);
 });
 
-test("the test of a webhook says that its format does not fit a chat", async (t) => {
+test("test-alert warns if the URL of a chat is configured as a webhook", async (t) => {
   for (const [url, status] of [
     ["https://a.westeurope.logic.azure.com/workflows/a", 202],
     ["https://discord.com/api/webhooks/1/a", 400],

@@ -32,7 +32,7 @@ function descriptionOf({ messages }: ScriptedCluster, index: number): string {
   return messages.at(index)?.alerts[0]?.annotations["description"] ?? "";
 }
 
-test("a split of 32 nodes is two messages from each side within a second, with the votes and who is missing", async () => {
+test("a split of 32 nodes sends two messages from each side within a second, with the votes and who is missing", async () => {
   using cluster = await startScriptedCluster({ nodes: 32 });
   await cluster.play("split 23 24 25 26 27 28 29 30 31 32", "wait 7");
   assert.equal(cluster.messages.length, 4);
@@ -43,7 +43,7 @@ test("a split of 32 nodes is two messages from each side within a second, with t
   );
 });
 
-test("after a dead switch, two nodes say that it is over, however many there are", async () => {
+test("after a dead switch, only two nodes send the resolved message, whatever the size of the cluster", async () => {
   using cluster = await startScriptedCluster({ nodes: 8 });
   await cluster.play("unplug", "wait 100", "heal", "wait 100");
   assert.deepEqual([...cluster.lines].sort(), [

@@ -71,7 +71,7 @@ test("mail for root arrives although the node's own server has a self-signed cer
   assert.equal(headers["importance"], "High");
 });
 
-test("a name with a line break or non-ASCII letters stays text", async (t) => {
+test("a name with a line break or non-ASCII letters arrives as text, and adds no mail header", async (t) => {
   await using server = await startMailServer();
   await send(
     t,
@@ -138,7 +138,7 @@ test("a refused recipient is an error, and the others get the mail once", async 
   assert.deepEqual((await firstMail(server)).to, ["root@localhost"]);
 });
 
-test("a recipient who is deferred gets the mail later, and alone", async (t) => {
+test("a deferred mail is sent again only to the deferred recipient", async (t) => {
   const to = "root,busy,gone";
   await using busy = await startMailServer({
     replies: { "busy@localhost": "450 Later", "gone@localhost": "550 Unknown" },
@@ -158,7 +158,7 @@ test("a recipient who is deferred gets the mail later, and alone", async (t) => 
   assert.match(received.headers["to"] ?? "", /root.+busy.+gone/);
 });
 
-test("nobody is left untold by greylisting: the receiver tries a deferred recipient again after a minute", async (t) => {
+test("a recipient that greylisting has deferred is tried again after a minute", async (t) => {
   await using busy = await startMailServer({
     replies: { "busy@localhost": "450 Later" },
   });
@@ -191,7 +191,7 @@ test("nobody is left untold by greylisting: the receiver tries a deferred recipi
   assert.deepEqual(recipientsAt(later), [["busy@localhost"]]);
 });
 
-test("a mail that the server takes without confirming it may have been stored", async (t) => {
+test("a mail counts as unconfirmed if the server hangs up after reading it", async (t) => {
   await using server = await startMailServer({ hangsUp: true });
   const url = `smtp://localhost:${server.port}?to=root`;
   assert.equal((await send(t, { url })).kind, "unconfirmed");

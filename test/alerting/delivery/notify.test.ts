@@ -43,7 +43,7 @@ function slowFor(slowTitle: string, stored: string[]): Send {
   };
 }
 
-test("a loss does not wait for a slow all-clear, and is the last word if that arrives after it", async () => {
+test("a new quorum loss is sent without waiting for a slow all-clear, and again if that all-clear arrives after it", async () => {
   using clock = startClock();
   const stored: string[] = [];
   const { stay } = start(clock, slowFor(BACK, stored));
@@ -64,7 +64,7 @@ test("an announcement that takes minutes is sent once, and its all-clear waits f
   assert.deepEqual(stored, [LOST, BACK]);
 });
 
-test("a new loss does not inherit the wait after a rejected message", async () => {
+test("a new quorum loss is sent at once, although the previous message was rejected", async () => {
   using clock = startClock();
   let status = 404;
   const { receiver, stay } = start(clock, () => respond({ status }));

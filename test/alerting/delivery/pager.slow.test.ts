@@ -44,7 +44,7 @@ test("an Alertmanager that has forgotten the alert in a restart receives it agai
   assert.equal(node.alertmanager.outcome(), "1 page, open");
 });
 
-test("whoever was paged is told the end, although Alertmanager was restarted while the node was off", async () => {
+test("the resolved alert is sent, although Alertmanager was restarted while the node was off", async () => {
   using node = await Simulation.start();
   await node.setMembers(ALONE);
   await node.powerOff();
@@ -77,7 +77,7 @@ for (const [name, restartExporter] of [
   });
 }
 
-test("Alertmanager gets an end once, and after a restart again unless alerts of other nodes are open", async () => {
+test("Alertmanager gets a resolved alert once, and again after its restart unless alerts of other nodes are open", async () => {
   using node = await Simulation.start();
   const { alertmanager } = node;
   await node.setMembers(ALONE);
@@ -92,7 +92,7 @@ test("Alertmanager gets an end once, and after a restart again unless alerts of 
   assert.equal(alertmanager.posts.length, 0);
 });
 
-test("an end that had to wait for the alerts of other nodes follows them within a minute", async () => {
+test("a resolved alert that had to wait for the alerts of other nodes follows them within a minute", async () => {
   using node = await Simulation.start();
   const { alertmanager } = node;
   await node.setMembers(ALONE);
@@ -269,7 +269,7 @@ test("an open alert in a journal of the first version is continued", async () =>
   assert.equal(node.pager.missed(), 0);
 });
 
-test("a flapping network is one alert, and a loss after its end another one", async () => {
+test("a flapping network raises one alert, and a loss after that has resolved raises another", async () => {
   using node = await Simulation.start();
   for (let count = 0; count < 6; count += 1) {
     await node.setMembers(ALONE);
@@ -423,7 +423,7 @@ test("an alert links to the runbook that its node serves", async () => {
   );
 });
 
-test("a start without quorum is left to Prometheus' rule, and is no missed loss, even across a restart of the exporter", async () => {
+test("a start without quorum is left to Prometheus' rule and not counted as a missed loss, even across a restart of the exporter", async () => {
   using node = await Simulation.start();
   await node.stopCorosync();
   await node.setMembers(ALONE);
@@ -438,7 +438,7 @@ test("a start without quorum is left to Prometheus' rule, and is no missed loss,
   assert.equal(node.pager.missed(), 0);
 });
 
-test("a cluster without a name is called like its first node, or by an external label", async () => {
+test("a cluster without a name is named after its first node, or by an external label", async () => {
   using nameless = await Simulation.start({ clusterName: "" });
   await nameless.setMembers(ALONE);
   const [post] = nameless.alertmanager.posts;

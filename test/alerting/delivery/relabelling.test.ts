@@ -171,7 +171,7 @@ test("another node's alert is found although a rule copies the node's name", asy
   assert.equal(await second.hasAlert(labels, "node_name"), true);
 });
 
-test("a dropped alert is not sent, and its test says why", async (t) => {
+test("an alert that relabelling drops is not sent, and test-alert says why", async (t) => {
   const api = await connect(t, [
     "action: keep, source_labels: [job], regex: a",
   ]);
@@ -204,7 +204,7 @@ for (const [cluster, newRule, nextSeverities] of [
   });
 }
 
-test("the labels of an alert that has expired are not used for the next", async (t) => {
+test("after an alert has expired, the next one is relabelled with the current rules", async (t) => {
   const { labels } = page("expired");
   const api = await connect(t, [severityTo("p1")]);
   api.restore({ CorosyncQuorumLost: { ...labels, severity: "page" } });
@@ -213,7 +213,7 @@ test("the labels of an alert that has expired are not used for the next", async 
   assert.deepEqual(await firing("expired"), [{ ...labels, severity: "p1" }]);
 });
 
-test("the rules of the file apply in Prometheus' order, and a page keeps its labels over a restart with others", async (t) => {
+test("relabelling rules apply in Prometheus' order, and an open page keeps its labels after a restart with other rules", async (t) => {
   const quorate = run([cmap(2_000)], healthy).state;
   const lost = run(membership(2_000, [1]), quorate);
 

@@ -59,7 +59,7 @@ for (const [retryAfterMs, seconds] of [
   });
 }
 
-test("another 4xx is reported and retried once a minute, so that the page is not lost", async () => {
+test("status 403 is reported and retried once a minute, so that the page is not lost", async () => {
   using cluster = await startOne();
   const status = () =>
     cluster
@@ -89,7 +89,7 @@ test("a page does not wait for a hanging request about another alert", async () 
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
-test("a page does not wait for the hanging end of the previous one", async () => {
+test("a page does not wait for the hanging resolved message of the previous one", async () => {
   using cluster = await startOne();
   await cluster.play("cut 1", "wait 10", "heal 1", "wait 20", "receiver hangs");
   await cluster.play("wait 13", "receiver up", "stop 2 3", "wait 2");
@@ -131,7 +131,7 @@ test("SIGTERM does not drop a message that is about to be sent", async () => {
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
-test("the ends of earlier incidents do not resolve the one that is firing when the receiver is back", async () => {
+test("resolved messages of earlier incidents do not resolve the alert that is firing when the receiver is back", async () => {
   using cluster = await startOne();
   const incident = ["cut 1", "wait 10", "heal 1", "wait 40"];
   await cluster.play(

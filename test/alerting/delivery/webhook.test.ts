@@ -195,7 +195,7 @@ test("a page whose response was lost is resolved, even if other nodes report the
   assert.match(receiver.requests.at(-1)?.body ?? "", /"status":"resolved"/);
 });
 
-test("a page that never left is not resolved if other nodes report the incident", async (t) => {
+test("a page that was never sent gets no resolved message if other nodes report the incident", async (t) => {
   const closed = await startRecorder();
   closed[Symbol.dispose]();
   const webhook = await webhookOf(t, folderOf(t), `url: "${closed.url}"`);

@@ -100,7 +100,7 @@ test("Google Chat and a Slack workflow get nothing but text", () => {
   }
 });
 
-test("a name is neither a mention nor markup", () => {
+test("a node name in a chat message cannot mention anybody or act as markup", () => {
   const named = { ...message, body: "@everyone <!channel> a_b_ & ü" };
   assert.equal(
     field(slack(named, url), "text"),

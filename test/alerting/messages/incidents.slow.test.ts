@@ -146,7 +146,7 @@ for (const nodes of [3, 7]) {
   });
 }
 
-test("an incident that gets worse is one more message", async () => {
+test("an incident that gets worse sends one more message", async () => {
   const { titles } = await play(3, [
     fault("reset", [3], 130),
     fault("reset", [2], 100),
@@ -158,7 +158,7 @@ test("an incident that gets worse is one more message", async () => {
   ]);
 });
 
-test("a partition is one message within 2 s, even if its first exporter is dead", async () => {
+test("a partition sends one message within 2 s, even if its first exporter is dead", async () => {
   const { titles, delayMs } = await play(7, [
     fault("kill exporter", [5], 600),
     fault("split", [5, 6, 7], 100),
@@ -235,7 +235,7 @@ test("a fenced node that returns after two losses says nothing urgent", async ()
   assert.deepEqual(titles, [LOST, DOWN, "3 prod: all 3 nodes are back"]);
 });
 
-test("failures that are always over before they can be reported are one message, which is not urgent", async () => {
+test("repeated failures that are too short to be announced send one message, which is not urgent", async () => {
   const blips = fault("cut", [3], 7, { pausesSeconds: [30, 30, 30] });
   const { titles } = await play(3, [fault("stop exporter", [3], 600), blips]);
   assert.deepEqual(titles, [
@@ -244,7 +244,7 @@ test("failures that are always over before they can be reported are one message,
   ]);
 });
 
-test("a node that stays off is no news after another incident", async () => {
+test("a node that stays off is not announced again after another incident", async () => {
   const { titles } = await play(3, [
     fault("reset", [3], 9_000),
     fault("cut", [2], 200, { afterSeconds: 3_600 }),
@@ -265,7 +265,7 @@ for (const awaySeconds of [900, 200_000]) {
   });
 }
 
-test("a shutdown of all nodes is reported as one, when it begins and when it is over", async () => {
+test("a shutdown of all nodes is reported as a shutdown, when it begins and when it is over", async () => {
   const { titles, firstBody, lastBody } = await play(
     3,
     [1, 2, 3].map((id) => fault("reboot", [id], 330 - 30 * id)),
@@ -275,7 +275,7 @@ test("a shutdown of all nodes is reported as one, when it begins and when it is 
   assert.match(lastBody, /^All nodes were down after a clean stop/);
 });
 
-test("a service that stores messages without confirming them gets a few, however long that lasts and however large the cluster", async () => {
+test("a service that stores messages without confirming them is not flooded, however large the cluster", async () => {
   const countOf = async (nodes: number, seconds: number) => {
     const faults = [fault("swallows", [1], seconds), fault("cut", [3], 30)];
     const { titles } = await play(nodes, faults);
@@ -330,7 +330,7 @@ test("a stopped node and a dead quorum device are reported after 10 minutes", as
   assert.deepEqual(titles, [NOT_VOTING, VOTES_AGAIN]);
 });
 
-test("exporters that cannot ask each other all send", async () => {
+test("if exporters cannot query each other, each of them sends the message", async () => {
   const { titles } = await play(3, [fault("reset", [3], 100)], "nowhere");
   assert.deepEqual(titles.slice(0, 2), [DOWN, DOWN]);
 });

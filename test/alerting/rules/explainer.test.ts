@@ -13,7 +13,7 @@ import {
 import { realDeps } from "../delivery/receivers.ts";
 import { startRecorder } from "../delivery/recorder.ts";
 
-test("a bug in the explanation costs no page, and is logged once", async (t) => {
+test("if explaining an alert throws, the page is still sent and the error is logged once", async (t) => {
   using alertmanager = await startRecorder();
   const errors: string[] = [];
   const bug = () => {

@@ -44,13 +44,13 @@ test("a member whose exporter does not answer may have failed, so its vote does 
   );
 });
 
-test("older exporters, which do not report the settings of quorum, are no reason for a yes", () => {
+test("the answer is not YES merely because older exporters do not report the quorum settings", () => {
   const old = { config: { quorum: {} } };
   assert.match(ask("1", {}, { 1: old, 2: old }), /^yes:/);
   assert.match(ask("1", old), /^unknown:/);
 });
 
-test("a node that may be joining gets no yes, so that a script does not go on; one that is cut off does", () => {
+test("the answer is not YES for a node that may be joining, but it is for one that is cut off", () => {
   const answer = (seen: Seen) =>
     ask("3", { members: [1, 2] }, { 3: { members: [3], ...seen } });
   const joining = /^unknown: #3 may be joining/;
@@ -106,7 +106,7 @@ test("a member whose links are all down rules out a yes, whichever node sees it;
   );
 });
 
-test("an overdue token on any node rules out a yes, and leaves a no", () => {
+test("an overdue token on any node rules out a YES, but does not change a NO", () => {
   for (const state of ["overdue", "lost"] as const) {
     const late = {
       2: { quorum: { token: { state, ageSeconds: 2, timeoutSeconds: 3 } } },
@@ -144,7 +144,7 @@ test("a critical finding of a newer version rules out a yes", () => {
   );
 });
 
-test("what this node alone knows to be a no is a no, whoever is unreachable", () => {
+test("the answer is NO if this node's own view proves it, even while peers are unreachable", () => {
   const device = (voting: boolean) => ({
     size: 2,
     quorum: { qdevice: { votes: 1, voting } },
@@ -168,7 +168,7 @@ test("what this node alone knows to be a no is a no, whoever is unreachable", ()
   assert.match(ask("1", { members: [1] }, { 2: null, 3: null }), /^unknown:/);
 });
 
-test("a quorum device that may only be holding its last vote supports no yes", () => {
+test("a quorum device that may only be holding its last vote does not count towards a YES", () => {
   const answer = (algorithm: string, flags: readonly string[]) =>
     ask("1", {
       size: 2,

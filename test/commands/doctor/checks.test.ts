@@ -191,7 +191,7 @@ test("a cluster without authentication gets a warning, unless that is not known"
   );
 });
 
-test("a bond that can cut a node off in part is found under the ring's VLAN and bridge, and only there", async () => {
+test("doctor warns of a risky bond mode below the ring's VLAN and bridge, and not of other bonds", async () => {
   async function checked(info_data: object, ringAddress = "10.0.0.1") {
     const devices = [
       { ifname: "eno1", master: "bond0" },
@@ -244,7 +244,7 @@ test("only a config_version below that of the running nodes keeps corosync from 
     assert.equal(await checked(line), "");
 });
 
-test("diskless SBD must wait longer than the quorum device", async () => {
+test("doctor warns if the watchdog of diskless SBD is shorter than the wait for the quorum device", async () => {
   const status = withQuorum(seenBy(1), { qdevice: { votes: 1, voting: true } });
   const checked = async (settings: string) =>
     textOf(

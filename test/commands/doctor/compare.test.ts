@@ -98,7 +98,7 @@ test("a node that does not answer is missing if there is quorum without it, and 
   assert.match(headline(NODE_IDS), /^no answer from pve5: .*not down$/);
 });
 
-test("a node that was removed is told so, because nobody misses it", () => {
+test("a node that was removed from the others' node list is reported as removed, not as missing", () => {
   const nodes = nodeList(String).slice(0, 4);
   const removed = { ...seenBy(5), up: false, quorum: null };
   const cluster = clusterOf((id) =>
@@ -110,7 +110,7 @@ test("a node that was removed is told so, because nobody misses it", () => {
   );
 });
 
-test("a node that one node saw leave cleanly is no case for the network on another that started later", () => {
+test("no network advice is given for a node that one peer saw stop cleanly, although a peer that started later did not", () => {
   const seeing = (id: number, fifth: Partial<StatusNode>) =>
     withQuorum(seenBy(id), {
       nodes: (seenBy(id).quorum?.nodes ?? []).map((node) =>
@@ -133,7 +133,7 @@ test("a node that one node saw leave cleanly is no case for the network on anoth
   }
 });
 
-test("different timeouts are named, but what a node does not report is no difference", () => {
+test("differing timeouts are reported, but a setting that a node does not report does not count as differing", () => {
   assert.deepEqual(
     compared((id) => {
       if (id === 5) return { ...seenBy(id), config: null };
@@ -161,7 +161,7 @@ test("link-local ring addresses may name another interface on each node", () => 
   );
 });
 
-test("the node with the small MTU is named, and jumbo frames on a whole link are no difference", () => {
+test("the node with the small MTU is named, and jumbo frames on a whole link are not reported", () => {
   const linksOf = (id: number) =>
     NODE_IDS.filter((peer) => peer !== id).flatMap((peer) => [
       { ...linkTo(peer, 0), mtuBytes: [id, peer].includes(3) ? 1146 : 1446 },

@@ -183,7 +183,7 @@ test(
 );
 
 test(
-  "a node that was not the DC names the DC",
+  "on a node that was not Pacemaker's DC, the note says to look at the DC's log",
   needs("journal-remote"),
   async () => {
     const { evidence, notes } = await read([fenced()], { localNodeId: 3 });
@@ -352,7 +352,7 @@ test(
 );
 
 test(
-  "a watchdog's warning counts only if it stood until a reset",
+  "a watchdog's warning is evidence only if it was not withdrawn before a reset",
   needs("journal-remote"),
   async () => {
     const servant = (text: string) =>
@@ -464,7 +464,7 @@ test(
 );
 
 test(
-  "a whole bond counts; one of its ports, other interfaces and a booting host do not",
+  "lost carrier of a whole bond is evidence; that of one port, of other interfaces or during a boot is not",
   needs("journal-remote"),
   async () => {
     const down = (device: string) =>

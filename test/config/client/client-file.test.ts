@@ -26,7 +26,7 @@ test("a peer is a host, a host with a port, or a URL", async (t) => {
   });
 });
 
-test("a wrong client file is one line with file, line and key, and without a secret", async (t) => {
+test("an invalid client file is refused in one line with file, line and key, and without a secret", async (t) => {
   const cases = {
     "basic_auth:\n  username: bob\n  pasword: s3cret":
       /file:3: basic_auth: "pasword" .* expected password$/,

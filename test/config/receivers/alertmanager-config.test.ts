@@ -68,7 +68,7 @@ scrape_configs:
   );
 });
 
-test("text is text, whatever YAML would make of it", async () => {
+test("values are read as written, even if YAML would make numbers or booleans of them", async () => {
   const { alertmanagers, externalLabels } = await read(`
 alertmanagers:
   - url: http://am1:9093

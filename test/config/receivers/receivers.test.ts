@@ -54,7 +54,7 @@ test("a recipient keeps its +, and a user name is a local mailbox", () => {
   assert.deepEqual(target.to, ["root@localhost", "ops+a@example.org"]);
 });
 
-test("two files both count, and a login may have no user name", async (t) => {
+test("the receivers of two files add up, and a login may lack a user name", async (t) => {
   const folder = folderOf(t, {
     a: "alertmanagers: [{ url: 'http://am' }]\nexternal_labels: { a: 1, b: 1 }",
     b: "notify: [{ url: 'ntfy+http://push/a', basic_auth: { username: '', password: tk } }]\nexternal_labels: { b: 2 }",

@@ -5,7 +5,7 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
 import { says } from "../../commands/doctor/says.ts";
 
-test("doctor notices the ping timeout that a reload leaves behind, and its advice ends that", async () => {
+test("doctor notices the outdated ping timeout after a reload, and following its advice ends the warning", async () => {
   await using cluster = await startCluster({
     nodes: 1,
     totem: { token: 20_000 },
@@ -29,7 +29,7 @@ test("doctor notices the ping timeout that a reload leaves behind, and its advic
   );
 });
 
-test("auto_tie_breaker takes a restart, as doctor says", async () => {
+test("auto_tie_breaker takes effect only after a restart, as doctor says", async () => {
   await using cluster = await startCluster({ nodes: 2 });
   const node = cluster.node(1);
   await startExporter(node);

@@ -7,7 +7,7 @@ import { play } from "../../chains/play.ts";
 import { replayIncidents } from "../../chains/replay.ts";
 import { compileListener } from "../../soak/witness.ts";
 
-test("it never lies: a power failure is one reset, although the node boots with its clock 5 hours behind", async () => {
+test("a power failure is reported as one reset, although the node boots with its clock 5 hours behind", async () => {
   compileListener();
   await compileClock();
   const recording = await play({

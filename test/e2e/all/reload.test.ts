@@ -126,7 +126,7 @@ test("a removed receiver gets nothing more, the others get the end, and nobody g
   assert.equal(scrape.value("votequorum_quorum_changes_total", to), 1);
 });
 
-test("doctor says beforehand that a node is reached only over the ring, and its advice ends that", async () => {
+test("doctor warns that a node is reached only over the ring, and following its advice ends the warning", async () => {
   const [node, peer] = [cluster.node(1), cluster.node(2)];
   await startExporter(peer);
   const doctor = async () =>

@@ -115,40 +115,49 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
   const peers = block("peers:");
   const certified = addTo(client, "tls_config", block("cert_file:"));
 
-  await t.test("own CA, password and another port", async () => {
-    await serve(web, { certifiesRing: true });
-    await allName(
-      /Cannot query node2 and node3: unknown certificate authority.*ca_file/,
-    );
-    await write("client.yml", client.slice(client.indexOf("tls_config")));
-    await allName(/a login is required.*basic_auth/);
-    await write("client.yml", client);
-    await write("password", `${PASSWORD}\n`);
-    await allWork();
-  });
-
-  await t.test("certificates for the FQDN only", async () => {
-    await serve(web);
-    await allName(/the certificate is for node2.example.com.*"peers"/);
-    await write("client.yml", client + peers);
-    await allWork();
-  });
-
-  await t.test("management network only, and client certificates", async () => {
-    await serve(addTo(web, "tls_server_config", block("client_auth_type:")), {
-      isManagementOnly: true,
-    });
-    await allName(/client certificate.*cert_file/);
-    await write("client.pem", identity.cert);
-    await write("client.key", identity.key);
-    await write("client.yml", certified);
-    await allName(/connection refused on port 9443.*"peers"/);
-    await write("client.yml", certified + peers);
-    await allWork();
-  });
+  await t.test(
+    "commands work with an own CA, a password and another port",
+    async () => {
+      await serve(web, { certifiesRing: true });
+      await allName(
+        /Cannot query node2 and node3: unknown certificate authority.*ca_file/,
+      );
+      await write("client.yml", client.slice(client.indexOf("tls_config")));
+      await allName(/a login is required.*basic_auth/);
+      await write("client.yml", client);
+      await write("password", `${PASSWORD}\n`);
+      await allWork();
+    },
+  );
 
   await t.test(
-    "without the control socket, as for users other than root",
+    "commands work with certificates for the FQDN only",
+    async () => {
+      await serve(web);
+      await allName(/the certificate is for node2.example.com.*"peers"/);
+      await write("client.yml", client + peers);
+      await allWork();
+    },
+  );
+
+  await t.test(
+    "commands work over the management network only, with client certificates",
+    async () => {
+      await serve(addTo(web, "tls_server_config", block("client_auth_type:")), {
+        isManagementOnly: true,
+      });
+      await allName(/client certificate.*cert_file/);
+      await write("client.pem", identity.cert);
+      await write("client.key", identity.key);
+      await write("client.yml", certified);
+      await allName(/connection refused on port 9443.*"peers"/);
+      await write("client.yml", certified + peers);
+      await allWork();
+    },
+  );
+
+  await t.test(
+    "commands work without the control socket, as for users other than root",
     async () => {
       await write(
         "client.yml",
@@ -165,16 +174,19 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
     await guardSays(/NO: without node1, 1 of 3 votes.*exit code 1/);
   });
 
-  await t.test("a wrong client file is one line and exit code 3", async () => {
-    await write("client.yml", client.replace(": password", `: ${PASSWORD}`));
-    for (const command of COMMANDS) {
-      const { exitCode, stdout, stderr } = await runCommand(
-        first,
-        command.split(" "),
-      );
-      assert.equal(exitCode, 3, command);
-      assert.match(stdout + stderr, /^.*client.yml:4: password_file: .*\n$/);
-      assert.ok(!(stdout + stderr).includes(PASSWORD));
-    }
-  });
+  await t.test(
+    "an invalid client file gives a one-line error and exit code 3",
+    async () => {
+      await write("client.yml", client.replace(": password", `: ${PASSWORD}`));
+      for (const command of COMMANDS) {
+        const { exitCode, stdout, stderr } = await runCommand(
+          first,
+          command.split(" "),
+        );
+        assert.equal(exitCode, 3, command);
+        assert.match(stdout + stderr, /^.*client.yml:4: password_file: .*\n$/);
+        assert.ok(!(stdout + stderr).includes(PASSWORD));
+      }
+    },
+  );
 });

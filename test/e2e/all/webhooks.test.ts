@@ -46,7 +46,7 @@ test("survivors report a node that lost power but not one that was stopped, also
   ]);
 });
 
-test("a two_node split beside broken webhooks", async (t) => {
+test("a two_node split is reported although some webhooks are broken", async (t) => {
   await using cluster = await startCluster({
     nodes: 2,
     quorum: { two_node: 1 },
@@ -97,7 +97,7 @@ test("a two_node split beside broken webhooks", async (t) => {
   ]);
 
   await t.test(
-    "the split is a ticket, and a critical test alert a page",
+    "the split raises a ticket, and a critical test alert pages",
     async () => {
       const receiverOf = (name: string) =>
         until(

@@ -29,7 +29,7 @@ async function why(cluster: Cluster): Promise<readonly string[]> {
   );
 }
 
-test("a node that was cut off and then reset had a network failure first", async () => {
+test("for a node that was cut off and then reset, why names the network failure first", async () => {
   await using cluster = await startCluster({ nodes: 3 });
   const exporters = await startExporters(cluster);
   const node3 = cluster.node(3);
@@ -52,7 +52,7 @@ test("a node that was cut off and then reset had a network failure first", async
   });
 });
 
-test("udpu: a cable that is back before anybody is dropped has blocked the cluster", async () => {
+test("with udpu, why reports a blocked cluster for a cable that is back before any node is dropped", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     quorum: { two_node: 1 },
@@ -81,7 +81,7 @@ test("udpu: a cable that is back before anybody is dropped has blocked the clust
   assert.match((await why(cluster)).join(), /^stalled: [^,]+$/);
 });
 
-test("two_node: a pulled cable is a split brain", async () => {
+test("with two_node, why reports a pulled cable as a split brain", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     quorum: { two_node: 1 },

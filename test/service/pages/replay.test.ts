@@ -69,7 +69,7 @@ test("a new node is not missing before it was added, unlike one that had left", 
   assert.equal(down("node 3"), "2000-0");
 });
 
-test("nothing is claimed from a reset of this host until corosync answers again", async () => {
+test("the timeline is unknown from a reset of this host until corosync answers again", async () => {
   const { up, down, unobserved } = await replay({
     events: [
       observing(900),
@@ -86,7 +86,7 @@ test("nothing is claimed from a reset of this host until corosync answers again"
   assert.equal(unobserved, "700-500");
 });
 
-test("nothing is claimed while the exporter was frozen, or since corosync stopped answering", async () => {
+test("the timeline is unknown while the exporter was frozen, or since corosync stopped answering", async () => {
   const { up, unobserved } = await replay({
     status: { up: false, quorum: null },
     events: [observing(900), observing(600, 700), event(100, corosyncLost)],

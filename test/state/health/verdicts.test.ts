@@ -135,7 +135,7 @@ for (const [name, { results, ...situation }] of Object.entries(cases)) {
   });
 }
 
-test("the status of each older version gives the results of this one, as far as it has the facts", () => {
+test("the status of each older version gets the same verdicts as this one's, as far as it has the facts", () => {
   const addedCodes = [
     "no-quorum",
     "quorum-at-risk",

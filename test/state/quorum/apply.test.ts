@@ -312,7 +312,7 @@ test("a quorate flag that drops and returns during a sync is no quorum loss", ()
   assert.deepEqual(state.counters, healthy.counters);
 });
 
-test("a quorate flag that appears during a sync is no gain until corosync declares it", () => {
+test("a quorate flag that appears during a sync does not count as gaining quorum until corosync declares it", () => {
   const events = [
     ...membership(2000, [1]),
     nodelist(3000, [1, 2]),

@@ -40,7 +40,7 @@ function tolerated({ votes, quorum, qdeviceVotes = 0, ...given }: Voters) {
   );
 }
 
-test("node failures tolerated: examples", () => {
+test("the number of node failures that are tolerated is right for typical clusters", () => {
   assert.equal(tolerated({ votes: [1, 1, 1], quorum: 2 }), 1);
   assert.equal(tolerated({ votes: [1, 1, 1, 1, 1], quorum: 3 }), 2);
   assert.equal(tolerated({ votes: [1, 1], quorum: 2 }), 0);

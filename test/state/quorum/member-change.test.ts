@@ -78,7 +78,7 @@ test("a lost token stays lost while cmap does not answer", () => {
   assert.equal(current(state, at(1500))?.token?.state, "lost");
 });
 
-test("memberships that form without end block services, although corosync calls nothing back", () => {
+test("endless membership changes block services, although corosync sends no callback", () => {
   // Nodes 1 and 3 cannot reach each other, as measured: a change each 5 s, and once in a while a sync that ends.
   const state = watched(
     run([gathered(1500, 1)], healthy).state,
@@ -100,7 +100,7 @@ test("a corosync that answers votequorum, but not cmap, is in a sync", () => {
   assert.equal(blockedSinceMs(answered, 55_000), undefined);
 });
 
-test("memberships that form without end are one change, even if cmap answers between them", () => {
+test("endless membership changes count as one, even if cmap answers between them", () => {
   const silent = { kind: "cmap-timeout" } as const;
   // As measured: cmap answers at the end of a sync. The next read of it follows after 5 s, and fails after another 2 s.
   const state = watched(healthy, [2000, 50_000], (ms) => [

@@ -156,7 +156,7 @@ test("lowered expected votes are reported while they last, unless corosync or a 
   }
 });
 
-test("after a restart of corosync, a node that was stopped before has not failed to join", () => {
+test("after a restart of corosync, a node that was stopped earlier is not reported as never having joined", () => {
   const five = [one, two, three, node(4, "d"), node(5, "e")];
   const { state } = run(
     [poll(1000, [1, 2, 3], { expectedVotes: 5 }), read(1000, five)],

@@ -32,7 +32,7 @@ function departure(
   return changes.find((change) => change.kind === "node-left") ?? assert.fail();
 }
 
-test("a node left with the token lost, whichever thread reports first", () => {
+test("a departure is recorded with the token lost, whichever thread reports first", () => {
   assert.equal(departure([lost]).isTokenLost, true);
   assert.equal(departure([lost, back]).isTokenLost, true);
 });
@@ -45,7 +45,7 @@ test("a clean stop is not mistaken for a failure, also after a loss that all mem
   );
 });
 
-test("nothing is said about a token that was overdue, not sampled or not watched", () => {
+test("a departure says nothing about the token if that was overdue, not sampled or not watched", () => {
   assert.equal(departure([tokenAway(1900, 1100)]).isTokenLost, undefined);
   assert.equal(departure([], healthy).isTokenLost, undefined);
   assert.equal(departure([], sampled, 60_000).isTokenLost, undefined);

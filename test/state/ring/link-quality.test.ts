@@ -69,7 +69,7 @@ test("lost pings are counted and named until five minutes after the repair", asy
   assert.equal(said(play(lossy, { seconds: 300 })), "");
 });
 
-test("a node that crashes and a link that is down for long lose no pings", async () => {
+test("pings to a crashed node, or over a link that is down for long, are not counted as lost", async () => {
   const crash = [
     { ...CUT, seconds: 8 },
     { ...CUT, seconds: 5, members: [1, 3] },

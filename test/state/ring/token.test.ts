@@ -175,7 +175,7 @@ test("a loss after which the same members meet is counted once, whichever thread
   }
 });
 
-test("a clean stop and a slow join are neither a loss nor a gap", () => {
+test("a clean stop and a slow join count neither as a token loss nor as a gap", () => {
   const { state, changes } = run(
     [
       tokenArrived(2000, 1900, { gathers: 2 }),
@@ -191,7 +191,7 @@ test("a clean stop and a slow join are neither a loss nor a gap", () => {
   assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
 });
 
-test("cleared statistics, a restart of corosync and a paused exporter are no gap", () => {
+test("cleared statistics, a restart of corosync and a paused exporter do not count as token gaps", () => {
   const cleared = [
     tokenArrived(2000, 1900, { gathers: 0, memberships: 0 }),
     tokenArrived(9000, 8900, { gathers: 0, memberships: 0 }),
