@@ -2,20 +2,27 @@
 // the changes that no test notices. Stryker is installed in build/, so that CI and other contributors do not need it.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
-import { dirname, relative } from "node:path";
+import { dirname, relative, resolve } from "node:path";
 import { needsOfFile, testFiles } from "./selection.ts";
 
 /** Version 9 runs on Node.js 20. */
 const VERSION = "9.6.1";
+const ESBUILD_VERSION = "0.28.2";
 const TOOLS = `build/stryker-${VERSION}`;
 const STRYKER = `${TOOLS}/node_modules/.bin/stryker`;
 
-const USAGE = `Usage: npm run mutate -- FOLDER [TEST…]
+/** Each change starts the tests anew, and a bundle starts in a third of the time that tsx needs. */
+const BUNDLE = `${resolve(TOOLS)}/node_modules/.bin/esbuild --bundle --packages=external --platform=node --target=node20 --format=esm --outbase=test --outdir=test`;
+
+const USAGE = `Usage: npm run mutate -- FOLDER [TEST…] [--OPTION=VALUE…]
   FOLDER  a folder or file in src/, such as src/metrics
   TEST    test files or folders; by default the folder of that name in test/
+  OPTION  for Stryker, such as --concurrency=4
 Tests that need a cluster are left out.`;
 
-function main([path = "", ...chosenTests]: readonly string[]): number {
+function main([path = "", ...rest]: readonly string[]): number {
+  const options = rest.filter((word) => word.startsWith("--"));
+  const chosenTests = rest.filter((word) => !options.includes(word));
   const source = relative(".", path);
   if (!source.startsWith("src/") || !existsSync(source))
     return usageError(`"${path}" is not a folder or file in src/`);
@@ -35,7 +42,7 @@ function main([path = "", ...chosenTests]: readonly string[]): number {
   );
   mkdirSync(output, { recursive: true });
   writeFileSync(`${output}/stryker.json`, JSON.stringify(config));
-  return run("nice", STRYKER, "run", `${output}/stryker.json`);
+  return run("nice", STRYKER, "run", `${output}/stryker.json`, ...options);
 }
 
 function testsIn(place: string): readonly string[] {
@@ -56,6 +63,7 @@ function install(): number {
     "--ignore-scripts",
     `--prefix=${TOOLS}`,
     ...packages,
+    `esbuild@${ESBUILD_VERSION}`,
   );
 }
 
@@ -68,20 +76,22 @@ function strykerConfig(
     mutate: [sources],
     // Most strings are texts for people, and a test for each would only repeat it.
     mutator: { excludedMutations: ["StringLiteral"] },
+    buildCommand: [BUNDLE, ...tests].join(" "),
     testRunner: "tap",
     tap: {
-      testFiles: tests,
-      nodeArgs: ["--import=tsx", "--test-reporter=tap"],
+      testFiles: tests.map((file) => file.replace(/\.ts$/, ".js")),
+      nodeArgs: ["--test-reporter=tap"],
     },
     concurrency: 1,
     // A timeout counts as noticed, so it must not happen just because the machine is busy.
     timeoutMS: 30_000,
-    // tsx checks no types.
+    // esbuild checks no types.
     disableTypeChecks: false,
     ignorePatterns: ["/build"],
     tempDirName: `${output}/sandbox`,
-    reporters: ["progress", "clear-text", "html"],
+    reporters: ["progress", "clear-text", "html", "json"],
     clearTextReporter: { logTests: false, reportTests: false },
+    jsonReporter: { fileName: `${output}/report.json` },
     htmlReporter: { fileName: `${output}/report.html` },
   };
 }
