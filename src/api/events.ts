@@ -4,7 +4,7 @@ import { degradationSigns } from "../state/ring/degradation.ts";
 import {
   type ChangeKind,
   isChangeKind,
-  type RecordedChange,
+  type KnownEvent,
   type RecordedEvent,
 } from "../state/quorum/change.ts";
 import {
@@ -99,7 +99,7 @@ const knownSigns = v.pipe(
 type EventSchemas = {
   readonly [Kind in ChangeKind]: v.GenericSchema<
     unknown,
-    RecordedChange & { readonly kind: Kind }
+    KnownEvent & { readonly kind: Kind }
   >;
 };
 

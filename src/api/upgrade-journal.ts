@@ -1,12 +1,12 @@
 // Fills in what older versions did not record, as far as their other events show it. Whoever interprets a journal reads
 // it through this function, and needs to know only today's events.
-import type { RecordedChange } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/change.ts";
 
 /** A new membership is reported at most this long after the token is back. */
 const MEMBERSHIP_DELAY_MS = 1_000;
 
 /** The result takes the events of one journal, in the order in which they were recorded, by any mix of versions. */
-export function journalUpgrade(): (change: RecordedChange) => RecordedChange {
+export function journalUpgrade(): (change: KnownEvent) => KnownEvent {
   // Version 0.1.0 records neither the timeouts nor the token.
   let isTokenWatched = false;
   let tokenBackMs = -Infinity;

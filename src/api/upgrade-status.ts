@@ -5,7 +5,7 @@ import { RELOAD_REFUSED } from "../state/health/quorum-findings.ts";
 import { redundancyFindings } from "../state/health/redundancy-findings.ts";
 import { memberUnreachable } from "../state/health/ring-findings.ts";
 import {
-  type Detected,
+  type DetectedFinding,
   type FindingCode,
   hasCode,
   toFindings,
@@ -14,7 +14,7 @@ import {
 import { displayName } from "../state/quorum/names.ts";
 import type { ReceivedStatus, StatusDocument, StatusQuorum } from "./status.ts";
 
-const qdeviceNotVoting: Detected = {
+const qdeviceNotVoting: DetectedFinding = {
   code: "qdevice-not-voting",
   message: "The vote of the quorum device is missing.",
   nextSteps: [],

@@ -1,15 +1,15 @@
 // `doctor`: prints one paragraph for each check.
-import { findExporter, type Found } from "../peers/find-exporter.ts";
+import { findExporter, type ExporterSearch } from "../peers/find-exporter.ts";
 import { ClientFileError } from "../config/client/client-file.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
-import type { Outcome } from "./doctor/check.ts";
+import type { CheckOutcome } from "./doctor/check.ts";
 import { examine } from "./doctor/examine.ts";
 import { thisHost } from "./doctor/host.ts";
 import { paragraph } from "./help/layout.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
 
-const labels: Readonly<Record<Outcome, string>> = {
+const labels: Readonly<Record<CheckOutcome, string>> = {
   passed: "ok    ",
   warning: "WARN  ",
   failed: "FAIL  ",
@@ -18,7 +18,7 @@ const labels: Readonly<Record<Outcome, string>> = {
 export const command: Command<"doctor"> = {
   flags: flagTable.doctor,
   async run(line, { env, addonDirectory, print }) {
-    let found: Found;
+    let found: ExporterSearch;
     try {
       found = await findExporter(line, env);
     } catch (error) {

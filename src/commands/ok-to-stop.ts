@@ -1,12 +1,12 @@
 // `ok-to-stop`: the first word and the exit code are for scripts, the rest is for people.
 import { ownNodeId } from "../api/node-names.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
-import { findExporter, type Found } from "../peers/find-exporter.ts";
+import { findExporter, type ExporterSearch } from "../peers/find-exporter.ts";
 import {
   okToStop,
   stopAnswers,
   stopWarnings,
-  type Verdict,
+  type StopVerdict,
 } from "./cluster/ok-to-stop.ts";
 import { askNodes } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
@@ -18,7 +18,7 @@ import type { Command } from "../runtime/command.ts";
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
-interface Result extends Verdict {
+interface Result extends StopVerdict {
   /** Warnings, and the exporters that could not be queried. */
   readonly notes: readonly string[];
 }
@@ -47,7 +47,7 @@ export const command: Command<"ok-to-stop"> = {
 };
 
 async function decide(
-  { exporter, failures }: Found,
+  { exporter, failures }: ExporterSearch,
   words: readonly string[],
   env: Environment,
 ): Promise<Result> {

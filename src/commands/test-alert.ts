@@ -13,7 +13,7 @@ import type { Command } from "../runtime/command.ts";
 /** Longer than the exporter waits for a mail server. */
 const TIMEOUT_MS = 30_000;
 
-interface Verdict {
+interface TestVerdict {
   readonly isOk: boolean;
   readonly text: string;
 }
@@ -63,7 +63,7 @@ function verdictsOf(
   results: readonly TestResult[],
   wanted: Severity,
   config: ConfigReport | undefined,
-): readonly Verdict[] {
+): readonly TestVerdict[] {
   if (results.length > 0)
     return results.map((result) => verdictOf(result, wanted));
   const isExplained =
@@ -77,7 +77,7 @@ function verdictsOf(
 function verdictOf(
   { url, kind, severity, error }: TestResult,
   wanted: Severity,
-): Verdict {
+): TestVerdict {
   const receiver = kind === "alertmanager" ? url : `${kind} ${url}`;
   if (error !== undefined)
     return { isOk: false, text: `${receiver}: ${error}` };

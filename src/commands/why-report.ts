@@ -194,11 +194,14 @@ function otherIncidents({
     omitted > 0
       ? `Other incidents (--json shows ${omitted} more)`
       : "Other incidents",
-    ...shown.flatMap((incident) => inShort(incident, nameOf)),
+    ...shown.flatMap((incident) => incidentSummaryLines(incident, nameOf)),
   ];
 }
 
-function inShort(incident: Incident, nameOf: NameOf): readonly string[] {
+function incidentSummaryLines(
+  incident: Incident,
+  nameOf: NameOf,
+): readonly string[] {
   const { startMs, endMs, headline, faults } = explainIncident(
     incident,
     nameOf,

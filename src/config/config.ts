@@ -3,13 +3,13 @@ import { lstat, realpath, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { codeOf } from "../text.ts";
 import {
-  readAlertmanagerFile,
+  readReceiversFile,
   type ReceiversConfig,
   type ReceiversFile,
   type ReceiversSource,
-} from "./receivers/alertmanager-config.ts";
+} from "./receivers/receivers-file.ts";
 import { type Environment, readCommandLine } from "./flags/command-line.ts";
-import { distinct } from "./receivers/endpoint-config.ts";
+import { mergeReceivers } from "./receivers/endpoint-config.ts";
 import { type FlagsOf, flagTable } from "./flags/flag-table.ts";
 import { readServerFlags, type ServerConfig } from "./flags/server-flags.ts";
 import { formatListenAddress } from "./flags/listen-address.ts";
@@ -56,7 +56,7 @@ export async function readExporterFlags(
   const main =
     path === undefined
       ? undefined
-      : await readAlertmanagerFile(path, env, options);
+      : await readReceiversFile(path, env, options);
   return readWithMainFile(argv, env, main, options);
 }
 
@@ -72,7 +72,7 @@ export async function readWithMainFile(
   const server = readServerFlags(line, env);
   const further = await Promise.all(
     flags["alertmanager.config.file"].map((path) =>
-      readAlertmanagerFile(path, env, options),
+      readReceiversFile(path, env, options),
     ),
   );
   const receiverFiles = main === undefined ? further : [main, ...further];
@@ -141,17 +141,17 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
 /** For the same URL or label, the last source wins. */
 function merged(sources: readonly ReceiversSource[]): ReceiversConfig {
   const commonRules = sources.flatMap((each) => each.relabelRules ?? []);
-  const alertmanagers = distinct(sources.map((each) => each.alertmanagers)).map(
-    (each) => ({
-      ...each,
-      relabelRules: [...commonRules, ...(each.relabelRules ?? [])],
-    }),
-  );
+  const alertmanagers = mergeReceivers(
+    sources.map((each) => each.alertmanagers),
+  ).map((each) => ({
+    ...each,
+    relabelRules: [...commonRules, ...(each.relabelRules ?? [])],
+  }));
   return {
     alertmanagers,
-    notifiers: distinct(sources.map((each) => each.notifiers)),
-    webhooks: distinct(sources.map((each) => each.webhooks)),
-    heartbeats: distinct(sources.map((each) => each.heartbeats)),
+    notifiers: mergeReceivers(sources.map((each) => each.notifiers)),
+    webhooks: mergeReceivers(sources.map((each) => each.webhooks)),
+    heartbeats: mergeReceivers(sources.map((each) => each.heartbeats)),
     externalLabels: Object.fromEntries(
       sources.flatMap((each) => Object.entries(each.externalLabels)),
     ),

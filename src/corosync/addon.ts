@@ -5,7 +5,7 @@ import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
-import type { Sample, Sampling } from "../state/cmap/token-sample.ts";
+import type { RawTokenSample, Sampling } from "../state/cmap/token-sample.ts";
 
 /** A thread that is connected to corosync, and its queue of events. */
 export interface NativeThread<Event> {
@@ -37,7 +37,7 @@ export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   readonly setPaused: (isPaused: boolean) => void;
 }
 
-export interface CmapSample extends Sample {
+export interface CmapSample extends RawTokenSample {
   readonly kind: "sample";
   readonly at: Instant;
 }

@@ -25,7 +25,7 @@ import {
 } from "../state/cmap/cmap-stats.ts";
 import { tokenSample, tokenSampling } from "../state/cmap/token-sample.ts";
 import {
-  type Answer,
+  type CmapReply,
   type ConfigReading,
   readConfig,
 } from "./config-reading.ts";
@@ -137,7 +137,7 @@ export function createCmapReader(
   async function ask(
     map: CmapName,
     names: readonly string[],
-  ): Promise<Answer | undefined> {
+  ): Promise<CmapReply | undefined> {
     const answered = await askThread(map, names);
     if (answered.kind === "read") return answered;
     // CS_ERR_LIBRARY means that corosync has exited, which watch.ts logs.

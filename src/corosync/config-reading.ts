@@ -18,21 +18,21 @@ import {
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 
-export interface Answer {
+export interface CmapReply {
   readonly at: Instant;
   readonly values: CmapValues;
 }
 
 /** Resolves with undefined if the map cannot be read. */
-export type Ask = (
+export type AskCmap = (
   map: CmapName,
   names: readonly string[],
-) => Promise<Answer | undefined>;
+) => Promise<CmapReply | undefined>;
 
 /** `at` is when the values were last confirmed. */
-export interface ConfigReading extends Answer {
+export interface ConfigReading extends CmapReply {
   /** The values of `changeNames`, as of the last complete read. */
-  readonly changes: Answer;
+  readonly changes: CmapReply;
   readonly seenNodeIds: readonly number[];
 }
 
@@ -49,7 +49,7 @@ const MAX_POSITIONS = 1_024;
  * @param seenNodeIds the nodes that votequorum knows. The node list can lack them, and cmap is not safe to iterate over.
  */
 export async function readConfig(
-  ask: Ask,
+  ask: AskCmap,
   last: ConfigReading | undefined,
   withStats: boolean,
   seenNodeIds: readonly number[] = [],
@@ -76,7 +76,7 @@ export async function readConfig(
 
 function isCurrent(
   last: ConfigReading,
-  { at, values }: Answer,
+  { at, values }: CmapReply,
   seenNodeIds: readonly number[],
 ): boolean {
   const { changes } = last;
@@ -88,7 +88,7 @@ function isCurrent(
 }
 
 async function readValues(
-  ask: Ask,
+  ask: AskCmap,
   withStats: boolean,
   seenNodeIds: readonly number[],
 ): Promise<CmapValues | undefined> {
@@ -127,7 +127,7 @@ function hiddenLinkNames(
   return [...new Set(nodeIds)].flatMap(knetLinkNames);
 }
 
-async function readNodeList(ask: Ask): Promise<CmapValues | undefined> {
+async function readNodeList(ask: AskCmap): Promise<CmapValues | undefined> {
   let nodeIds: CmapValues = {};
   // The first node shows which links exist, even if it has no ID.
   const positions = new Set([0]);

@@ -1,11 +1,11 @@
 // Explains connection errors.
 import type { Log } from "../runtime/log.ts";
-import type { Failure } from "../state/quorum/corosync-event.ts";
+import type { ConnectionFailure } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 
 /** Returns the reason and what to do. `uid` is the user that was refused. */
 export function explainFailure(
-  { call, code }: Failure,
+  { call, code }: ConnectionFailure,
   uid = process.geteuid?.() ?? 0,
 ): string {
   switch (code) {
@@ -38,7 +38,7 @@ export function explainFailure(
 
 interface FailureLog {
   /** `error` is the system's own message, if there is one. */
-  readonly warn: (failure: Failure, error?: string) => void;
+  readonly warn: (failure: ConnectionFailure, error?: string) => void;
   readonly clear: () => void;
 }
 
@@ -46,7 +46,7 @@ interface FailureLog {
 export function createFailureLog(log: Log, message: string): FailureLog {
   let logged = "";
   return {
-    warn({ call, code }: Failure, error?: string): void {
+    warn({ call, code }: ConnectionFailure, error?: string): void {
       if (logged === `${call} ${code}`) return;
       logged = `${call} ${code}`;
       log.warn(
@@ -61,7 +61,7 @@ export function createFailureLog(log: Log, message: string): FailureLog {
 }
 
 /** Classifies the error of `loadAddon()`. */
-export function loadFailure(error: unknown): Failure {
+export function loadFailure(error: unknown): ConnectionFailure {
   // glibc: "libvotequorum.so.8: cannot open shared object file: No such file or directory"
   const isLibrary = /^lib\S+: cannot open shared object/.test(errorText(error));
   return {

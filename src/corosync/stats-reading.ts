@@ -14,7 +14,7 @@ import {
   totemNames,
 } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
-import type { Ask } from "./config-reading.ts";
+import type { AskCmap } from "./config-reading.ts";
 
 export interface StatsReading {
   readonly at: Instant;
@@ -34,7 +34,7 @@ const MAX_CHECKS_IN_A_ROW = 3;
  * @param last a reading with the same `config`
  */
 export async function readStats(
-  ask: Ask,
+  ask: AskCmap,
   config: CmapValues,
   last: StatsReading | undefined,
 ): Promise<StatsReading | undefined> {
@@ -69,7 +69,7 @@ export async function readStats(
 }
 
 async function areUnchanged(
-  ask: Ask,
+  ask: AskCmap,
   links: readonly KnetLink[],
 ): Promise<boolean> {
   const counters = linkCounters(links);

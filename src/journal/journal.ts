@@ -7,9 +7,9 @@ import { UsageError } from "../config/usage-error.ts";
 import type { Log } from "../runtime/log.ts";
 import {
   type Change,
-  isKnownChange,
+  isKnownEvent,
   record,
-  type RecordedChange,
+  type KnownEvent,
   type RecordedEvent,
 } from "../state/quorum/change.ts";
 import type { Instant } from "../instant.ts";
@@ -52,7 +52,7 @@ export interface Journal {
   /** At most 10,000 events, oldest first. */
   readonly events: () => readonly RecordedEvent[];
   /** Like `events`, but without the events of a newer version. */
-  readonly history: () => readonly RecordedChange[];
+  readonly knownEvents: () => readonly KnownEvent[];
   /** Returns a function that unsubscribes. */
   readonly subscribe: (listener: Listener) => () => void;
   /** The number of failed reads and writes. */
@@ -63,7 +63,7 @@ export interface Journal {
   readonly close: () => Promise<void>;
 }
 
-type Listener = (changes: readonly RecordedChange[]) => void;
+type Listener = (events: readonly KnownEvent[]) => void;
 
 export interface JournalDeps {
   readonly log: Log;
@@ -85,7 +85,7 @@ export function openJournal(
   { log, now, lock }: JournalDeps,
 ): Journal {
   let events: readonly RecordedEvent[] = [];
-  let history: readonly RecordedChange[] = [];
+  let knownEvents: readonly KnownEvent[] = [];
   const listeners = new Set<Listener>();
 
   let file: FileHandle | undefined;
@@ -127,7 +127,7 @@ export function openJournal(
     if (damaged > 0)
       log.warn({ path, damaged }, "Skipped damaged entries of the journal");
     events = found.events;
-    history = events.filter(isKnownChange);
+    knownEvents = events.filter(isKnownEvent);
     file = found.file;
     wasStale = found.isStale;
     isNewFileDue = !found.canAppend;
@@ -139,7 +139,7 @@ export function openJournal(
     resolveRestored(saved);
   }
 
-  function add(changes: readonly Change[]): readonly RecordedChange[] {
+  function add(changes: readonly Change[]): readonly KnownEvent[] {
     if (changes.length === 0) return [];
     // IDs are based on the time, so that IDs increase even if the old events could not be read.
     const firstId = Math.max(
@@ -151,8 +151,8 @@ export function openJournal(
     );
     const all = events.concat(added);
     events = withinLimit(all);
-    history =
-      events === all ? history.concat(added) : events.filter(isKnownChange);
+    knownEvents =
+      events === all ? knownEvents.concat(added) : events.filter(isKnownEvent);
     return added;
   }
 
@@ -278,7 +278,7 @@ export function openJournal(
     refresh: (saved) => enqueue([], saved, true),
     flushed,
     events: () => events,
-    history: () => history,
+    knownEvents: () => knownEvents,
     subscribe(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
 import type { KnetLink } from "../state/cmap/cmap-stats.ts";
-import type { Current } from "../state/quorum/current.ts";
+import type { CurrentQuorum } from "../state/quorum/current.ts";
 import { adaptsExpectedVotes } from "../state/quorum/flags.ts";
 import { configuredVotes } from "../state/quorum/margin.ts";
 import { nodeName } from "../state/quorum/names.ts";
@@ -157,7 +157,7 @@ function configHash({ config, quorum }: Scrape): number | undefined {
 }
 
 /** Where corosync adapts them to the nodes that are left, those of corosync.conf, which are the same everywhere. */
-function expectedVotes(config: ClusterConfig, quorum: Current): number {
+function expectedVotes(config: ClusterConfig, quorum: CurrentQuorum): number {
   const { flags, expectedVotes } = quorum;
   return adaptsExpectedVotes(flags) ? configuredVotes(config) : expectedVotes;
 }

@@ -1,7 +1,7 @@
 // Prometheus' text format, by prom-client. Every scrape reads every value, but formatting costs several times as much as
 // reading, so a metric is only formatted again when its samples have changed.
 import { Counter, Gauge, Registry } from "prom-client";
-import type { Metric, Sample, Scrape } from "./section.ts";
+import type { Metric, MetricSample, Scrape } from "./section.ts";
 
 /** The labels that all metrics have. */
 export type Origin = Readonly<Record<"cluster_name" | "node_name", string>>;
@@ -11,7 +11,7 @@ export type Exposition = (scrape: Scrape, origin: Origin) => Promise<string>;
 
 interface Formatted {
   readonly origin: Origin;
-  readonly samples: readonly Sample[];
+  readonly samples: readonly MetricSample[];
   readonly text: Promise<string>;
 }
 
@@ -43,7 +43,10 @@ function expose(
     registers: [registry],
   });
 
-  function format(samples: readonly Sample[], origin: Origin): Promise<string> {
+  function format(
+    samples: readonly MetricSample[],
+    origin: Origin,
+  ): Promise<string> {
     metric.reset();
     for (const { labels, value } of samples) {
       // prom-client fails the whole scrape for one NaN.

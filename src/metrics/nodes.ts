@@ -1,7 +1,7 @@
 // The nodes of the cluster as seen from this node, including itself.
 import { DEAD, LEAVING, MEMBER } from "../state/quorum/corosync-event.ts";
 import { nodeName } from "../state/quorum/names.ts";
-import type { Sample, Scrape, Section, Value } from "./section.ts";
+import type { MetricSample, Scrape, Section, Value } from "./section.ts";
 
 const states = { member: MEMBER, dead: DEAD, leaving: LEAVING };
 
@@ -24,7 +24,7 @@ export const nodes: Section = {
       help: "1 for the state that a node is in; configured nodes that were never seen are dead (votequorum_info.node_state).",
       read: ({ quorum }) =>
         quorum?.nodes.flatMap((peer) =>
-          Object.entries(states).map(([state, number]): Sample => {
+          Object.entries(states).map(([state, number]): MetricSample => {
             const labels = peerLabels(peer.name, peer.nodeId);
             return {
               labels: { ...labels, state },
@@ -59,7 +59,7 @@ export const nodes: Section = {
 function counted(
   { counters, state }: Scrape,
   what: "joins" | "leaves",
-): Value | readonly Sample[] {
+): Value | readonly MetricSample[] {
   if (counters === undefined) return undefined;
   const configured = state.config?.nodes.map((node) => node.nodeId) ?? [];
   // Without a node list, only nodes that joined or left are known.

@@ -1,7 +1,7 @@
 // Metrics of the exporter itself.
 import { readdirSync } from "node:fs";
 import type { AlertmanagerStatus } from "../api/status.ts";
-import type { Sample, Scrape, Section } from "./section.ts";
+import type { MetricSample, Scrape, Section } from "./section.ts";
 
 export const exporter: Section = {
   title: "The exporter",
@@ -105,7 +105,7 @@ export const exporter: Section = {
 };
 
 function forEachAlertmanager(value: (status: AlertmanagerStatus) => number) {
-  return ({ sources }: Scrape): readonly Sample[] =>
+  return ({ sources }: Scrape): readonly MetricSample[] =>
     sources.alertmanagers().map((status) => ({
       labels: { alertmanager: status.url },
       value: value(status),

@@ -1,6 +1,6 @@
 // Quorum and votes.
 import { isMember } from "../state/quorum/current.ts";
-import { type Flag, hasFlag } from "../state/quorum/flags.ts";
+import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
 import type { Scrape, Section } from "./section.ts";
 
 /** Other flags have their own metrics. */
@@ -10,7 +10,7 @@ const options = [
   "last_man_standing",
   "auto_tie_breaker",
   "allow_downscale",
-] as const satisfies readonly Flag[];
+] as const satisfies readonly VotequorumFlag[];
 
 /** After this time, the first read of cmap has ended or timed out. */
 const FIRST_CMAP_READ_SECONDS = 3;

@@ -4,7 +4,7 @@ import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
 import type { CmapStats } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 import type { Counters } from "../state/quorum/counters.ts";
-import type { Current } from "../state/quorum/current.ts";
+import type { CurrentQuorum } from "../state/quorum/current.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
 import type { Store } from "../state/store.ts";
@@ -37,7 +37,7 @@ export type Metrics = Readonly<Record<string, Metric>>;
 export interface Metric {
   /** The help text ends with the source: a call or field of votequorum, or a key of cmap. */
   readonly help: string;
-  readonly read: (scrape: Scrape) => Value | readonly Sample[];
+  readonly read: (scrape: Scrape) => Value | readonly MetricSample[];
   /** The labels in addition to `cluster_name` and `node_name`, which all metrics have. */
   readonly labelNames?: readonly string[];
 }
@@ -45,7 +45,7 @@ export interface Metric {
 /** The value of a series. If it is undefined, the series is absent. */
 export type Value = number | boolean | undefined;
 
-export interface Sample {
+export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;
   readonly value: Value;
 }
@@ -54,7 +54,7 @@ export interface Sample {
 export interface Scrape {
   readonly at: Instant;
   readonly state: State;
-  readonly quorum: Current | undefined;
+  readonly quorum: CurrentQuorum | undefined;
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
   /** The counters are undefined until the journal has been read. */

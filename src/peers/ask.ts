@@ -4,12 +4,12 @@ import { parseWith } from "../api/schema.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
 import { type RequestError, toRequestError } from "../net/request-error.ts";
-import type { Failure, FailureCode } from "./failure.ts";
+import type { QueryFailure, FailureCode } from "./failure.ts";
 import {
   failureAt,
   sendTo,
   type SocketTarget,
-  type Target,
+  type ExporterTarget,
   type TargetResponse,
 } from "./target.ts";
 
@@ -24,7 +24,7 @@ export interface Question<Value> {
 
 export type Answer<Value> =
   | { readonly value: Value; readonly failure?: undefined }
-  | { readonly value?: undefined; readonly failure: Failure };
+  | { readonly value?: undefined; readonly failure: QueryFailure };
 
 /** The largest answer, a page of 1,000 events, has a few hundred KiB. */
 const MAX_BYTES = 4 * 2 ** 20;
@@ -46,7 +46,7 @@ export function controlTarget(env: Environment): SocketTarget {
 
 /** Sends one question to an exporter, and never rejects. */
 export async function ask<Value>(
-  target: Target,
+  target: ExporterTarget,
   { method = "GET", path, schema, timeoutMs }: Question<Value>,
 ): Promise<Answer<Value>> {
   let response: TargetResponse;
@@ -72,7 +72,7 @@ export async function ask<Value>(
 }
 
 export function parseAnswer<Value>(
-  target: Target,
+  target: ExporterTarget,
   schema: GenericSchema<unknown, Value>,
   json: unknown,
 ): Answer<Value> {
@@ -82,7 +82,10 @@ export function parseAnswer<Value>(
   return { failure: failureAt(target, "damaged", reason) };
 }
 
-function requestFailure(target: Target, error: RequestError): Failure {
+function requestFailure(
+  target: ExporterTarget,
+  error: RequestError,
+): QueryFailure {
   const { code, message, certifiedName } = error;
   const address = target.kind === "port" ? target.address : undefined;
   if (code === "no-permission" && target.kind === "socket") {
@@ -113,9 +116,9 @@ function requestFailure(target: Target, error: RequestError): Failure {
 }
 
 function statusFailure(
-  target: Target,
+  target: ExporterTarget,
   { status, login }: TargetResponse,
-): Failure {
+): QueryFailure {
   switch (status) {
     case 401:
       return failureAt(target, loginFailures[login]);

@@ -7,11 +7,11 @@ import {
 } from "../api/status.ts";
 import { upgradeStatus } from "../api/upgrade-status.ts";
 import { type Answer, ask, parseAnswer } from "./ask.ts";
-import { failureAt, portTarget, type Target } from "./target.ts";
+import { failureAt, portTarget, type ExporterTarget } from "./target.ts";
 
 export interface Exporter {
   /** Where the exporter answered. */
-  readonly target: Target;
+  readonly target: ExporterTarget;
   readonly status: StatusDocument;
   /** The status as it was received, for `--json`. */
   readonly json: unknown;
@@ -31,7 +31,9 @@ const MAX_DEPTH = 32;
 /** Tells a damaged status from the JSON of another program. */
 const anyStatus = v.object({ quorum: v.unknown() });
 
-export async function askStatus(target: Target): Promise<Answer<Exporter>> {
+export async function askStatus(
+  target: ExporterTarget,
+): Promise<Answer<Exporter>> {
   const startMs = performance.now();
   const answer = await ask(target, {
     path: "/api/v1/status",
@@ -54,16 +56,18 @@ export async function askStatus(target: Target): Promise<Answer<Exporter>> {
 }
 
 /** One question to one address. Never rejects. */
-export type Query<Value> = (target: Target) => Promise<Answer<Value>>;
+export type Query<Value> = (target: ExporterTarget) => Promise<Answer<Value>>;
 
 /** Like `askStatus`, with or without TLS. */
-export function reachExporter(target: Target): Promise<Answer<Exporter>> {
+export function reachExporter(
+  target: ExporterTarget,
+): Promise<Answer<Exporter>> {
   return withTlsIfNeeded(target, askStatus);
 }
 
 /** Switches to TLS if the port closes a plain connection, as an exporter with TLS does. */
 export async function withTlsIfNeeded<Value>(
-  target: Target,
+  target: ExporterTarget,
   query: Query<Value>,
 ): Promise<Answer<Value>> {
   const plain = await query(target);

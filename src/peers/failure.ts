@@ -18,7 +18,7 @@ export type FailureCode =
   | "no-interface"
   | "no-address";
 
-export interface Failure {
+export interface QueryFailure {
   readonly code: FailureCode;
   /** A URL without path and login, or the path of a socket. */
   readonly where: string;
@@ -191,7 +191,7 @@ export function failureOf(
   code: FailureCode,
   where: string,
   details: FailureDetails = {},
-): Failure {
+): QueryFailure {
   const kind = kinds[code];
   const {
     reason = kind.reason,
@@ -203,18 +203,24 @@ export function failureOf(
 }
 
 /** The failure of the request that got furthest, or the first of several such. */
-export function mostUseful(failures: readonly Failure[]): Failure | undefined {
-  const progress = ({ code }: Failure) => stages.indexOf(kinds[code].stage);
+export function mostUseful(
+  failures: readonly QueryFailure[],
+): QueryFailure | undefined {
+  const progress = ({ code }: QueryFailure) =>
+    stages.indexOf(kinds[code].stage);
   return [...failures].sort((a, b) => progress(b) - progress(a))[0];
 }
 
-export function failureText({ where, reason, fix }: Failure): string {
+export function failureText({ where, reason, fix }: QueryFailure): string {
   return `${where}: ${reason}. ${fix}`.trimEnd();
 }
 
 /** One paragraph for each fix: "Cannot query node2 and node3: connection refused on port 10064. Check …" */
 export function explainFailures(
-  nodes: readonly { readonly name: string; readonly failure: Failure | null }[],
+  nodes: readonly {
+    readonly name: string;
+    readonly failure: QueryFailure | null;
+  }[],
 ): string[] {
   const failed = nodes.flatMap(({ name, failure }) =>
     failure ? [{ name, reason: withPort(failure), fix: failure.fix }] : [],
@@ -231,12 +237,12 @@ export function explainFailures(
 }
 
 /** Whether the failure is what a host that is off, or an exporter that is not running, would cause. */
-export function isSilence({ code }: Failure): boolean {
+export function isSilence({ code }: QueryFailure): boolean {
   const { stage } = kinds[code];
   return stage === "route" || stage === "port";
 }
 
-function withPort(failure: Failure): string {
+function withPort(failure: QueryFailure): string {
   const { code, reason, port } = failure;
   if (port === undefined) return reason;
   if (isSilence(failure)) return `${reason} on port ${port}`;

@@ -12,20 +12,28 @@ import {
   reachExporter,
   servesTls,
 } from "./exporter.ts";
-import type { Failure } from "./failure.ts";
-import { type Access, LOCALHOST, portTarget, type Target } from "./target.ts";
+import type { QueryFailure } from "./failure.ts";
+import {
+  type PeerAccess,
+  LOCALHOST,
+  portTarget,
+  type ExporterTarget,
+} from "./target.ts";
 
 export interface FirstExporter extends Exporter {
   /** Whether the exporter was found without `--url`. */
   readonly isLocal: boolean;
   /** The settings with which its peers are queried. */
-  readonly access: Access;
+  readonly access: PeerAccess;
 }
 
-export type Found =
+export type ExporterSearch =
   | { readonly exporter: FirstExporter; readonly failures?: undefined }
   /** One failure for each place that was tried. */
-  | { readonly exporter?: undefined; readonly failures: readonly Failure[] };
+  | {
+      readonly exporter?: undefined;
+      readonly failures: readonly QueryFailure[];
+    };
 
 const always = () => Promise.resolve(true);
 const never = () => Promise.resolve(false);
@@ -34,14 +42,14 @@ const never = () => Promise.resolve(false);
 export async function findExporter(
   { flags }: CommandLine<ClientFlags>,
   env: Environment,
-): Promise<Found> {
+): Promise<ExporterSearch> {
   const { url } = flags;
   const isLocal = url === undefined;
   const access = await readAccess(flags, env);
   const targets = isLocal
     ? localTargets(access)
     : [portTarget(url.address, access)];
-  const failures: Failure[] = [];
+  const failures: QueryFailure[] = [];
   for (const target of targets) {
     const { value: exporter, failure } = await reachExporter(target);
     if (failure) {
@@ -57,12 +65,12 @@ export async function findExporter(
 }
 
 /** The usual advice is about `peers`, which does not apply to `--url`, nor help if the local service is down. */
-function withFirstFix(failure: Failure, isLocal: boolean): Failure {
+function withFirstFix(failure: QueryFailure, isLocal: boolean): QueryFailure {
   const ifSilent = isLocal
     ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
     : "Check --url, the firewall, and that the exporter is running.";
   const ifNoExporter = "Give the exporter's address with --url.";
-  const fixes: Partial<Record<Failure["code"], string>> = {
+  const fixes: Partial<Record<QueryFailure["code"], string>> = {
     refused: ifSilent,
     unreachable: ifSilent,
     timeout: ifSilent,
@@ -79,11 +87,11 @@ function withFirstFix(failure: Failure, isLocal: boolean): Failure {
 async function readAccess(
   flags: ClientFlags,
   env: Environment,
-): Promise<Access> {
+): Promise<PeerAccess> {
   const file = await readClientFile(flags["http.config.file"]);
   const urlLogin = flags.url?.login;
   let isHostSecured: Promise<boolean> | undefined;
-  const access: Access = {
+  const access: PeerAccess = {
     file,
     env,
     send: createClient(file),
@@ -95,7 +103,7 @@ async function readAccess(
 }
 
 /** Users who cannot open the socket use the port. Its address, or the name in its certificate, can be under `peers`. */
-function localTargets(access: Access): readonly Target[] {
+function localTargets(access: PeerAccess): readonly ExporterTarget[] {
   const shortName = (name: string) => withoutDomain(name).toLowerCase();
   const listed = [...access.file.peers]
     .filter(([node]) => shortName(node) === shortName(hostname()))
@@ -110,7 +118,7 @@ function localTargets(access: Access): readonly Target[] {
 }
 
 /** Whether the exporter of this host uses TLS. If there is none, the client file decides. */
-async function hostUsesTls(access: Access): Promise<boolean> {
+async function hostUsesTls(access: PeerAccess): Promise<boolean> {
   const { value: exporter } = await askStatus(controlTarget(access.env));
   const reported = exporter && servesTls(exporter);
   if (reported !== undefined) return reported;

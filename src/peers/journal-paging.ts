@@ -3,11 +3,11 @@ import { eventListSchema, parseEvent } from "../api/events.ts";
 import { hasLostBeginning } from "../state/history/eviction.ts";
 import { ownEvents } from "../state/history/identity.ts";
 import { MAX_EVENTS } from "../journal/size.ts";
-import { isKnownChange, type RecordedEvent } from "../state/quorum/change.ts";
+import { isKnownEvent, type RecordedEvent } from "../state/quorum/change.ts";
 import type { NodeJournal } from "../why/records.ts";
 import { type Answer, ask } from "./ask.ts";
 import type { Exporter } from "./exporter.ts";
-import type { Failure } from "./failure.ts";
+import type { QueryFailure } from "./failure.ts";
 import { failureAt } from "./target.ts";
 
 export interface PeerJournal {
@@ -45,7 +45,7 @@ export async function readJournal(
   const events = new Map<number, RecordedEvent>();
   const ranges: PageRange[] = [{}];
   let isDamaged = false;
-  let failure: Failure | undefined;
+  let failure: QueryFailure | undefined;
 
   for (let pages = 0; ranges[0] && events.size < MAX_EVENTS; pages++) {
     const [range] = ranges;
@@ -87,7 +87,7 @@ export async function readJournal(
   const isTruncated =
     failure !== undefined || all.length >= MAX_EVENTS || hasLostBeginning(all);
   const journal = ownEvents(
-    all.filter(isKnownChange),
+    all.filter(isKnownEvent),
     status.nodeId ?? undefined,
   );
   return { value: { journal, isTruncated, isDamaged } };

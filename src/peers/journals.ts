@@ -10,7 +10,7 @@ import {
   syncTimeoutMs,
 } from "../why/records.ts";
 import { askStatus, type Exporter } from "./exporter.ts";
-import type { Failure } from "./failure.ts";
+import type { QueryFailure } from "./failure.ts";
 import { readJournal } from "./journal-paging.ts";
 import { memberIds } from "../api/members.ts";
 import type { NodeAnswer } from "./peers.ts";
@@ -26,7 +26,7 @@ export interface Journals {
 
 interface UnreadJournal {
   readonly name: string;
-  readonly failure: Failure;
+  readonly failure: QueryFailure;
 }
 
 /** A clock that seems further off is measured again. */

@@ -17,14 +17,19 @@ import {
   type Query,
   withTlsIfNeeded,
 } from "./exporter.ts";
-import { type Failure, failureOf, isSilence, mostUseful } from "./failure.ts";
+import {
+  type QueryFailure,
+  failureOf,
+  isSilence,
+  mostUseful,
+} from "./failure.ts";
 import type { FirstExporter } from "./find-exporter.ts";
 import {
   type Address,
   failureAt,
   LOCALHOST,
   portTarget,
-  type Target,
+  type ExporterTarget,
 } from "./target.ts";
 
 export type NodeAnswer = NamedNode &
@@ -37,17 +42,20 @@ export type NodeAnswer = NamedNode &
     | {
         readonly exporter: null;
         readonly status: null;
-        readonly failure: Failure;
+        readonly failure: QueryFailure;
       }
   );
 
 /** The exporter whose peers are wanted. It has no target if it is this process. */
-export type Asker = Pick<FirstExporter, "status" | "isLocal" | "access"> &
+export type QueryingExporter = Pick<
+  FirstExporter,
+  "status" | "isLocal" | "access"
+> &
   Partial<Pick<FirstExporter, "target">>;
 
 /** An answer that says where it came from. */
-export interface Identified {
-  readonly target: Target;
+export interface IdentifiedAnswer {
+  readonly target: ExporterTarget;
   readonly status: NodeIdentity;
 }
 
@@ -87,15 +95,15 @@ function withoutNetworkAdvice(answer: NodeAnswer): NodeAnswer {
 
 /** Asks one node for its status. */
 export function reachPeer(
-  first: Asker,
+  first: QueryingExporter,
   node: NamedNode,
 ): Promise<Answer<Exporter>> {
   return queryPeer(first, node, askStatus);
 }
 
 /** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
-export async function queryPeer<Value extends Identified>(
-  first: Asker,
+export async function queryPeer<Value extends IdentifiedAnswer>(
+  first: QueryingExporter,
   node: NamedNode,
   query: Query<Value>,
 ): Promise<Answer<Value>> {
@@ -124,7 +132,7 @@ export async function queryPeer<Value extends Identified>(
 
 /** The addresses of a node under `peers` in the client file, or else its ring addresses and its name. */
 function addressesOf(
-  { access, status }: Asker,
+  { access, status }: QueryingExporter,
   node: NamedNode,
 ): readonly PeerAddress[] {
   const nodes = access.file.peers.size > 0 ? namedNodes(status) : [];
@@ -143,7 +151,11 @@ function addressesOf(
 }
 
 /** Peers are probably set up like the first exporter, or else still use the default port. The most likely comes first. */
-function baseAddresses({ isLocal, target, status }: Asker): readonly Address[] {
+function baseAddresses({
+  isLocal,
+  target,
+  status,
+}: QueryingExporter): readonly Address[] {
   const reached = target?.kind === "port" ? target.address : LOCALHOST;
   if (!isLocal) return [reached];
   const isLoopback = ({ host }: StatusListener) =>
@@ -158,8 +170,8 @@ function baseAddresses({ isLocal, target, status }: Asker): readonly Address[] {
   );
 }
 
-async function reachAddress<Value extends Identified>(
-  first: Asker,
+async function reachAddress<Value extends IdentifiedAnswer>(
+  first: QueryingExporter,
   node: NamedNode,
   base: Address,
   peer: PeerAddress,
@@ -187,8 +199,8 @@ function checkIdentity(
   own: StatusDocument,
   node: NamedNode,
   host: string,
-  { target, status }: Identified,
-): Failure | undefined {
+  { target, status }: IdentifiedAnswer,
+): QueryFailure | undefined {
   const { clusterName, nodeName, nodeId, config } = status;
   if (config !== null && clusterName !== own.clusterName) {
     const reason = `belongs to another cluster (${clusterName ?? "no name"})`;

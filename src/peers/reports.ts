@@ -15,9 +15,14 @@ import { createClient } from "../net/client.ts";
 import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
 import { type Answer, ask } from "./ask.ts";
-import { type Asker, type Identified, queryPeer, reachPeer } from "./peers.ts";
+import {
+  type QueryingExporter,
+  type IdentifiedAnswer,
+  queryPeer,
+  reachPeer,
+} from "./peers.ts";
 import { inRounds } from "./rounds.ts";
-import type { Target } from "./target.ts";
+import type { ExporterTarget } from "./target.ts";
 
 /** After this time the exporter listens, and knows its node. */
 const WARM_UP_AFTER_MS = 5_000;
@@ -32,7 +37,7 @@ const answerSchema = v.object({
   messages: v.fallback(reportsSchema, []),
 });
 
-interface Reported extends Identified {
+interface Reported extends IdentifiedAnswer {
   readonly reports: readonly Report[];
 }
 
@@ -76,7 +81,7 @@ export function peerReports({
     }
   });
 
-  async function readAsker(): Promise<Asker> {
+  async function readAsker(): Promise<QueryingExporter> {
     await reloadFile();
     if (file === undefined) throw new Error(whyNoFile);
     return askerOf(status(), file, network);
@@ -129,7 +134,7 @@ export function peerReports({
 }
 
 async function reportsOf(
-  asker: Asker,
+  asker: QueryingExporter,
   nodeId: number,
 ): Promise<readonly Report[]> {
   const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
@@ -139,7 +144,10 @@ async function reportsOf(
   return value.reports;
 }
 
-async function statusOf(asker: Asker, nodeId: number): Promise<StatusDocument> {
+async function statusOf(
+  asker: QueryingExporter,
+  nodeId: number,
+): Promise<StatusDocument> {
   const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
   if (node === undefined) throw new Error("it is not in the node list");
   const { value, failure } = await reachPeer(asker, node);
@@ -147,7 +155,7 @@ async function statusOf(asker: Asker, nodeId: number): Promise<StatusDocument> {
   return value.status;
 }
 
-async function askReports(target: Target): Promise<Answer<Reported>> {
+async function askReports(target: ExporterTarget): Promise<Answer<Reported>> {
   const answer = await ask(target, { path: QUESTION, schema: answerSchema });
   if (answer.failure) return answer;
   const { messages: reports, ...status } = answer.value;
@@ -158,7 +166,7 @@ function askerOf(
   status: StatusDocument,
   file: ClientFile,
   network: Network,
-): Asker {
+): QueryingExporter {
   // While this exporter does not listen yet, no password may go out without TLS.
   const isPlain = status.listeners?.some(({ scheme }) => scheme === "http");
   return {

@@ -10,9 +10,9 @@ import {
   type HttpResponse,
   type Send,
 } from "../net/client.ts";
-import { type Failure, type FailureCode, failureOf } from "./failure.ts";
+import { type QueryFailure, type FailureCode, failureOf } from "./failure.ts";
 
-export type Target = SocketTarget | PortTarget;
+export type ExporterTarget = SocketTarget | PortTarget;
 
 export interface SocketTarget {
   readonly kind: "socket";
@@ -25,13 +25,13 @@ export interface PortTarget {
   /** For example https://node2:10064 */
   readonly name: string;
   readonly address: Address;
-  readonly access: Access;
+  readonly access: PeerAccess;
 }
 
 export type Address = Required<PeerAddress>;
 
 /** What all requests of a command share. */
-export interface Access {
+export interface PeerAccess {
   readonly file: ClientFile;
   readonly env: Environment;
   /** Sends a request with the login and the headers of the file. */
@@ -62,13 +62,13 @@ const sendToSocket = createClient({
   client: { ...defaultClient, timeoutMs: 3_000 },
 });
 
-export function portTarget(address: Address, access: Access): PortTarget {
+export function portTarget(address: Address, access: PeerAccess): PortTarget {
   return { kind: "port", name: originOf(address), address, access };
 }
 
 /** Rejects with a `RequestError`. */
 export async function sendTo(
-  target: Target,
+  target: ExporterTarget,
   request: TargetRequest,
 ): Promise<TargetResponse> {
   if (target.kind === "port") return sendToPort(target, request);
@@ -79,10 +79,10 @@ export async function sendTo(
 
 /** @param reason instead of the usual one for the code */
 export function failureAt(
-  target: Target,
+  target: ExporterTarget,
   code: FailureCode,
   reason?: string,
-): Failure {
+): QueryFailure {
   if (target.kind === "socket") {
     // A Unix socket needs its own advice, because the usual one is about networks.
     const fix =

@@ -14,9 +14,9 @@ import {
 } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import {
-  readAlertmanagerFile,
+  readReceiversFile,
   type ReceiversFile,
-} from "../config/receivers/alertmanager-config.ts";
+} from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { copyPathOf, readCopy, saveCopy } from "./last-valid-config.ts";
 
@@ -83,7 +83,7 @@ export function createConfigSource(
   ): Promise<StartConfig> {
     const main =
       copy ??
-      (await readAlertmanagerFile(path, env, { skipsMistakes: true }).catch(
+      (await readReceiversFile(path, env, { skipsMistakes: true }).catch(
         () => undefined,
       ));
     return {

@@ -32,7 +32,7 @@ import { meaningOf, worstFirst } from "../state/health/table.ts";
 import { summary } from "../state/health/explain.ts";
 import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
-import { explainMissing, explainReset } from "../why/alone.ts";
+import { explainMissing, explainReset } from "../why/own-journal.ts";
 
 /** Changes are logged after this delay, by which their alert has been sent. */
 const LOG_DELAY_MS = 10;
@@ -93,8 +93,8 @@ export async function startExporter(
     onChange: () => persistence.save(),
     explainer: {
       whyMissing: (nodeIds, state) =>
-        explainMissing(nodeIds, state, journal.history()),
-      whyReset: (state) => explainReset(state, journal.history()),
+        explainMissing(nodeIds, state, journal.knownEvents()),
+      whyReset: (state) => explainReset(state, journal.knownEvents()),
     },
     askPeer:
       deps.askPeer ?? ((nodeId) => peers?.ask(nodeId) ?? Promise.resolve([])),
@@ -186,7 +186,7 @@ export async function startExporter(
     reports: pager.reports,
     isReady: () => store.state().polledAt !== undefined,
     state: store.state,
-    history: journal.events,
+    events: journal.events,
     subscribe: (listener) => journal.subscribe(listener),
   };
   server = await startServer(
@@ -216,7 +216,7 @@ export async function startExporter(
         hostname: deps.hostname,
         state: store.state(),
         isRestored: persistence.areCountersKnown(),
-        history: journal.history(),
+        events: journal.knownEvents(),
         alertmanagers: pager.alertmanagers(),
         receivers: pager.receivers(),
         exporterFindings: pager.findings(),

@@ -7,9 +7,9 @@ import { readBytes } from "../config/files/read.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import {
   allReceivers,
-  readAlertmanagerFile,
+  readReceiversFile,
   type ReceiversFile,
-} from "../config/receivers/alertmanager-config.ts";
+} from "../config/receivers/receivers-file.ts";
 
 /** This holds the largest file with several bundles of authorities, and still fits into the heap. */
 const MAX_KIB = 8 * 1_024;
@@ -55,7 +55,7 @@ export async function readCopy(
 ): Promise<ReceiversFile> {
   const { files } = v.parse(copySchema, JSON.parse(await readOwn(copyPath)));
   let isLoaded = false;
-  const file = await readAlertmanagerFile(path, env, {
+  const file = await readReceiversFile(path, env, {
     read(name) {
       // From then on, receivers look for renewed secrets on the disk, and keep those of the copy if they find none.
       if (isLoaded) return readBytes(name);

@@ -1,6 +1,6 @@
 // Keeps in memory what a page needs, because the name servers and the disk can fail together with the cluster: the secrets,
 // addresses and TLS settings of the receivers, and the login for the peers.
-import type { Target } from "../config/receivers/endpoint-config.ts";
+import type { ReceiverTarget } from "../config/receivers/endpoint-config.ts";
 import { type Network, prepareConnection } from "../net/network.ts";
 
 /** The manual names this interval. */
@@ -14,14 +14,14 @@ export interface Preparation {
   /** Call when the receivers have changed. Waits for nothing. */
   readonly renew: () => void;
   /** Why the next message to this receiver is bound to fail, if that is known without sending one. */
-  readonly whyUnreachable: (target: Target) => string | undefined;
+  readonly whyUnreachable: (target: ReceiverTarget) => string | undefined;
   readonly close: () => void;
 }
 
 export interface PreparationDeps {
   readonly network: Network;
   /** Reads the files of all receivers again. Never rejects. */
-  readonly reloadTargets: () => Promise<readonly Target[]>;
+  readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
   readonly preparePeers: () => void;
 }
 
@@ -36,7 +36,7 @@ export function startPreparation({
   async function prepareOne({
     url,
     client,
-  }: Target): Promise<readonly [string, number]> {
+  }: ReceiverTarget): Promise<readonly [string, number]> {
     const { hasAddress } = await prepareConnection(
       network,
       new URL(url),

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigReport } from "../api/config.ts";
 import { type Config, receiverLines, settingsOf } from "../config/config.ts";
-import { allReceivers } from "../config/receivers/alertmanager-config.ts";
+import { allReceivers } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { inBackground, waitAtMost } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";

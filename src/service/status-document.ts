@@ -1,9 +1,9 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
 import { explainFailure } from "../corosync/errors.ts";
-import { changeKinds, type RecordedChange } from "../state/quorum/change.ts";
+import { changeKinds, type KnownEvent } from "../state/quorum/change.ts";
 import {
-  type Current,
+  type CurrentQuorum,
   current,
   currentStats,
   isMember,
@@ -30,10 +30,14 @@ import {
 import type { Certificate } from "../state/health/exporter-findings.ts";
 import { worstFirst } from "../state/health/table.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
-import { type Flag, flagBits, hasFlag } from "../state/quorum/flags.ts";
+import {
+  type VotequorumFlag,
+  flagBits,
+  hasFlag,
+} from "../state/quorum/flags.ts";
 import { identity, nodeName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
-import { missingFaults } from "../why/alone.ts";
+import { missingFaults } from "../why/own-journal.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
@@ -50,7 +54,7 @@ export interface StatusSources {
   readonly state: State;
   readonly isRestored: boolean;
   /** The changes in the journal, oldest first. */
-  readonly history: readonly RecordedChange[];
+  readonly events: readonly KnownEvent[];
   readonly alertmanagers: readonly AlertmanagerStatus[];
   readonly problems: readonly string[];
   readonly hostname: string;
@@ -129,8 +133,8 @@ export function whyUnknown({ connection, isUndeclared }: State): string {
 }
 
 function absencesOf(
-  { state, history }: StatusSources,
-  quorum: Current,
+  { state, events: history }: StatusSources,
+  quorum: CurrentQuorum,
 ): readonly Absence[] {
   const allIds = missingIds(quorum);
   return missingFaults(allIds, state, history).map(
@@ -160,7 +164,7 @@ function statusLinks(state: State, now: Instant): readonly StatusLink[] {
 
 function statusQuorum(
   state: State,
-  quorum: Current,
+  quorum: CurrentQuorum,
   found: readonly Finding[],
   absences: readonly Absence[],
 ): StatusQuorum {
@@ -174,7 +178,7 @@ function statusQuorum(
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
     missing: missing(quorum),
     causes: found.map(findingText),
-    flags: (Object.keys(flagBits) as Flag[]).filter((flag) =>
+    flags: (Object.keys(flagBits) as VotequorumFlag[]).filter((flag) =>
       hasFlag(flags, flag),
     ),
     qdevice: hasQdevice

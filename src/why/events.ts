@@ -1,6 +1,6 @@
 // The kinds of events that `why` reads. All others are dropped first: even an event without a meaning would count as a
 // sign of life, so a new kind could otherwise change an answer.
-import type { ChangeKind, RecordedChange } from "../state/quorum/change.ts";
+import type { ChangeKind, KnownEvent } from "../state/quorum/change.ts";
 
 const usedKinds = [
   "quorum-lost",
@@ -31,10 +31,10 @@ const usedKinds = [
 ] as const satisfies readonly ChangeKind[];
 
 export type UsedKind = (typeof usedKinds)[number];
-export type UsedChange = RecordedChange & { readonly kind: UsedKind };
+export type UsedEvent = KnownEvent & { readonly kind: UsedKind };
 
 const used: ReadonlySet<string> = new Set(usedKinds);
 
-export function isUsed(change: RecordedChange): change is UsedChange {
-  return used.has(change.kind);
+export function isUsed(event: KnownEvent): event is UsedEvent {
+  return used.has(event.kind);
 }

@@ -1,13 +1,13 @@
 // A node that is added can get the ID of one that was removed: Proxmox VE takes the lowest free one. The former node gets
 // an ID of its own here, so that all stages treat it like any other node that is no longer configured.
-import type { RecordedChange } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/change.ts";
 import { isUsed } from "./events.ts";
 import type { ClusterRecords, NodeId, NodeJournal } from "./records.ts";
 
 /** corosync's node IDs have 32 bits, so adding this gives one that no node has. */
 const FORMER = 2 ** 32;
 
-type Addition = Extract<RecordedChange, { kind: "node-added" }>;
+type Addition = Extract<KnownEvent, { kind: "node-added" }>;
 
 export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
   const additions = [...cluster.records.values()].flatMap(({ journal }) =>
@@ -32,8 +32,8 @@ export function corosyncId(node: NodeId): NodeId {
   return node % FORMER;
 }
 
-function isAddition(change: RecordedChange): change is Addition {
-  return change.kind === "node-added";
+function isAddition(event: KnownEvent): event is Addition {
+  return event.kind === "node-added";
 }
 
 /**
@@ -51,16 +51,16 @@ function renumber(
       const lastLoss = journal
         .slice(0, position)
         .findLastIndex(
-          (change) =>
-            (change.kind === "node-left" || change.kind === "link-down") &&
-            change.nodeId === nodeId,
+          (event) =>
+            (event.kind === "node-left" || event.kind === "link-down") &&
+            event.nodeId === nodeId,
         );
-      result = result.map((change, index) =>
+      result = result.map((event, index) =>
         index <= lastLoss &&
-        "nodeId" in change &&
-        corosyncId(change.nodeId) === nodeId
-          ? { ...change, nodeId: change.nodeId + FORMER }
-          : change,
+        "nodeId" in event &&
+        corosyncId(event.nodeId) === nodeId
+          ? { ...event, nodeId: event.nodeId + FORMER }
+          : event,
       );
     }
   }
@@ -73,8 +73,8 @@ function positionsOf(
   journal: NodeJournal,
   additions: readonly Addition[],
 ): readonly number[] {
-  const own = journal.flatMap((change, index) =>
-    isAddition(change) && change.nodeId === nodeId ? index : [],
+  const own = journal.flatMap((event, index) =>
+    isAddition(event) && event.nodeId === nodeId ? index : [],
   );
   if (own.length > 0) return own;
   const addedAt = additions.find((each) => each.nodeId === nodeId)?.time ?? "";

@@ -19,9 +19,9 @@ export function nodeLabels(
 ): NameOf {
   const labels = new Map<NodeId, string>();
   for (const { journal } of separateFormerNodes(cluster).records.values()) {
-    for (const change of journal) {
-      if ("nodeName" in change && isUsed(change))
-        labels.set(change.nodeId, change.nodeName);
+    for (const event of journal) {
+      if ("nodeName" in event && isUsed(event))
+        labels.set(event.nodeId, event.nodeName);
     }
   }
   for (const { nodeId, name } of configured) labels.set(nodeId, name);

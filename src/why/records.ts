@@ -3,12 +3,12 @@ import type {
   CmapValues,
   TotemSettings,
 } from "../state/cmap/cluster-config.ts";
-import type { RecordedChange } from "../state/quorum/change.ts";
+import type { KnownEvent } from "../state/quorum/change.ts";
 
 export type NodeId = number;
 
 /** The events of one node, in the order in which they were recorded. */
-export type NodeJournal = readonly RecordedChange[];
+export type NodeJournal = readonly KnownEvent[];
 
 export interface ClusterRecords {
   /** All configured nodes. */

@@ -102,7 +102,7 @@ test("a status that was built from events is as documented", () => {
     hostname: "node1",
     state: healthy,
     isRestored: true,
-    history: [],
+    events: [],
     alertmanagers: [],
     receivers: [],
     exporterFindings: [],

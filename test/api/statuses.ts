@@ -3,7 +3,7 @@ import { explainFailure } from "../../src/corosync/errors.ts";
 import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
 import { noQuorum } from "../../src/state/health/outages.ts";
 import { toFindings } from "../../src/state/health/table.ts";
-import type { RecordedChange } from "../../src/state/quorum/change.ts";
+import type { KnownEvent } from "../../src/state/quorum/change.ts";
 
 const names = ["pve1", "pve2", "pve3", "pve4", "pve5"];
 
@@ -111,7 +111,7 @@ function linksTo(members: readonly string[]): StatusDocument["links"] {
   );
 }
 
-export const events: readonly RecordedChange[] = [
+export const events: readonly KnownEvent[] = [
   { id: 1, time: "2026-02-03T01:00:00.000Z", kind: "quorum-gained" },
   {
     id: 2,

@@ -6,7 +6,7 @@ import {
   clusterConfig,
 } from "../../src/state/cmap/cluster-config.ts";
 import {
-  type Ask,
+  type AskCmap,
   type ConfigReading,
   readConfig,
 } from "../../src/corosync/config-reading.ts";
@@ -40,7 +40,7 @@ function cmapOf(nodes: number, firstNodeId = 1): Values {
 }
 
 /** @param cmap called for each request */
-function asking(cmap: () => Values, ms = 0): Ask {
+function asking(cmap: () => Values, ms = 0): AskCmap {
   return (_, names) => {
     const values: Values = {};
     for (const name of names) {

@@ -1,5 +1,5 @@
 // A simulated host: its clock, its disk, and an exporter with the real store, pager and saved state.
-import type { ReceiversConfig } from "../../src/config/receivers/alertmanager-config.ts";
+import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
 import type { Instant } from "../../src/instant.ts";
 import {
   parseSavedState,

@@ -1,6 +1,6 @@
 // Plays a history in simulated time. Then all is well for long enough to end every alert, and one more node is cut off.
 import assert from "node:assert/strict";
-import { alertmanagerFromUrl } from "../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../src/config/receivers/receivers-file.ts";
 import { webhookUrl } from "../../src/config/receivers/webhook-config.ts";
 import { startClock } from "./clock.ts";
 import type { History } from "./history.ts";

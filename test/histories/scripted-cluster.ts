@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { Notification } from "../../lab/monitoring.ts";
 import type { Pager } from "../../src/alerting/delivery/pager.ts";
-import { alertmanagerFromUrl } from "../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../src/config/receivers/receivers-file.ts";
 import { webhookUrl } from "../../src/config/receivers/webhook-config.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
 import {

@@ -6,7 +6,7 @@ import {
   type PagerDeps,
 } from "../../src/alerting/delivery/pager.ts";
 import type { PeerStatus } from "../../src/alerting/delivery/peer-watch.ts";
-import type { ReceiversConfig } from "../../src/config/receivers/alertmanager-config.ts";
+import type { ReceiversConfig } from "../../src/config/receivers/receivers-file.ts";
 import { simulateClient } from "./client.ts";
 import type { Clock } from "./clock.ts";
 import { type FaultKind, isFailure, type Outage, outages } from "./history.ts";

@@ -27,7 +27,9 @@ createInterface(process.stdin).on("line", (line) => {
 });
 
 function scrape(): void {
-  const events = journal.history().filter(({ kind }) => kind === "quorum-lost");
+  const events = journal
+    .knownEvents()
+    .filter(({ kind }) => kind === "quorum-lost");
   const { quorumLost } = store.state().counters;
   process.stdout.write(`${quorumLost} ${events.length}\n`);
 }

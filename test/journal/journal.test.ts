@@ -66,8 +66,8 @@ test("a restart restores the last state and the events", async (context) => {
   const second = openAt(path);
   assert.equal(await second.restored, 2);
   second.write([lost()], 3);
-  const [a, b, c] = second.history();
-  assert.deepEqual([a, b], first.history());
+  const [a, b, c] = second.knownEvents();
+  assert.deepEqual([a, b], first.knownEvents());
   assert.ok(a && b && c && a.id < b.id && b.id < c.id);
   await second.close();
   assert.deepEqual([first.errors(), first.logged, second.logged], [0, [], []]);
@@ -105,7 +105,7 @@ test("a truncated line loses only its own entry", async (context) => {
   await third.close();
   const fourth = openAt(path);
   assert.equal(await fourth.restored, 3);
-  assert.equal(fourth.history().length, 2);
+  assert.equal(fourth.knownEvents().length, 2);
   await fourth.close();
 });
 
@@ -122,7 +122,7 @@ test("a journal of a newer version can be read", async (context) => {
   const journal = openAt(path);
   assert.equal(await journal.restored, "newest");
   assert.deepEqual(journal.events(), [event]);
-  assert.deepEqual(journal.history(), []);
+  assert.deepEqual(journal.knownEvents(), []);
   await journal.close();
 });
 
@@ -269,7 +269,7 @@ test("a second exporter runs without the journal, also after the file was replac
     await second.close();
   }
   await first.close();
-  assert.deepEqual(first.history(), []);
+  assert.deepEqual(first.knownEvents(), []);
   const next = openAt(path);
   assert.match(String(await next.restored), /^s+$/);
   await next.close();
@@ -286,11 +286,11 @@ test("the file and the events in memory are bounded", async (context) => {
       statSync(path).size < JSON.stringify(journal.events()).length + MIB,
     );
   }
-  assert.equal(journal.history().length, 10_000);
+  assert.equal(journal.knownEvents().length, 10_000);
   await journal.close();
   const next = openAt(path);
   assert.match(String(await next.restored), /^100 /);
-  assert.deepEqual(next.history(), journal.history());
+  assert.deepEqual(next.knownEvents(), journal.knownEvents());
   await next.close();
 });
 
@@ -318,7 +318,7 @@ test("a full disk is logged once and counted, and nothing is lost once there is 
   await journal.close();
   const next = openAt(path);
   assert.equal(await next.restored, "room");
-  assert.equal(next.history().length, 4);
+  assert.equal(next.knownEvents().length, 4);
   await next.close();
 });
 
@@ -348,7 +348,7 @@ test("a stuck disk delays neither start nor exit, and its journal is not overwri
   const stuck = [1, 2, 3, 4].map(() => open(fifo, "r"));
   const journal = openAt(path);
   journal.write([lost()], "new");
-  assert.equal(journal.history().length, 1);
+  assert.equal(journal.knownEvents().length, 1);
   await journal.ready;
   assert.equal(journal.isUnreadable(), false);
   await journal.close();
@@ -358,11 +358,11 @@ test("a stuck disk delays neither start nor exit, and its journal is not overwri
   for (const handle of await Promise.all(stuck)) await handle.close();
   await until("both lines are logged", () => journal.logged.length === 2);
   assert.equal(await journal.restored, "old");
-  assert.deepEqual(journal.history(), before.history());
+  assert.deepEqual(journal.knownEvents(), before.knownEvents());
   await journal.close();
   const next = openAt(path);
   assert.equal(await next.restored, "old");
-  assert.deepEqual(next.history(), journal.history());
+  assert.deepEqual(next.knownEvents(), journal.knownEvents());
   await next.close();
 });
 

@@ -162,7 +162,7 @@ for (const { nodes, flapEveryMs } of [
         all().map(({ nodeId, journal }) => [
           nodeId,
           {
-            journal: journal.history(),
+            journal: journal.knownEvents(),
             isTruncated: hasLostBeginning(journal.events()),
             clockOffsetMs: 0,
             view: undefined,
@@ -187,7 +187,7 @@ for (const { nodes, flapEveryMs } of [
     );
     const onPage = await findPageIncidents(
       node1.store.state(),
-      node1.journal.history(),
+      node1.journal.knownEvents(),
     );
     assert.ok(onPage.some(({ startMs }) => startMs === lostAtMs.at(-1)));
     for (const each of all()) await each.end("stop");

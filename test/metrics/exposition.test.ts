@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { createExposition } from "../../src/metrics/exposition.ts";
-import type { Metric, Sample, Scrape } from "../../src/metrics/section.ts";
+import type {
+  Metric,
+  MetricSample,
+  Scrape,
+} from "../../src/metrics/section.ts";
 
 const word = fc.constantFrom("a", "b");
 const moment = fc.record({
@@ -17,7 +21,7 @@ const moment = fc.record({
 });
 
 test("a scrape shows nothing of an earlier or a concurrent one", async () => {
-  let current: readonly Sample[] = [];
+  let current: readonly MetricSample[] = [];
   const metric: Metric = {
     help: "Help.",
     labelNames: ["link"],

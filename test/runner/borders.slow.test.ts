@@ -27,7 +27,7 @@ const refused = [
   {
     what: "an import of why in alerting",
     filePath: "src/alerting/rules/text.ts",
-    code: 'await import("../../why/alone.ts");',
+    code: 'await import("../../why/own-journal.ts");',
     message: /alerting\/ cannot import why\//,
   },
   {

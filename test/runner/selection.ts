@@ -12,7 +12,7 @@ export const groupPatterns = {
   clusters: /^test\/e2e\//,
   /** These use real disks, sockets and processes, and wait for their timeouts. */
   realTime:
-    /^test\/(commands\/[^/]+$|journal\/|net\/|process\/|service\/http\/)|-failures\.test/,
+    /^test\/(commands\/[^/]+$|journal\/|net\/|runtime\/|service\/(http\/|systemd)|[^/]+$)|-failures\.test/,
   unit: /^test\//,
 } as const;
 
@@ -31,7 +31,7 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   { need: "lab", files: /^test\/journal\/size\./ },
   { need: "addon", files: /^test\/native\// },
   { need: "addon", files: /^test\/corosync\/(cmap|versions|watch)\.test/ },
-  { need: "addon", files: /^test\/process\/(launcher|main)\.test/ },
+  { need: "addon", files: /^test\/(launcher|main)\.test/ },
   { need: "prometheus", files: /^test\/e2e\/(all\/|paging)/ },
   {
     need: "prometheus",
@@ -40,9 +40,9 @@ export const fileNeeds: readonly { files: RegExp; need: Need }[] = [
   },
   { need: "prometheus", files: /^test\/alerts\/.*\.slow\./ },
   { need: "prometheus", files: /^test\/dashboards\/(queries|steps)\./ },
-  { need: "aiosmtpd", files: /^test\/alerting\/delivery\/mail\./ },
+  { need: "aiosmtpd", files: /^test\/alerting\/delivery\/smtp\./ },
   { need: "openssl", files: /^test\/e2e\/messages\./ },
-  { need: "openssl", files: /^test\/alerting\/delivery\/mail\./ },
+  { need: "openssl", files: /^test\/alerting\/delivery\/smtp\./ },
   { need: "openssl", files: /^test\/service\/http\/tls\./ },
 ];
 

@@ -10,7 +10,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { allReceivers } from "../../src/config/receivers/alertmanager-config.ts";
+import { allReceivers } from "../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
 import {
   createConfigSource,

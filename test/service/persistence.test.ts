@@ -110,7 +110,7 @@ test("a loss pages before the journal is read, and only once; the reset and the 
   assert.equal(store.state().counters.quorumLost, 2);
   assert.deepEqual(
     journal
-      .history()
+      .knownEvents()
       .map(({ kind }) => kind)
       .filter((kind) => kind === "host-booted" || kind === "quorum-lost"),
     ["host-booted", "quorum-lost"],

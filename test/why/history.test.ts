@@ -212,9 +212,9 @@ test("links that fail between a few nodes and the rest name the few", () => {
 
 test("journals that contradict each other leave the cause open", () => {
   const doubts = (n3: Lines, seen: Lines) =>
-    faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, doubt }) => [
+    faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, uncertainty }) => [
       cause,
-      doubt,
+      uncertainty,
     ]);
   assert.deepEqual(doubts(watching, merged(watching, left)), [
     ["vanished", "not-noticed"],
@@ -230,7 +230,7 @@ test("a stall during which a node left is not reported as one in which no node l
     { n1, n2: [[125, "corosync-lost", ended]] },
     totemOf(30, "udpu"),
   );
-  assert.equal(incident?.faults[0].doubt, "may-have-left");
+  assert.equal(incident?.faults[0].uncertainty, "may-have-left");
 });
 
 test("a quorum device that registers is not reported as a change of expected votes", () => {

@@ -4,7 +4,7 @@ import { parseEvent } from "../../src/api/events.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
 import {
   type ChangeKind,
-  isKnownChange,
+  isKnownEvent,
 } from "../../src/state/quorum/change.ts";
 import { bootedAfter } from "../../src/why/causes/fault.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
@@ -41,7 +41,7 @@ export function recorded(lines: Lines): NodeJournal {
       ...(typeof since === "number" && { since: timeOf(since) }),
       ...(typeof nodeName === "string" && { nodeId: idOf(nodeName) }),
     });
-    assert.ok(parsed.isValid && isKnownChange(parsed.value), `invalid ${kind}`);
+    assert.ok(parsed.isValid && isKnownEvent(parsed.value), `invalid ${kind}`);
     return parsed.value;
   });
 }

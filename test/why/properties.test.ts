@@ -4,10 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import * as v from "valibot";
 import { incidentsSchema } from "../../src/api/incidents.ts";
-import {
-  changeKinds,
-  type RecordedChange,
-} from "../../src/state/quorum/change.ts";
+import { changeKinds, type KnownEvent } from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { indexPeriods } from "../../src/why/periods.ts";
@@ -162,7 +159,7 @@ test("an event of a kind that `why` does not use changes no answer", () => {
         id: 99,
         time: timeOf(at),
         kind: "node-repainted",
-      } as unknown as RecordedChange;
+      } as unknown as KnownEvent;
       const records = new Map(
         [...cluster.records].map(([id, record]) => [
           id,

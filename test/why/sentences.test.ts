@@ -55,7 +55,7 @@ test("each cause says what is known, and what is not", () => {
 });
 
 test("the text of an uncertain fault says what is uncertain", () => {
-  for (const [cause, doubt, expected] of [
+  for (const [cause, uncertainty, expected] of [
     [
       "vanished",
       "not-noticed",
@@ -79,13 +79,13 @@ test("the text of an uncertain fault says what is uncertain", () => {
     ["stalled", "may-have-left", /^The token stopped circulating: /],
     ["interrupted", "may-have-left", /of n3 was interrupted: /],
   ] as const)
-    assert.match(message(cause, { doubt }), expected);
+    assert.match(message(cause, { uncertainty }), expected);
 });
 
 test("a downtime of unknown time is reported without a time", () => {
   const hang: Downtime = { ...period, node: 3, kind: "hung", isUndated: true };
   assert.match(
-    message("vanished", { doubt: "stood-still", downtimes: [hang] }),
+    message("vanished", { uncertainty: "stood-still", downtimes: [hang] }),
     / At some point in that time, corosync on n3 hung\.$/,
   );
 });

@@ -48,7 +48,7 @@ export function connectAlertmanager(
     const { url } = await endpoint.reload();
     const response = await endpoint.request(
       { method, url: url + path, body },
-      objection,
+      explainRefusal,
     );
     compareClocks(response);
     return response.text;
@@ -116,7 +116,7 @@ export function connectAlertmanager(
   };
 }
 
-function objection(response: HttpResponse): string | undefined {
+function explainRefusal(response: HttpResponse): string | undefined {
   const { status, contentType, text } = response;
   const isPage = /html/i.test(contentType);
   if (isSuccess(response)) {

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Alert, keyOf, type Notification } from "../rules/alert.ts";
 import { routeOf, type AlertRoutes } from "../rules/routes.ts";
-import type { Due } from "./dispatcher.ts";
+import type { DueRequest } from "./dispatcher.ts";
 
 const RESEND_MS = 60_000;
 /** How often to query Alertmanager while all is well, to find problems before they matter. */
@@ -19,7 +19,7 @@ export interface AlertVersion extends Notification {
   readonly isAwaited: boolean;
 }
 
-export type Accepted =
+export type AcceptedState =
   | { readonly kind: "nothing" | "open" }
   | { readonly kind: "resolved"; readonly processName: string | undefined };
 
@@ -29,7 +29,7 @@ export interface RecordedAlert {
   /** Whether the cause of the alert is back, so that sending it as resolved would be a false all-clear. */
   readonly hasRelapsed: boolean;
   /** What Alertmanager accepted last. */
-  readonly accepted: Accepted;
+  readonly accepted: AcceptedState;
   /** When Alertmanager was last found up to date with `version`, on the monotonic clock. */
   readonly upToDateAtMs: number | undefined;
   /** The error of the last attempt. */
@@ -42,7 +42,7 @@ export interface RecordedAlert {
  */
 export type AlertmanagerRecord = ReadonlyMap<string, RecordedAlert>;
 
-export type DueAlert = Due & RecordedAlert;
+export type DueAlert = DueRequest & RecordedAlert;
 
 export function followAlerts(
   before: AlertmanagerRecord,
@@ -81,7 +81,7 @@ export function followAlerts(
 function stillAccepted(
   known: RecordedAlert | undefined,
   { endsAtMs = Infinity }: AlertVersion,
-): Accepted {
+): AcceptedState {
   if (known === undefined) return { kind: "nothing" };
   const { accepted, version } = known;
   const hasMovedBack = endsAtMs < (version.endsAtMs ?? -Infinity);
@@ -109,7 +109,7 @@ export function dueAlerts(
 
 export interface Attempt {
   /** undefined if Alertmanager has accepted nothing in this attempt. */
-  readonly accepted: Accepted | undefined;
+  readonly accepted: AcceptedState | undefined;
   readonly error: string | undefined;
   readonly endedAtMs: number;
 }

@@ -2,14 +2,14 @@
 import type { Alert, Labels, Notification } from "../rules/alert.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
-import type { AlertmanagerConfig } from "../../config/receivers/alertmanager-config.ts";
+import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.ts";
 import { errorText } from "../../text.ts";
 import {
   type AlertmanagerApi,
   connectAlertmanager,
 } from "./alertmanager-api.ts";
 import {
-  type Accepted,
+  type AcceptedState,
   type AlertVersion,
   type DueAlert,
   dueAlerts,
@@ -21,7 +21,7 @@ import {
   worstError,
 } from "./alertmanager-record.ts";
 import { startDispatcher } from "./dispatcher.ts";
-import { connectEndpoint, type Outcome } from "./endpoint.ts";
+import { connectEndpoint, type DeliveryOutcome } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
@@ -48,7 +48,7 @@ export interface AlertmanagerDeps extends ReceiverDeps {
   readonly onAccepted: (key: string, labels: Labels) => void;
 }
 
-type AlertOutcome = Outcome & { readonly accepted?: Accepted };
+type AlertOutcome = DeliveryOutcome & { readonly accepted?: AcceptedState };
 
 export function startAlertmanager(
   config: AlertmanagerConfig,
@@ -79,7 +79,7 @@ export function startAlertmanager(
   async function send(alert: DueAlert): Promise<AlertOutcome> {
     try {
       if (needsQuery(alert)) {
-        const isNeeded = (await isExpected(alert)) && isStillTrue(alert);
+        const isNeeded = (await mayHaveNotified(alert)) && isStillTrue(alert);
         if (!isNeeded) return { kind: "accepted" };
       }
       const accepted = await endpoint.count(post(alert.version));
@@ -95,7 +95,10 @@ export function startAlertmanager(
   }
 
   /** Whether Alertmanager may have notified somebody of an alert that is not firing now. */
-  async function isExpected({ version, accepted }: DueAlert): Promise<boolean> {
+  async function mayHaveNotified({
+    version,
+    accepted,
+  }: DueAlert): Promise<boolean> {
     const { labels, isAwaited, endsAtMs = 0 } = version;
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
@@ -114,15 +117,15 @@ export function startAlertmanager(
     return !(await api.hasAlert(labels, "node_name"));
   }
 
-  async function post(version: AlertVersion): Promise<Accepted> {
+  async function post(version: AlertVersion): Promise<AcceptedState> {
     await api.post(version);
     if (version.endsAtMs !== undefined)
       return { kind: "resolved", processName: await api.processName() };
-    await assertKept(version);
+    await assertNotDropped(version);
     return { kind: "open" };
   }
 
-  async function assertKept({ labels }: Notification): Promise<void> {
+  async function assertNotDropped({ labels }: Notification): Promise<void> {
     // Alertmanager has confirmed the POST, so a query that fails is no reason to doubt it.
     const isKept = await api.hasAlert(labels).catch(() => true);
     if (!isKept) throw new Error(DROPPED);
@@ -162,7 +165,7 @@ export function startAlertmanager(
       const endsAtMs =
         notification.startsAtMs + (isPage ? TEST_PAGE_MS : TEST_TICKET_MS);
       const posted = api.post({ ...notification, endsAtMs });
-      return endpoint.count(posted.then(() => assertKept(notification)));
+      return endpoint.count(posted.then(() => assertNotDropped(notification)));
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: pending() }),

@@ -14,14 +14,14 @@ export class Rejection extends Error {}
 export class Unconfirmed extends Error {}
 
 /** Says what is wrong with an answer and what to do, where a receiver reveals more than the status. */
-export type Objection = (response: HttpResponse) => string | undefined;
+export type ExplainRefusal = (response: HttpResponse) => string | undefined;
 
 /** Throws a `Rejection`, an `Unconfirmed`, or a plain error if the failure is likely to pass. */
 export function assertAccepted(
   response: HttpResponse,
-  objection: Objection,
+  explainRefusal: ExplainRefusal,
 ): void {
-  const specific = objection(response);
+  const specific = explainRefusal(response);
   if (specific === undefined && isSuccess(response)) return;
   const reason =
     specific ?? `${statusText(response)}: ${statusRemedy(response)}`;
@@ -103,7 +103,7 @@ export const networkRemedies: Readonly<
 };
 
 /** The error for an HTTP request that got no response. @param wasSent whether the request has left this host */
-export function unanswered(error: unknown, wasSent: boolean): Error {
+export function noResponseError(error: unknown, wasSent: boolean): Error {
   const { code, message } = toRequestError(error);
   const remedy =
     wasSent && code === "timeout"

@@ -2,7 +2,7 @@
 // Nothing is queued. What is due is derived anew from the alerts and the receiver's record, so a retry never reports what
 // is no longer true, and what the record shows as delivered is not sent again.
 import { isDeepStrictEqual } from "node:util";
-import type { Endpoint, Outcome } from "./endpoint.ts";
+import type { Endpoint, DeliveryOutcome } from "./endpoint.ts";
 
 const FIRST_RETRY_MS = 250;
 /** The longest pause between retries is long enough to stay below the rate limits of public services. */
@@ -10,7 +10,7 @@ const LONGEST_RETRY_MS = 30_000;
 /** A proxy can answer 404 or 401 for a moment. ntfy allows one failed login a minute. */
 const RETRY_REJECTED_MS = 60_000;
 
-export interface Due {
+export interface DueRequest {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
   readonly key: string;
   /**
@@ -27,7 +27,10 @@ export interface Due {
 }
 
 /** What distinguishes one kind of receiver. */
-export interface Integration<Item extends Due, Result extends Outcome> {
+export interface Integration<
+  Item extends DueRequest,
+  Result extends DeliveryOutcome,
+> {
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
   readonly send: (item: Item) => Promise<Result>;
@@ -57,7 +60,10 @@ interface Delivery {
   readonly nextAttemptMs: number;
 }
 
-export function startDispatcher<Item extends Due, Result extends Outcome>(
+export function startDispatcher<
+  Item extends DueRequest,
+  Result extends DeliveryOutcome,
+>(
   integration: Integration<Item, Result>,
   endpoint: Pick<Endpoint, "waitMs" | "forgetError" | "target">,
   nowMs: () => number,
@@ -74,7 +80,7 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     if (isClosed) return;
     const items = integration.due();
     deliveries = new Map(items.map((item) => [item.key, deliveryOf(item)]));
-    const delaysMs = items.filter(isNext).flatMap((item) => {
+    const delaysMs = items.filter(canStart).flatMap((item) => {
       const nextMs = deliveries.get(item.key)?.nextAttemptMs ?? 0;
       const delayMs = Math.max(nextMs - nowMs(), holdMs(item));
       if (delayMs > 0) return delayMs;
@@ -106,7 +112,7 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
   }
 
   /** Whether no request in flight has to end first. */
-  function isNext({ key, isFiring = false }: Item): boolean {
+  function canStart({ key, isFiring = false }: Item): boolean {
     return [...inFlight.values()].every(
       (other) => other.key !== key || (isFiring && other.isFiring !== true),
     );
@@ -123,7 +129,7 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     const request = integration.send(item).then((result) => {
       inFlight.delete(request);
       if (result.reason !== undefined)
-        hasFailedInOutage = !wasWorking && mayPass(result);
+        hasFailedInOutage = !wasWorking && isTransient(result);
       integration.record(item, result);
       backOff({ key: item.key, version }, result);
       wake();
@@ -131,7 +137,10 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
     inFlight.set(request, item);
   }
 
-  function backOff({ key, version }: Due, { kind }: Outcome): void {
+  function backOff(
+    { key, version }: DueRequest,
+    { kind }: DeliveryOutcome,
+  ): void {
     const delivery = deliveries.get(key);
     // The outcome of an attempt that has been overtaken says nothing about the newer version.
     if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;
@@ -163,13 +172,13 @@ export function startDispatcher<Item extends Due, Result extends Outcome>(
       const items = isClosed ? [] : integration.due();
       cancel();
       for (const item of items)
-        if (isNext(item) && holdMs(item) <= 0) start(item);
+        if (canStart(item) && holdMs(item) <= 0) start(item);
       await Promise.all(inFlight.keys());
     },
   };
 }
 
 /** Whether the outcome is a failure that can end without anybody changing the settings. */
-function mayPass({ kind }: Outcome): boolean {
+function isTransient({ kind }: DeliveryOutcome): boolean {
   return kind === "failed" || kind === "unconfirmed";
 }

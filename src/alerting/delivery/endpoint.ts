@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../../api/status.ts";
 import type {
   EndpointConfig,
-  Target,
+  ReceiverTarget,
 } from "../../config/receivers/endpoint-config.ts";
 import {
   type HttpRequest,
@@ -15,9 +15,9 @@ import { withoutStalling } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
 import {
   assertAccepted,
-  type Objection,
+  type ExplainRefusal,
   Rejection,
-  unanswered,
+  noResponseError,
   Unconfirmed,
 } from "./answer.ts";
 import { createReceiverLog } from "./receiver-log.ts";
@@ -36,7 +36,7 @@ const RELOAD_TIMEOUT_MS = 250;
 /** What is wrong although the receiver has accepted a message. */
 export type Caveat = string | undefined;
 
-export type Outcome =
+export type DeliveryOutcome =
   | { readonly kind: "accepted"; readonly reason?: Caveat }
   /** "rejected" stands for a `Rejection`, and "unconfirmed" for an `Unconfirmed`. */
   | {
@@ -44,7 +44,7 @@ export type Outcome =
       readonly reason: string;
     };
 
-export interface Endpoint<To extends Target = Target> {
+export interface Endpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Identifies the current URL without revealing it. The same on every node. */
   readonly id: () => string;
   /** Which of these IDs from a journal stands for this receiver. */
@@ -58,7 +58,7 @@ export interface Endpoint<To extends Target = Target> {
   /** Sends a request, and rejects unless the receiver accepts it. */
   readonly request: (
     request: HttpRequest,
-    objection: Objection,
+    objection: ExplainRefusal,
   ) => Promise<HttpResponse>;
   /** Counts an attempt to deliver as sent or failed. */
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
@@ -67,13 +67,15 @@ export interface Endpoint<To extends Target = Target> {
   /** Stops showing an error that no longer says anything about the receiver. */
   readonly forgetError: () => void;
   /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
-  readonly deliver: (send: (target: To) => Promise<Caveat>) => Promise<Outcome>;
+  readonly deliver: (
+    send: (target: To) => Promise<Caveat>,
+  ) => Promise<DeliveryOutcome>;
   /** How much longer `Retry-After` applies. */
   readonly waitMs: () => number;
   readonly status: () => Omit<ReceiverStatus, "pending">;
 }
 
-export function connectEndpoint<To extends Target>(
+export function connectEndpoint<To extends ReceiverTarget>(
   kind: ReceiverKind,
   firstConfig: EndpointConfig<To>,
   { log, now, network, createClient }: ReceiverDeps,
@@ -160,7 +162,7 @@ export function connectEndpoint<To extends Target>(
       };
       const response = await send({ ...request, onSent }).catch(
         (failure: unknown) => {
-          throw unanswered(failure, wasSent);
+          throw noResponseError(failure, wasSent);
         },
       );
       if (!isSuccess(response)) noteRetryAfter(response);
@@ -194,7 +196,7 @@ function kindOf(failure: unknown): "failed" | "rejected" | "unconfirmed" {
 }
 
 /** Throws unless the message was accepted without a caveat, as `test-alert` requires. */
-export function assertFlawless({ reason }: Outcome): void {
+export function assertAcceptedWithoutCaveat({ reason }: DeliveryOutcome): void {
   if (reason !== undefined) throw new Error(reason);
 }
 

@@ -1,7 +1,7 @@
 // After a receiver was down, one node delivers what is owed, and the others are left with the error of their last attempt.
 // This tells such an outdated error from that of a node which alone cannot reach the receiver.
 import type { Sent } from "../../api/messages.ts";
-import type { Outcome } from "./endpoint.ts";
+import type { DeliveryOutcome } from "./endpoint.ts";
 
 /** If only this node cannot reach the receiver, a peer delivers the message within this time. */
 const TAKEOVER_MS = 15_000;
@@ -17,7 +17,7 @@ export interface FailureStreak {
 
 export function addFailure(
   before: FailureStreak | undefined,
-  { kind }: Outcome,
+  { kind }: DeliveryOutcome,
   startedMs: number,
 ): FailureStreak {
   const isContinued =

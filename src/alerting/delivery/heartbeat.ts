@@ -3,9 +3,13 @@ import type { EndpointConfig } from "../../config/receivers/endpoint-config.ts";
 import { outages } from "../../state/health/outages.ts";
 import { meaningOf } from "../../state/health/table.ts";
 import type { HttpResponse } from "../../net/client.ts";
-import type { Current } from "../../state/quorum/current.ts";
+import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { startDispatcher } from "./dispatcher.ts";
-import { assertFlawless, connectEndpoint, type Outcome } from "./endpoint.ts";
+import {
+  assertAcceptedWithoutCaveat,
+  connectEndpoint,
+  type DeliveryOutcome,
+} from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 const INTERVAL_MS = 60_000;
@@ -17,7 +21,7 @@ export interface Heartbeat extends ConfiguredReceiver<EndpointConfig> {
 
 export interface HeartbeatDeps extends ReceiverDeps {
   /** The current quorum, or undefined while corosync does not answer. */
-  readonly quorum: () => Current | undefined;
+  readonly quorum: () => CurrentQuorum | undefined;
   /** Whether all other receivers keep failing, so that only a missing heartbeat can show that this node cannot page. */
   readonly isMute: () => boolean;
 }
@@ -49,11 +53,11 @@ export function startHeartbeat(
     nowMs,
   );
 
-  function ping(): Promise<Outcome> {
+  function ping(): Promise<DeliveryOutcome> {
     return endpoint.deliver(async ({ url }) => {
       await endpoint.request(
         { method: "GET", url, isBodyOptional: true },
-        objection,
+        explainRefusal,
       );
       return undefined;
     });
@@ -70,14 +74,14 @@ export function startHeartbeat(
       // Even a test must not claim that the cluster works.
       const reason = reasonForSilence(deps);
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
-      assertFlawless(await ping());
+      assertAcceptedWithoutCaveat(await ping());
     },
     close: dispatcher.close,
   };
 }
 
 /** Healthchecks answers with status 200 even if it ignores a ping. */
-function objection({ text }: HttpResponse): string | undefined {
+function explainRefusal({ text }: HttpResponse): string | undefined {
   switch (text.trim()) {
     case "OK (not found)":
       return 'answered "not found": check the UUID in the URL';

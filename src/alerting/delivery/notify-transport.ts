@@ -17,11 +17,11 @@ import { telegram, telegramRemedy } from "../formats/telegram.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { statusText } from "./answer.ts";
 import {
-  assertFlawless,
+  assertAcceptedWithoutCaveat,
   type Caveat,
   connectEndpoint,
   type Endpoint,
-  type Outcome,
+  type DeliveryOutcome,
 } from "./endpoint.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import type { MailOptions } from "./smtp.ts";
@@ -42,7 +42,7 @@ export interface SendOptions {
   readonly recipients?: readonly string[] | undefined;
 }
 
-export type SendOutcome = Outcome & {
+export type SendOutcome = DeliveryOutcome & {
   /** The recipients of an accepted mail for whom the server has asked to try again later. */
   readonly deferred?: readonly string[];
 };
@@ -100,7 +100,7 @@ export function connectTransport(
           onSent: options.onSent,
           isBodyOptional: true,
         },
-        (response) => objection(response, format),
+        (response) => explainRefusal(response, format),
       );
       return undefined;
     });
@@ -112,12 +112,14 @@ export function connectTransport(
     send,
     async test(notification) {
       const message = testMessage(notification, deps.generatorUrl());
-      assertFlawless(await send(message, { timeoutMs: TEST_MAIL_MS }));
+      assertAcceptedWithoutCaveat(
+        await send(message, { timeoutMs: TEST_MAIL_MS }),
+      );
     },
   };
 }
 
-function objection(
+function explainRefusal(
   response: HttpResponse,
   format: WebFormat,
 ): string | undefined {

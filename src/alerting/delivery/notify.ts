@@ -19,9 +19,9 @@ import {
 } from "../messages/log.ts";
 import { followOnsets, noOnsets } from "../messages/onsets.ts";
 import { restoreLog, type SavedLog, saveLog } from "../messages/saved.ts";
-import type { View } from "../messages/view.ts";
+import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
-import { type Due, startDispatcher } from "./dispatcher.ts";
+import { type DueRequest, startDispatcher } from "./dispatcher.ts";
 import type { Endpoint } from "./endpoint.ts";
 import {
   addFailure,
@@ -47,7 +47,7 @@ export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
   readonly id: () => string;
   readonly savedId: Endpoint["savedId"];
   /** Call after each evaluation of the rules. */
-  readonly update: (view: View, warnings: readonly Warning[]) => void;
+  readonly update: (view: ClusterView, warnings: readonly Warning[]) => void;
   readonly report: () => Report;
   readonly saved: () => SavedLog;
   /** Adds to what has happened since the start. */
@@ -74,9 +74,9 @@ interface Deferral {
   readonly count: number;
 }
 
-interface DueTopic extends Due {
+interface DueTopic extends DueRequest {
   readonly topic: Topic;
-  readonly view: View;
+  readonly view: ClusterView;
   readonly deferral?: Deferral;
 }
 
@@ -93,7 +93,7 @@ export function startNotifyReceiver(
   const deferrals = new Map<Topic, Deferral>();
   let log = emptyLog;
   let onsets = noOnsets;
-  let view: View | undefined;
+  let view: ClusterView | undefined;
   let warnings: readonly Warning[] = [];
   let streak: FailureStreak | undefined;
   let isClosed = false;

@@ -5,7 +5,7 @@ import {
   type Alert,
   awaitedPeers,
   isOpen,
-  isWorthTelling,
+  shouldBeAnnounced,
   keyOf,
   type Notification,
 } from "../rules/alert.ts";
@@ -93,7 +93,7 @@ export function dueMessages(
     const announcement = announcementOf(alert, outbox);
     const isDue =
       routeOf(alert, routes).toWebhooks &&
-      isWorthTelling(alert.phase, now) &&
+      shouldBeAnnounced(alert.phase, now) &&
       (announcement === undefined || announcement.isInDoubt === true);
     if (!isDue || text === undefined) return [];
     return [{ ...text, key: keyOf(alert), startsAtMs, endsAtMs: undefined }];

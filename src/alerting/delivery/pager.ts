@@ -8,8 +8,8 @@ import { nodeLabels, testText } from "../rules/text.ts";
 import type { Report } from "../../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
 import type { TestResult } from "../../api/test-alert.ts";
-import type { ReceiversConfig } from "../../config/receivers/alertmanager-config.ts";
-import type { Target } from "../../config/receivers/endpoint-config.ts";
+import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
+import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import { viewOf } from "../messages/view.ts";
 import {
   type Concern,
@@ -49,7 +49,7 @@ export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
    * Says why a request to a receiver would fail. That counts as its error, because most receivers get no request for
    * months.
    */
-  readonly whyUnreachable?: (target: Target) => string | undefined;
+  readonly whyUnreachable?: (target: ReceiverTarget) => string | undefined;
 }
 
 export interface Pager {
@@ -58,7 +58,7 @@ export interface Pager {
   /** A receiver that stays keeps its record and its requests in flight. A new one is told what is open. */
   readonly reconfigure: (config: ReceiversConfig) => void;
   /** Reads the files of all receivers again. Neither rejects, nor waits for a stuck disk. */
-  readonly reloadTargets: () => Promise<readonly Target[]>;
+  readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager;
   /** Call once, with whatever the journal holds. After an `update`, it adds to what has happened since the start. */
@@ -69,7 +69,7 @@ export interface Pager {
   /** The status of the receivers of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
   /** The settings of all receivers, with the secrets and certificates that were read last. */
-  readonly targets: () => readonly Target[];
+  readonly targets: () => readonly ReceiverTarget[];
   /** What may keep this node, or a member that it watches, from paging. */
   readonly findings: () => readonly Finding[];
   /** Whether this node would notice that the exporter of the next member is gone, and could say so. */

@@ -4,7 +4,7 @@ import type { StatusDocument } from "../../api/status.ts";
 import { exporterSilent } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
 import {
-  type Current,
+  type CurrentQuorum,
   isMember,
   type SeenNode,
 } from "../../state/quorum/current.ts";
@@ -34,7 +34,7 @@ export interface PeerWatch {
   /** Call after each batch of events. It asks one peer if the time has come. */
   readonly update: (
     ownId: number | undefined,
-    quorum: Current | undefined,
+    quorum: CurrentQuorum | undefined,
   ) => void;
   /**
    * Findings about silent exporters, and the findings that watched exporters report about themselves, which have a

@@ -1,7 +1,7 @@
 // The running receivers of all kinds, through reloads and restarts.
 import { isDeepStrictEqual } from "node:util";
-import type { ReceiversConfig } from "../../config/receivers/alertmanager-config.ts";
-import type { Target } from "../../config/receivers/endpoint-config.ts";
+import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
+import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import {
   type Alertmanager,
   type AlertmanagerDeps,
@@ -140,7 +140,7 @@ function without(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
 
 /** The receivers for these settings, in their order. */
 function reconcile<
-  Config extends Target,
+  Config extends ReceiverTarget,
   Kind extends ConfiguredReceiver<Config>,
 >(
   running: readonly Kind[],
@@ -151,7 +151,7 @@ function reconcile<
 
   function take(
     config: Config,
-    fits: (target: Target) => boolean,
+    fits: (target: ReceiverTarget) => boolean,
   ): Kind | undefined {
     const found = [...free].find(
       ({ target }) => target().url === config.url && fits(target()),

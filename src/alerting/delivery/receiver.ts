@@ -4,7 +4,7 @@ import type { ReceiverStatus } from "../../api/status.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { ClientSource, Send } from "../../net/client.ts";
 import type { Network } from "../../net/network.ts";
-import type { Target } from "../../config/receivers/endpoint-config.ts";
+import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import type { Instant } from "../../instant.ts";
 
 export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
@@ -13,7 +13,7 @@ export type ReceiverKind = "alertmanager" | "webhook" | "notify" | "heartbeat";
 export interface Receiver {
   readonly status: () => ReceiverStatus;
   /** Reads the receiver's files again. It neither rejects, nor waits for a stuck disk. */
-  readonly reload: () => Promise<Target>;
+  readonly reload: () => Promise<ReceiverTarget>;
   /** Sends one test notification, and rejects with the reason if that fails. */
   readonly test: (notification: Notification) => Promise<void>;
   /** Stops retrying. Resolves when the requests in flight have ended. */
@@ -22,7 +22,7 @@ export interface Receiver {
 
 export interface ConfiguredReceiver<Config> extends Receiver {
   /** The settings in force. */
-  readonly target: () => Target;
+  readonly target: () => ReceiverTarget;
   /** Takes new settings for the same URL. */
   readonly adopt: (config: Config) => void;
   /** Stops a receiver that has left the configuration. Unlike `close`, this makes no last attempt. */

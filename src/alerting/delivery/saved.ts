@@ -19,7 +19,7 @@ export interface RestoreOptions {
   readonly isStale: boolean;
 }
 
-export interface Restored {
+export interface RestoredPager {
   readonly evaluation: Evaluation;
   readonly records: ReceiverRecords;
   readonly answeringPeerIds: readonly number[];
@@ -42,9 +42,9 @@ export function restorePager(
   saved: unknown,
   { isStale }: RestoreOptions,
   now: Instant,
-): Restored {
+): RestoredPager {
   const parts = v.parse(partsSchema, saved);
-  const restored: Restored = {
+  const restored: RestoredPager = {
     evaluation: restoreEvaluation(saved, now),
     records: {
       webhooks: undamaged(outboxSchema, parts.webhooks),
@@ -70,7 +70,7 @@ function undamaged<Value>(
 }
 
 /** In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves. */
-function onlyDelivered(restored: Restored): Restored {
+function onlyDelivered(restored: RestoredPager): RestoredPager {
   const { evaluation, records } = restored;
   const sentKeys = Object.values(records.webhooks).flatMap(
     ({ announced, attempted }) => [
@@ -83,7 +83,7 @@ function onlyDelivered(restored: Restored): Restored {
       alert.acceptedLabels !== undefined || sentKeys.includes(keyOf(alert)),
   );
   const outboxes = Object.entries(records.webhooks).map(
-    ([id, outbox]) => [id, doubt(outbox)] as const,
+    ([id, outbox]) => [id, markAllInDoubt(outbox)] as const,
   );
   return {
     ...restored,
@@ -92,7 +92,7 @@ function onlyDelivered(restored: Restored): Restored {
   };
 }
 
-function doubt(outbox: Outbox): Outbox {
+function markAllInDoubt(outbox: Outbox): Outbox {
   const announced = outbox.announced.map((each) => ({
     ...each,
     isInDoubt: true,

@@ -2,7 +2,7 @@
 // about to send, and then looks at the others, so of two nodes at least one sees the other. The higher ID gives way.
 // Every wait has a limit, and a node that does not answer is passed over: a duplicate is better than silence.
 import type { Report, Topic } from "../../api/messages.ts";
-import type { View, ViewedNode } from "../messages/view.ts";
+import type { ClusterView, ViewedNode } from "../messages/view.ts";
 
 interface Timing {
   /** How long the member with the lowest ID waits before it asks the others. */
@@ -61,7 +61,7 @@ export interface Turns {
   /** Calls `send` when it is this node's turn, or when nothing is due any more. */
   readonly take: <Result>(
     topic: Topic,
-    view: View,
+    view: ClusterView,
     send: (onSent: () => void) => Promise<Result>,
   ) => Promise<Result>;
   /** The topics that this node is about to send, which it shows to its peers. */
@@ -69,7 +69,10 @@ export interface Turns {
 }
 
 /** How long to wait before taking a turn. It only saves questions: the claims alone prevent duplicates. */
-export function waitInLineMs(topic: Topic, { self, nodes }: View): number {
+export function waitInLineMs(
+  topic: Topic,
+  { self, nodes }: ClusterView,
+): number {
   const { groupWaitMs, stepMs, maxSteps } = timingOf(topic);
   const ahead = nodes.filter(
     ({ nodeId, isMember }) => isMember && nodeId < self.nodeId,
@@ -81,7 +84,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
   /** Until when each claim is valid. */
   const claims = new Map<Topic, number>();
 
-  async function waitForTurn(topic: Topic, view: View): Promise<void> {
+  async function waitForTurn(topic: Topic, view: ClusterView): Promise<void> {
     const { self, nodes } = view;
     const peers = nodes.filter(({ nodeId }) => nodeId !== self.nodeId);
     const { answerMs, followUpAnswerMs, giveWayMs } = timingOf(topic);

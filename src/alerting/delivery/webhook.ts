@@ -1,21 +1,21 @@
 // Delivers to one webhook: a message when an alert fires, and one when it resolves.
 import type { Alert, Notification } from "../rules/alert.ts";
 import {
-  addDoubt,
-  type DeliveryDoubt,
+  addUnconfirmedAttempt,
+  type UnconfirmedAttempts,
   nextRepeatMs,
   type Urgency,
 } from "../rules/repeats.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
-import { webhookMisfit } from "../../config/receivers/services.ts";
+import { webhookFormatWarning } from "../../config/receivers/services.ts";
 import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
-import { type Due, startDispatcher } from "./dispatcher.ts";
+import { type DueRequest, startDispatcher } from "./dispatcher.ts";
 import {
-  assertFlawless,
+  assertAcceptedWithoutCaveat,
   connectEndpoint,
   type Endpoint,
-  type Outcome,
+  type DeliveryOutcome,
 } from "./endpoint.ts";
 import {
   dueMessages,
@@ -63,7 +63,7 @@ export interface WebhookDeps extends ReceiverDeps {
   readonly onChange: () => void;
 }
 
-interface DuePost extends Due {
+interface DuePost extends DueRequest {
   readonly version: string;
   readonly message: WebhookMessage;
 }
@@ -81,16 +81,18 @@ export function startWebhook(
   let routes: AlertRoutes = new Map();
   let { sendResolved } = config;
   /** The unconfirmed attempts for the last message about each alert, by its key. */
-  const doubts = new Map<
+  const unconfirmedByKey = new Map<
     string,
-    DeliveryDoubt & { readonly version: string }
+    UnconfirmedAttempts & { readonly version: string }
   >();
   const dispatcher = startDispatcher(
     {
       due,
       send: ({ message }) =>
         endpoint.deliver(async ({ url }) => {
-          await post(url, message, () => keep(markAttempted(outbox, message)));
+          await post(url, message, () =>
+            saveOutbox(markAttempted(outbox, message)),
+          );
           return undefined;
         }),
       record,
@@ -110,26 +112,39 @@ export function startWebhook(
         message,
         isFiring: endsAtMs === undefined,
         groupWaitMs: WAIT_FOR_DETAILS_MS,
-        notBeforeMs: nextRepeatMs(doubtOf(key, version), urgencyOf(message)),
+        notBeforeMs: nextRepeatMs(
+          unconfirmedOf(key, version),
+          urgencyOf(message),
+        ),
       };
     });
   }
 
-  function doubtOf(key: string, version: string): DeliveryDoubt | undefined {
-    const doubt = doubts.get(key);
-    return doubt?.version === version ? doubt : undefined;
+  function unconfirmedOf(
+    key: string,
+    version: string,
+  ): UnconfirmedAttempts | undefined {
+    const unconfirmed = unconfirmedByKey.get(key);
+    return unconfirmed?.version === version ? unconfirmed : undefined;
   }
 
-  function record({ key, version, message }: DuePost, { kind }: Outcome): void {
+  function record(
+    { key, version, message }: DuePost,
+    { kind }: DeliveryOutcome,
+  ): void {
     if (kind === "failed" || kind === "rejected") return;
-    const doubt =
+    const unconfirmed =
       kind === "unconfirmed"
-        ? addDoubt(doubtOf(key, version), urgencyOf(message), now().monotonicMs)
+        ? addUnconfirmedAttempt(
+            unconfirmedOf(key, version),
+            urgencyOf(message),
+            now().monotonicMs,
+          )
         : undefined;
-    if (doubt === undefined) {
-      doubts.delete(key);
-      keep(markDone(outbox, message));
-    } else doubts.set(key, { ...doubt, version });
+    if (unconfirmed === undefined) {
+      unconfirmedByKey.delete(key);
+      saveOutbox(markDone(outbox, message));
+    } else unconfirmedByKey.set(key, { ...unconfirmed, version });
   }
 
   function queue(message: ResolvedMessage | undefined): void {
@@ -137,7 +152,7 @@ export function startWebhook(
       outbox = enqueue(outbox, message);
   }
 
-  function keep(next: Outbox): void {
+  function saveOutbox(next: Outbox): void {
     outbox = next;
     onChange();
   }
@@ -151,7 +166,8 @@ export function startWebhook(
     await endpoint.request(
       { method: "POST", url, body, onSent, isBodyOptional: true },
       (response) => {
-        const misfit = response.status === 400 ? webhookMisfit(url) : undefined;
+        const misfit =
+          response.status === 400 ? webhookFormatWarning(url) : undefined;
         return misfit && `${statusText(response)}: ${misfit}`;
       },
     );
@@ -187,8 +203,8 @@ export function startWebhook(
       for (const alert of resolved)
         queue(resolvedMessage(outbox, alert, routes));
       outbox = prune(outbox, alerts);
-      for (const key of doubts.keys())
-        if (!isAwaitingAnswer(key, outbox)) doubts.delete(key);
+      for (const key of unconfirmedByKey.keys())
+        if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
       dispatcher.wake();
     },
     // If this process is killed during a test, the next one resolves it.
@@ -207,9 +223,9 @@ export function startWebhook(
         if (sendResolved) endTestLater(notification);
         // Only a test reports a service that expects another format, because a workflow may convert it, and must not
         // count as failing for good.
-        return webhookMisfit(url);
+        return webhookFormatWarning(url);
       });
-      assertFlawless(outcome);
+      assertAcceptedWithoutCaveat(outcome);
     },
     close() {
       for (const [timer, message] of tests) endTest(timer, message);

@@ -1,7 +1,7 @@
 // https://gotify.net/docs/pushmsg
 import type { Message, Priority } from "../messages/message.ts";
 import { bodyOf, titleOf } from "./plain-text.ts";
-import { endingWith, type Post, type Refusal } from "./post.ts";
+import { withPathSuffix, type Post, type Refusal } from "./post.ts";
 
 /** The Android app makes a sound from 4 on, and pops up from 8 on. */
 const priorities: Readonly<Record<Priority, number>> = {
@@ -14,7 +14,7 @@ const priorities: Readonly<Record<Priority, number>> = {
 export function gotify(message: Message, url: string): Post {
   const { priority, link } = message;
   return {
-    url: endingWith(url, "/message").href,
+    url: withPathSuffix(url, "/message").href,
     body: JSON.stringify({
       title: titleOf(message),
       // Gotify refuses an empty message, and a message of ours can consist of its title.

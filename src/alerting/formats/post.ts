@@ -23,7 +23,7 @@ export function numberField(
 }
 
 /** People paste a service's URL both with and without the last part of the API's path. */
-export function endingWith(url: string, last: string): URL {
+export function withPathSuffix(url: string, last: string): URL {
   const result = new URL(url);
   const path = result.pathname.replace(/\/+$/, "");
   const hasIt = path.toLowerCase().endsWith(last.toLowerCase());

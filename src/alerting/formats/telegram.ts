@@ -7,14 +7,19 @@ import {
   titleOf,
   withoutMentions,
 } from "./plain-text.ts";
-import { endingWith, numberField, type Post, type Refusal } from "./post.ts";
+import {
+  withPathSuffix,
+  numberField,
+  type Post,
+  type Refusal,
+} from "./post.ts";
 
 const MAX_CHARACTERS = 4_096;
 /** Links to the topic "General" have this ID, but the Bot API reaches it only without one. */
 const GENERAL_TOPIC = 1;
 
 export function telegram(message: Message, url: string): Post {
-  const method = endingWith(url, "/sendMessage");
+  const method = withPathSuffix(url, "/sendMessage");
   const query = new URLSearchParams(method.search);
   // A URL from a tutorial can have `text` or `parse_mode`, which would compete with the body.
   method.search = "";

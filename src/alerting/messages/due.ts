@@ -8,21 +8,21 @@ import type {
 } from "../../api/messages.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import type { Priority } from "./message.ts";
-import { CALM_MS, isFlapping } from "../rules/flapping.ts";
+import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
 import { nextRepeatMs } from "../rules/repeats.ts";
 import { entryOf, isAnnouncement, isCleared, isFiring } from "./log.ts";
 import {
   allClearText,
   flappingText,
   problemText,
-  type Text,
+  type MessageText,
   warningText,
 } from "./text.ts";
-import { isWell, type View } from "./view.ts";
+import { isHealthy, type ClusterView } from "./view.ts";
 import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
 
 export interface MessageInput {
-  readonly view: View;
+  readonly view: ClusterView;
   readonly warnings: readonly Warning[];
   readonly log: MessageLog;
   /** The problems of the peers that have just answered. */
@@ -33,7 +33,7 @@ export interface MessageInput {
 }
 
 export interface DueMessage {
-  readonly text: Text;
+  readonly text: MessageText;
   readonly priority: Priority;
   /** The earliest time for the message, on the monotonic clock. */
   readonly notBeforeMs: number;
@@ -61,13 +61,13 @@ export function dueMessage(
 ): DueMessage | undefined {
   switch (topic) {
     case "outage":
-      return outage(input);
+      return outageMessage(input);
     case "fault":
-      return fault(input) ?? flapping(input);
+      return faultMessage(input) ?? flappingMessage(input);
     case "all-clear":
-      return allClear(input);
+      return allClearMessage(input);
     case "warning":
-      return warning(input);
+      return warningMessage(input);
   }
 }
 
@@ -78,7 +78,7 @@ export function isStillTrue({ entries }: DueMessage, log: MessageLog): boolean {
     : !entries.some(({ subject }) => isFiring(subject, log));
 }
 
-function outage(input: MessageInput): DueMessage | undefined {
+function outageMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems } = input;
   // Each node speaks for itself first, so that nodes without quorum that find each other again send nothing.
   const own = unannounced("outage", log).find(
@@ -101,13 +101,13 @@ function outage(input: MessageInput): DueMessage | undefined {
   };
 }
 
-function fault(input: MessageInput): DueMessage | undefined {
+function faultMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, nowMs } = input;
   // A node that has reported its own outage may be fenced next. If it stays away, the others say that they have quorum.
   const news = unannounced("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
       entryOf(log.sent, subject, "outage") === undefined ||
-      nowMs - phaseSinceMs >= CALM_MS,
+      nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
   );
   const [first] = news;
   if (first === undefined) return undefined;
@@ -124,7 +124,7 @@ function fault(input: MessageInput): DueMessage | undefined {
  * The message for failures that are always over before they can be announced. It is not urgent, because the cluster works
  * again.
  */
-function flapping(input: MessageInput): DueMessage | undefined {
+function flappingMessage(input: MessageInput): DueMessage | undefined {
   const { view, log } = input;
   const untold = log.problems.filter(
     ({ phase, count, wasAnnounced }) =>
@@ -139,7 +139,7 @@ function flapping(input: MessageInput): DueMessage | undefined {
   };
 }
 
-function allClear(input: MessageInput): DueMessage | undefined {
+function allClearMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, sending } = input;
   if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over"))
     return undefined;
@@ -153,7 +153,7 @@ function allClear(input: MessageInput): DueMessage | undefined {
   // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.
   if (sending.some(isAnnouncement)) return undefined;
   const lasting = known.filter(
-    ({ subject, phase }) => phase === "firing" || !isWell(subject, view),
+    ({ subject, phase }) => phase === "firing" || !isHealthy(subject, view),
   );
   const isOver = ({ subject, phase }: Problem) =>
     phase === "over" && !lasting.some((each) => each.subject === subject);
@@ -168,10 +168,11 @@ function allClear(input: MessageInput): DueMessage | undefined {
   };
 }
 
-function warning(input: MessageInput): DueMessage | undefined {
+function warningMessage(input: MessageInput): DueMessage | undefined {
   const { view, warnings, log, nowMs } = input;
   if (warnings.length === 0 || !view.isWorking) return undefined;
-  if ((fault(input) ?? allClear(input)) !== undefined) return undefined;
+  if ((faultMessage(input) ?? allClearMessage(input)) !== undefined)
+    return undefined;
   // Late tokens, dead links and failed requests come with most incidents, so their time counts from the last news of an incident.
   const lastNewsMs = Math.max(
     ...log.problems.map(({ phaseSinceMs }) => phaseSinceMs),

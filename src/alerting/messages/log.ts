@@ -7,11 +7,11 @@ import {
   type Sent,
   type Topic,
 } from "../../api/messages.ts";
-import { CALM_MS } from "../rules/flapping.ts";
-import { addDoubt } from "../rules/repeats.ts";
+import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
+import { addUnconfirmedAttempt } from "../rules/repeats.ts";
 import type { Onsets } from "./onsets.ts";
 import { afterGap, followProblems } from "./problems.ts";
-import type { View } from "./view.ts";
+import type { ClusterView } from "./view.ts";
 
 const REPEAT_WARNING_MS = 86_400_000;
 
@@ -21,7 +21,7 @@ export const emptyLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
 
 export function updateLog(
   before: MessageLog,
-  view: View,
+  view: ClusterView,
   onsets: Onsets,
   nowMs: number,
 ): MessageLog {
@@ -39,8 +39,8 @@ export function mergeLog(
   theirs: Partial<Omit<MessageLog, "problems">>,
   nowMs: number,
 ): MessageLog {
-  const sent = latest([...log.sent, ...(theirs.sent ?? [])]);
-  const unconfirmed = latest([
+  const sent = latestPerTopic([...log.sent, ...(theirs.sent ?? [])]);
+  const unconfirmed = latestPerTopic([
     ...log.unconfirmed,
     ...(theirs.unconfirmed ?? []),
   ]);
@@ -71,7 +71,7 @@ export function recordUnconfirmed(
 ): MessageLog {
   return entries.reduce((result, entry) => {
     const { subject, topic } = entry;
-    const doubt = addDoubt(
+    const doubt = addUnconfirmedAttempt(
       entryOf(log.unconfirmed, subject, topic),
       { isUrgent: topic === "outage" },
       nowMs,
@@ -86,11 +86,11 @@ export function recordUnconfirmed(
   }, log);
 }
 
-export function entryOf<Found extends LogEntry>(
-  entries: readonly Found[],
+export function entryOf<Entry extends LogEntry>(
+  entries: readonly Entry[],
   subject: string,
   topic: Topic,
-): Found | undefined {
+): Entry | undefined {
   return entries.find(
     (each) => each.subject === subject && each.topic === topic,
   );
@@ -136,7 +136,7 @@ export function resumeLog(
     // After the clock was set back, an old entry would pass for a recent one, and suppress messages on all nodes.
     if (gapMs < 0) return false;
     // In a long gap, the incident may have ended and another one begun.
-    return topic === "all-clear" || gapMs < CALM_MS;
+    return topic === "all-clear" || gapMs < FLAP_WINDOW_MS;
   };
   return {
     problems: log.problems.map((problem) => afterGap(problem, nowMs)),
@@ -151,8 +151,8 @@ export function addRestored(log: MessageLog, restored: MessageLog): MessageLog {
     !log.problems.some((each) => each.subject === subject);
   return {
     problems: [...restored.problems.filter(isOther), ...log.problems],
-    sent: latest([...restored.sent, ...log.sent]),
-    unconfirmed: latest([...restored.unconfirmed, ...log.unconfirmed]),
+    sent: latestPerTopic([...restored.sent, ...log.sent]),
+    unconfirmed: latestPerTopic([...restored.unconfirmed, ...log.unconfirmed]),
   };
 }
 
@@ -174,7 +174,7 @@ export function shiftLog(log: MessageLog, byMs: number): MessageLog {
 }
 
 /** The newest entry for each subject and topic, oldest first. */
-function latest<Kept extends LogEntry>(
+function latestPerTopic<Kept extends LogEntry>(
   entries: readonly Kept[],
 ): readonly Kept[] {
   const newestFirst = [...entries].sort((a, b) => a.atMs - b.atMs).reverse();
@@ -209,7 +209,7 @@ function prune(log: MessageLog, nowMs: number): MessageLog {
 
 /**
  * An announcement suppresses the next one, and any node may send the all-clear without this one learning of it. But no
- * all-clear comes sooner than `CALM_MS` after a failure, so for that long an announcement is certain to be open.
+ * all-clear comes sooner than `FLAP_WINDOW_MS` after a failure, so for that long an announcement is certain to be open.
  */
 function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
@@ -218,12 +218,12 @@ function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   if (topic === "warning") return nowMs - atMs < REPEAT_WARNING_MS;
   if (isFollowedByAllClear(entry, log)) return false;
   const problem = log.problems.find((each) => each.subject === subject);
-  if (problem === undefined) return nowMs - atMs < CALM_MS;
+  if (problem === undefined) return nowMs - atMs < FLAP_WINDOW_MS;
   // In doubt, an urgent message is sent again. Any other announcement suppresses the next until this node has seen its
   // subject recover.
   return topic === "outage"
     ? problem.phase === "firing" ||
-        nowMs - Math.max(atMs, problem.lastSeenMs) < CALM_MS
+        nowMs - Math.max(atMs, problem.lastSeenMs) < FLAP_WINDOW_MS
     : problem.phase !== "over";
 }
 

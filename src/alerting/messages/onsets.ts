@@ -1,6 +1,6 @@
 // Since when each subject has been out of order. An alert can begin minutes after that, and stays open through several
 // failures, so its time does not say how long one of them lasted.
-import { isAbsent, type View } from "./view.ts";
+import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
  * By subject: "none" while it is in order, and otherwise a time on the monotonic clock. A subject is missing unless this
@@ -12,7 +12,7 @@ export const noOnsets: Onsets = new Map();
 
 export function followOnsets(
   before: Onsets,
-  view: View,
+  view: ClusterView,
   nowMs: number,
 ): Onsets {
   const onsets = new Map<string, number | "none">();
@@ -31,7 +31,7 @@ export function followOnsets(
 
 export function sightOf(
   subject: string,
-  view: View,
+  view: ClusterView,
 ): "in order" | "out of order" | "unknown" {
   const { quorum, self } = view;
   if (quorum === undefined)

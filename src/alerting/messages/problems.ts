@@ -4,19 +4,19 @@
 //                  ▲                          │
 //                  └──────────────────────────┘
 import { type Problem, problemKinds } from "../../api/messages.ts";
-import { CALM_MS } from "../rules/flapping.ts";
+import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { type Onsets, sightOf } from "./onsets.ts";
-import { isAbsent, isWell, type Symptom, type View } from "./view.ts";
+import { isAbsent, isHealthy, type Symptom, type ClusterView } from "./view.ts";
 
 export function followProblems(
   before: readonly Problem[],
-  view: View,
+  view: ClusterView,
   onsets: Onsets,
   nowMs: number,
 ): readonly Problem[] {
   const bySubject = new Map(before.map((each) => [each.subject, each]));
   for (const symptom of view.symptoms) {
-    const known = bySubject.get(symptom.subject) ?? unseen(symptom, nowMs);
+    const known = bySubject.get(symptom.subject) ?? newProblem(symptom, nowMs);
     bySubject.set(symptom.subject, withSymptom(known, symptom, onsets, nowMs));
   }
   return [...bySubject.values()].map((problem) =>
@@ -31,7 +31,7 @@ export function afterGap(problem: Problem, nowMs: number): Problem {
   return { ...inPhase(problem, "unclear", nowMs), lastedMs };
 }
 
-function unseen({ subject, name, kind }: Symptom, nowMs: number): Problem {
+function newProblem({ subject, name, kind }: Symptom, nowMs: number): Problem {
   return {
     subject,
     name,
@@ -73,7 +73,7 @@ function withSymptom(
 }
 
 /** A node that loses quorum because the others were stopped is the only one that sees the whole shutdown. */
-function noteStops(problem: Problem, view: View): Problem {
+function noteStops(problem: Problem, view: ClusterView): Problem {
   const { subject, kind, beganMs, stopped = [] } = problem;
   const isInOutage =
     subject === view.self.subject && kind === "no-quorum" && beganMs !== null;
@@ -82,7 +82,7 @@ function noteStops(problem: Problem, view: View): Problem {
     : problem;
 }
 
-function recover(problem: Problem, view: View, nowMs: number): Problem {
+function recover(problem: Problem, view: ClusterView, nowMs: number): Problem {
   const { subject, kind, beganMs, lastedMs } = problem;
   if (view.symptoms.some((each) => each.subject === subject)) return problem;
   if (view.quorum === undefined) return afterGap(problem, nowMs);
@@ -108,13 +108,13 @@ function recover(problem: Problem, view: View, nowMs: number): Problem {
 
 function phaseWithoutSymptom(
   { subject, phase, phaseSinceMs }: Problem,
-  view: View,
+  view: ClusterView,
   nowMs: number,
 ): Problem["phase"] {
-  if (!isWell(subject, view)) return "unclear";
+  if (!isHealthy(subject, view)) return "unclear";
   const isCalm =
     phase === "over" ||
-    (phase === "recovering" && nowMs - phaseSinceMs >= CALM_MS);
+    (phase === "recovering" && nowMs - phaseSinceMs >= FLAP_WINDOW_MS);
   return isCalm ? "over" : "recovering";
 }
 

@@ -11,10 +11,10 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
 import { ABSENT_FOR_MS } from "../rules/rules.ts";
 import { repeatedFailures } from "../rules/text.ts";
-import type { View } from "./view.ts";
+import type { ClusterView } from "./view.ts";
 import type { Warning } from "./warnings.ts";
 
-export interface Text {
+export interface MessageText {
   readonly title: string;
   readonly body: string;
 }
@@ -78,8 +78,8 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
 export function problemText(
   first: Problem,
   alike: readonly Problem[],
-  view: View,
-): Text {
+  view: ClusterView,
+): MessageText {
   const { kind } = first;
   const problems = perSubject(alike);
   const title =
@@ -87,17 +87,20 @@ export function problemText(
       ? "no node has quorum"
       : headline(problems, wordings[kind].now, view);
   return textOf(view, title, [
-    ...affected(problems, view),
+    ...affectedNodesLine(problems, view),
     details(first, problems, view).join(" "),
     kind === "qdevice" ? DOCTOR : WHY,
   ]);
 }
 
-export function flappingText(flapping: readonly Problem[], view: View): Text {
+export function flappingText(
+  flapping: readonly Problem[],
+  view: ClusterView,
+): MessageText {
   const problems = perSubject(flapping.map(inRetrospect));
   const failing = { one: "keeps failing", many: "keep failing" };
   return textOf(view, headline(problems, failing, view), [
-    ...history(problems, view),
+    ...historySentences(problems, view),
     WHY,
   ]);
 }
@@ -106,8 +109,8 @@ export function flappingText(flapping: readonly Problem[], view: View): Text {
 export function allClearText(
   over: readonly Problem[],
   lasting: readonly Problem[],
-  view: View,
-): Text {
+  view: ClusterView,
+): MessageText {
   const problems = perSubject(over.map(inRetrospect));
   const missing = missingNames(view);
   const remaining = perSubject(lasting)
@@ -116,8 +119,8 @@ export function allClearText(
   const isWhole = missing.length === 0 && remaining.length === 0;
   const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
   return textOf(view, allClearTitle(problems, { isWhole, isLate }, view), [
-    ...shutdown(over, view),
-    ...history(problems, view),
+    ...cleanStopLine(over, view),
+    ...historySentences(problems, view),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
     ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
     ...(isLate ? [isWhole ? `This is already over. ${WHY}` : WHY] : []),
@@ -127,8 +130,8 @@ export function allClearText(
 export function warningText(
   first: Warning,
   warnings: readonly Warning[],
-  view: View,
-): Text {
+  view: ClusterView,
+): MessageText {
   return textOf(view, meaningOf(first.finding).headline, [
     ...warnings.map(
       ({ finding, peerName = view.self.name }) =>
@@ -139,14 +142,20 @@ export function warningText(
 }
 
 /** The names for which the title has no room. */
-function affected(problems: readonly Problem[], view: View): readonly string[] {
+function affectedNodesLine(
+  problems: readonly Problem[],
+  view: ClusterView,
+): readonly string[] {
   const isShortened =
     problems.length > MAX_NAMES_IN_TITLE && !isEveryNode(problems, view);
   return isShortened ? [`Affected: ${listNames(problems)}.`] : [];
 }
 
 /** Which nodes were stopped while others had no quorum. */
-function shutdown(problems: readonly Problem[], view: View): readonly string[] {
+function cleanStopLine(
+  problems: readonly Problem[],
+  view: ClusterView,
+): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) =>
     problems.some(({ stopped }) => stopped?.includes(subject)),
   );
@@ -160,7 +169,7 @@ function shutdown(problems: readonly Problem[], view: View): readonly string[] {
 function lossDetails(
   who: string,
   votes: string,
-  view: View,
+  view: ClusterView,
 ): readonly string[] {
   const missing = view.nodes.filter(({ isMember }) => !isMember);
   const stopped = missing.filter(({ subject }) =>
@@ -183,7 +192,7 @@ function lossDetails(
 function details(
   { kind }: Problem,
   problems: readonly Problem[],
-  view: View,
+  view: ClusterView,
 ): readonly string[] {
   const { self, quorum } = view;
   if (quorum === undefined || kind === "not-answering")
@@ -238,7 +247,7 @@ function ageMs({ beganMs, lastSeenMs, lastedMs }: Problem): number {
 function allClearTitle(
   problems: readonly Problem[],
   { isWhole, isLate }: { readonly isWhole: boolean; readonly isLate: boolean },
-  view: View,
+  view: ClusterView,
 ): string {
   const isListed = (problem: Problem) => !isRemoved(problem, view);
   const listed = problems.filter(isListed);
@@ -259,7 +268,10 @@ function allClearTitle(
 }
 
 /** One sentence for the subjects to which the same happened. */
-function history(problems: readonly Problem[], view: View): readonly string[] {
+function historySentences(
+  problems: readonly Problem[],
+  view: ClusterView,
+): readonly string[] {
   const groups = groupBy(problems, (problem) =>
     [
       wordings[problem.kind].past.one,
@@ -304,7 +316,7 @@ function inRetrospect(problem: Problem): Problem {
 function perSubject(problems: readonly Problem[]): readonly Problem[] {
   return [...groupBy(problems, ({ subject }) => subject).values()]
     .map((group) => ({
-      ...group.reduce((a, b) => (compareWitnesses(a, b) <= 0 ? a : b)),
+      ...group.reduce((a, b) => (byMostObserved(a, b) <= 0 ? a : b)),
       wasReset: group.some(({ wasReset }) => wasReset),
       wasAnnounced: group.some(({ wasAnnounced }) => wasAnnounced),
     }))
@@ -314,7 +326,7 @@ function perSubject(problems: readonly Problem[]): readonly Problem[] {
     );
 }
 
-function compareWitnesses(a: Problem, b: Problem): number {
+function byMostObserved(a: Problem, b: Problem): number {
   return (
     b.count - a.count ||
     problemKinds.indexOf(a.kind) - problemKinds.indexOf(b.kind) ||
@@ -327,12 +339,12 @@ type Named = Pick<Problem, "subject" | "name">;
 function headline(
   subjects: readonly Named[],
   predicate: Predicate,
-  view: View,
+  view: ClusterView,
 ): string {
   return `${namesInTitle(subjects, view)} ${conjugate(predicate, subjects)}`;
 }
 
-function namesInTitle(subjects: readonly Named[], view: View): string {
+function namesInTitle(subjects: readonly Named[], view: ClusterView): string {
   const names = subjects.map(({ name }) => name);
   if (isEveryNode(subjects, view))
     return names.length === 2 ? "both nodes" : `all ${names.length} nodes`;
@@ -348,7 +360,10 @@ function conjugate(
   return subjects.length === 1 ? one : many;
 }
 
-function isEveryNode(subjects: readonly Named[], { nodes }: View): boolean {
+function isEveryNode(
+  subjects: readonly Named[],
+  { nodes }: ClusterView,
+): boolean {
   return (
     nodes.length > 1 &&
     nodes.every((node) =>
@@ -361,19 +376,23 @@ function isNode({ kind }: Problem): boolean {
   return kind !== "stuck" && kind !== "qdevice";
 }
 
-function isRemoved(problem: Problem, { nodes, quorum }: View): boolean {
+function isRemoved(problem: Problem, { nodes, quorum }: ClusterView): boolean {
   if (problem.kind === "qdevice") return quorum?.qdevice.isRegistered === false;
   return (
     isNode(problem) && !nodes.some(({ subject }) => subject === problem.subject)
   );
 }
 
-function missingNames({ nodes }: View): readonly string[] {
+function missingNames({ nodes }: ClusterView): readonly string[] {
   return nodes.filter(({ isMember }) => !isMember).map(({ name }) => name);
 }
 
 /** A line break in a name must not start a line of its own. */
-function textOf(view: View, title: string, lines: readonly string[]): Text {
+function textOf(
+  view: ClusterView,
+  title: string,
+  lines: readonly string[],
+): MessageText {
   return {
     title: printable(`${view.clusterName}: ${title}`),
     body: lines.map(printable).join("\n"),

@@ -9,37 +9,37 @@ import {
 import type { Availability } from "../rules/availability.ts";
 import { keepsFailing } from "../rules/corosync-failures.ts";
 import type { Departures } from "../rules/departures.ts";
-import { CALM_MS } from "../rules/flapping.ts";
-import { lacksQdevice } from "../rules/qdevice.ts";
+import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
+import { anyMemberLacksQdevice } from "../rules/qdevice.ts";
 import { isReset, revealsClone } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
 import type { Problem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import type { Change } from "../../state/quorum/change.ts";
-import { type Current, isMember } from "../../state/quorum/current.ts";
+import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 
-export interface Sources {
+export interface ViewSources {
   readonly alerts: readonly Alert[];
   readonly availability: Availability;
   readonly departures: Departures;
   /** The changes since the previous view. */
   readonly changes: readonly Change[];
   readonly state: State;
-  readonly quorum: Current | undefined;
+  readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
   readonly externalLabels: Labels;
 }
 
-export interface View {
+export interface ClusterView {
   readonly clusterName: string;
   readonly self: ViewedNode;
   /** All nodes, including this one, sorted by ID. */
   readonly nodes: readonly ViewedNode[];
   /** The current quorum, or undefined while corosync does not answer. */
-  readonly quorum: Current | undefined;
+  readonly quorum: CurrentQuorum | undefined;
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
   /**
@@ -70,7 +70,7 @@ export interface Symptom extends Pick<Problem, "subject" | "name" | "kind"> {
   readonly firingSinceMs: number | undefined;
 }
 
-type Surroundings = Omit<View, "symptoms">;
+type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 
 /** A corosync that struggles with its network can be late for a poll, so only a longer silence is reported as such. */
 const SILENT_MS = 30_000;
@@ -79,7 +79,7 @@ const MEMBERSHIP = { subject: "membership", name: "cluster membership" };
 const QDEVICE = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
-export function viewOf(sources: Sources): View | undefined {
+export function viewOf(sources: ViewSources): ClusterView | undefined {
   const { alerts, availability, departures, state, quorum, now } = sources;
   const clusterName = nodeLabels(state, sources.externalLabels)?.[
     "cluster_name"
@@ -104,12 +104,13 @@ export function viewOf(sources: Sources): View | undefined {
     isWorking: availability.isWorking,
     isSteady:
       availability.condition === "gone" &&
-      now.monotonicMs - departures.joinedAtMs >= CALM_MS,
+      now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
     corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
-    absent: [...missing, ...(lacksQdevice(state) ? [QDEVICE] : [])].map(
-      ({ subject }) => subject,
-    ),
+    absent: [
+      ...missing,
+      ...(anyMemberLacksQdevice(state) ? [QDEVICE] : []),
+    ].map(({ subject }) => subject),
     stopped: stoppedIdsOf(ownId, sources).map((id) => nodeOf(id).subject),
     isClone: sources.changes.some(revealsClone),
   };
@@ -120,11 +121,11 @@ export function viewOf(sources: Sources): View | undefined {
 }
 
 /** Whether this node can see that a subject is healthy. A node that was removed from the configuration counts as healthy. */
-export function isWell(subject: string, view: View): boolean {
+export function isHealthy(subject: string, view: ClusterView): boolean {
   return view.isWorking && !isAbsent(subject, view);
 }
 
-export function isAbsent(subject: string, view: View): boolean {
+export function isAbsent(subject: string, view: ClusterView): boolean {
   const { absent, nodes, quorum } = view;
   // Without a node list, a restarted corosync has forgotten a node that is away, but still expects its vote.
   const isForgotten =
@@ -136,7 +137,7 @@ export function isAbsent(subject: string, view: View): boolean {
 
 function stoppedIdsOf(
   ownId: number,
-  { departures, changes }: Sources,
+  { departures, changes }: ViewSources,
 ): readonly number[] {
   const hasStopped = changes.some(
     (change) =>
@@ -147,7 +148,7 @@ function stoppedIdsOf(
 }
 
 /** Callback and poll report a new membership one after the other. Only nodes that both list are certain. */
-function memberIdsOf({ state, quorum }: Sources): readonly number[] {
+function memberIdsOf({ state, quorum }: ViewSources): readonly number[] {
   return (quorum?.nodes ?? [])
     .filter(isMember)
     .map(({ nodeId }) => nodeId)
@@ -156,8 +157,8 @@ function memberIdsOf({ state, quorum }: Sources): readonly number[] {
 
 function symptomsOf(
   alert: Alert,
-  view: Surroundings,
-  sources: Sources,
+  view: ViewWithoutSymptoms,
+  sources: ViewSources,
 ): readonly Symptom[] {
   const { changes } = sources;
   const hasQuorum = view.quorum?.quorate === true;
@@ -169,12 +170,12 @@ function symptomsOf(
   switch (alert.name) {
     case "CorosyncQuorumLost":
       return hasQuorum && changes.some(({ kind }) => kind === "quorum-lost")
-        ? [past("no-quorum", view)]
+        ? [pastSymptom("no-quorum", view)]
         : outageOf(alert, view, sources);
     case "CorosyncMembershipStuck":
       return outageOf(alert, view, sources);
     case "CorosyncNodeReset":
-      return changes.some(isReset) ? [past("reset", view)] : [];
+      return changes.some(isReset) ? [pastSymptom("reset", view)] : [];
     case "CorosyncPeerVanished": {
       const stoppedIds = [
         ...(alert.stoppedIds ?? []),
@@ -183,20 +184,20 @@ function symptomsOf(
       const vanished = away.filter(
         ({ nodeId }) => !stoppedIds.includes(nodeId),
       );
-      return hasQuorum ? firing(alert, "vanished", vanished) : [];
+      return hasQuorum ? firingSymptoms(alert, "vanished", vanished) : [];
     }
     case "CorosyncNodeLost":
-      return hasQuorum ? firing(alert, "absent", away) : [];
+      return hasQuorum ? firingSymptoms(alert, "absent", away) : [];
     case "CorosyncQdeviceNotVoting":
-      return hasQuorum ? firing(alert, "qdevice", [QDEVICE]) : [];
+      return hasQuorum ? firingSymptoms(alert, "qdevice", [QDEVICE]) : [];
   }
 }
 
 /** One alert stays open while an outage changes its form, and a message has to name the present one. */
 function outageOf(
   alert: Alert,
-  { self, nodes, quorum }: Surroundings,
-  { state, availability, now }: Sources,
+  { self, nodes, quorum }: ViewWithoutSymptoms,
+  { state, availability, now }: ViewSources,
 ): readonly Symptom[] {
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
   if (quorum === undefined) {
@@ -204,7 +205,9 @@ function outageOf(
     const isSilent =
       now.monotonicMs - answeredAt.monotonicMs >= SILENT_MS ||
       keepsFailing(availability.failures);
-    return isSilent ? firing(since(answeredAt), "not-answering", [self]) : [];
+    return isSilent
+      ? firingSymptoms(since(answeredAt), "not-answering", [self])
+      : [];
   }
   // A node that has joined enough others lacks quorum only because their sync does not end.
   const isOnlyStuck =
@@ -213,7 +216,7 @@ function outageOf(
     // Nodes that are joining in a sync may never have been without quorum, so they are not named.
     const partition =
       state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
-    return firing(alert, "no-quorum", partition);
+    return firingSymptoms(alert, "no-quorum", partition);
   }
   // A corosync that hung comes back with its old quorum and without the token, until it has formed a new membership.
   const hasJustResumed =
@@ -222,11 +225,11 @@ function outageOf(
     quorum.blockedSince !== undefined ||
     (availability.isLasting && !hasJustResumed);
   return isStuck
-    ? firing(since(quorum.blockedSince), "stuck", [MEMBERSHIP])
+    ? firingSymptoms(since(quorum.blockedSince), "stuck", [MEMBERSHIP])
     : [];
 }
 
-function firing(
+function firingSymptoms(
   { phase, beganAt }: Alert,
   kind: ProblemKind,
   subjects: readonly Pick<Problem, "subject" | "name">[],
@@ -240,7 +243,10 @@ function firing(
   }));
 }
 
-function past(kind: ProblemKind, { self }: Surroundings): Symptom {
+function pastSymptom(
+  kind: ProblemKind,
+  { self }: ViewWithoutSymptoms,
+): Symptom {
   const { subject, name } = self;
   return { subject, name, kind, firingSinceMs: undefined };
 }

@@ -3,7 +3,7 @@ import { findings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { meaningOf, worstFirst } from "../../state/health/table.ts";
 import type { Instant } from "../../instant.ts";
-import type { Current } from "../../state/quorum/current.ts";
+import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 
 export const WARN_AFTER_MS = 600_000;
@@ -37,7 +37,7 @@ export const noWarnings: Warnings = { present: [], checkedAtMs: -Infinity };
 export function followWarnings(
   before: Warnings,
   state: State,
-  quorum: Current | undefined,
+  quorum: CurrentQuorum | undefined,
   now: Instant,
   aboutExporters: () => readonly Concern[] = () => [],
 ): Warnings {

@@ -4,7 +4,7 @@
 //                             ▲            ▲
 //                             └ unconfirmed┘
 import type { Instant } from "../../instant.ts";
-import { CALM_MS, isFlapping } from "./flapping.ts";
+import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /**
  * How long the condition must be gone before an alert resolves. If it returns earlier, it is the same incident. After
@@ -49,7 +49,7 @@ export interface Peer {
 }
 
 /** A node has at most one alert per subject. */
-export interface Subject {
+export interface AlertSubject {
   readonly name: AlertName;
   /** The nodes that the alert is about, sorted by ID. Empty if it is about this node. */
   readonly peers: readonly Peer[];
@@ -67,7 +67,7 @@ export type Phase =
   | { readonly kind: "recovering"; readonly since: Instant }
   | { readonly kind: "resolved"; readonly endsAtMs: number };
 
-export interface Alert extends Subject {
+export interface Alert extends AlertSubject {
   readonly phase: Phase;
   /**
    * The condition as last observed. Unless it is `gone`, a resolved notification that has not been delivered yet has to
@@ -103,7 +103,7 @@ export type Condition =
   | "unknown";
 
 /** Identifies an alert, such as "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5". */
-export function keyOf({ name, peers }: Subject): string {
+export function keyOf({ name, peers }: AlertSubject): string {
   return [name, ...peers.map(({ nodeId }) => nodeId)].join("/");
 }
 
@@ -115,7 +115,7 @@ export function awaitedPeers({
   return peers.filter(({ nodeId }) => !returnedIds.includes(nodeId));
 }
 
-export function idleAlert({ name, peers }: Subject, now: Instant): Alert {
+export function idleAlert({ name, peers }: AlertSubject, now: Instant): Alert {
   // An idle alert is resolved as of this time, which has to be in the past even if Alertmanager's clock is a bit behind.
   const beganAt = {
     realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS,
@@ -145,7 +145,7 @@ export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
 }
 
 /** Whether the alert fires, or has been unconfirmed for longer than a restart explains. */
-export function isWorthTelling(phase: Phase, now: Instant): boolean {
+export function shouldBeAnnounced(phase: Phase, now: Instant): boolean {
   return (
     phase.kind === "firing" ||
     (phase.kind === "unconfirmed" && hasLasted(phase, CONFIRM_WITHIN_MS, now))
@@ -154,7 +154,10 @@ export function isWorthTelling(phase: Phase, now: Instant): boolean {
 
 /** Whether the alert resolved so recently that another incident would count as a repetition. */
 export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
-  return phase.kind === "resolved" && now.realtimeMs - phase.endsAtMs < CALM_MS;
+  return (
+    phase.kind === "resolved" &&
+    now.realtimeMs - phase.endsAtMs < FLAP_WINDOW_MS
+  );
 }
 
 /** @param forMs how long it stays pending, like `for` in a Prometheus rule */
@@ -167,7 +170,7 @@ export function nextPhase(
   if (condition === "unknown") return phase;
   // A flapping alert stays open until the next failure would no longer count as a repetition.
   const resolveAfterMs = isFlapping(incidentsInARow)
-    ? CALM_MS
+    ? FLAP_WINDOW_MS
     : RESOLVE_AFTER_MS;
   switch (phase.kind) {
     case "idle":

@@ -2,7 +2,7 @@
 // by it.
 import { mayBeFailing, outages } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
-import type { Current } from "../../state/quorum/current.ts";
+import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { type Condition, hasLasted } from "./alert.ts";
 import {
@@ -44,7 +44,7 @@ export const unknownAvailability: Availability = {
 export function followAvailability(
   before: Availability,
   state: State,
-  quorum: Current | undefined,
+  quorum: CurrentQuorum | undefined,
   now: Instant,
 ): Availability {
   const failures = followFailures(before.failures, state, now);

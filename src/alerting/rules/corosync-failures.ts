@@ -2,7 +2,7 @@
 // hits all nodes at once, none of them sees another vanish.
 import type { Instant } from "../../instant.ts";
 import type { State } from "../../state/quorum/state.ts";
-import { CALM_MS, isFlapping } from "./flapping.ts";
+import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /** While corosync exits cleanly, it looks as if it had crashed. */
 export const EXIT_MS = 10_000;
@@ -38,7 +38,7 @@ export function followFailures(
       ? before
       : { inARow: before.inARow, endedAtMs: nowMs };
   const { inARow, endedAtMs } =
-    sinceMs - before.endedAtMs < CALM_MS ? before : noFailures;
+    sinceMs - before.endedAtMs < FLAP_WINDOW_MS ? before : noFailures;
   if (!hasFailed(state)) return { inARow, endedAtMs };
   const isCounted = nowMs - sinceMs >= EXIT_MS;
   return {

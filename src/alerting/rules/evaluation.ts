@@ -22,7 +22,7 @@ import {
   type Availability,
   unknownAvailability,
 } from "./availability.ts";
-import { lacksQdevice } from "./qdevice.ts";
+import { anyMemberLacksQdevice } from "./qdevice.ts";
 import { followRoutes, routeOf, type AlertRoutes } from "./routes.ts";
 import {
   alertOf,
@@ -31,7 +31,7 @@ import {
   revealsClone,
   type RuleInput,
 } from "./rules.ts";
-import { type Facts, textOf } from "./text.ts";
+import { type AlertFacts, textOf } from "./text.ts";
 
 export interface Evaluation {
   /** The alerts, the most urgent first. This stays the same array as long as nothing in it changes. */
@@ -44,15 +44,15 @@ export interface Evaluation {
   readonly availability: Availability;
 }
 
-export interface Update
+export interface EvaluationInput
   extends
-    Omit<Facts, "quorum" | "corosyncFailures">,
+    Omit<AlertFacts, "quorum" | "corosyncFailures">,
     Pick<RuleInput, "isStandIn"> {
   readonly changes: readonly Change[];
   readonly hasAlertmanagers: boolean;
 }
 
-export interface Updated {
+export interface EvaluationResult {
   readonly evaluation: Evaluation;
   /** The alerts that were open before this update, and are resolved now. */
   readonly resolved: readonly Alert[];
@@ -66,7 +66,10 @@ export const noAlerts: Evaluation = {
   availability: unknownAvailability,
 };
 
-export function evaluate(before: Evaluation, update: Update): Updated {
+export function evaluate(
+  before: Evaluation,
+  update: EvaluationInput,
+): EvaluationResult {
   const { changes, state, now } = update;
   const { departures, vanished } = followDepartures(
     before.departures,
@@ -130,7 +133,7 @@ function isAtRest(input: RuleInput): boolean {
     vanished.length === 0 &&
     availability.condition === "gone" &&
     quorum?.nodes.every(isMember) === true &&
-    !lacksQdevice(state) &&
+    !anyMemberLacksQdevice(state) &&
     alerts.length > 0 &&
     alerts.every(isLongResolved)
   );
@@ -144,7 +147,9 @@ function updateAlert(observation: Observation, input: RuleInput): Alert {
       ? availability.condition
       : observation.condition;
   const known = alertOf(observation, input) ?? idleAlert(observation, now);
-  const alert = beganAt ? begin(known, beganAt, observation, input) : known;
+  const alert = beganAt
+    ? beginIncident(known, beganAt, observation, input)
+    : known;
   if (areVotesOld(input) && beganAt === undefined)
     return { ...alert, condition };
 
@@ -177,7 +182,7 @@ function areVotesOld({ state, quorum }: RuleInput): boolean {
 }
 
 /** Opens a new incident, or continues the open one. */
-function begin(
+function beginIncident(
   known: Alert,
   beganAt: Instant,
   { forMs, details, isEvent }: Observation,
@@ -203,7 +208,7 @@ function begin(
 function isMissed(
   alert: Alert,
   routes: AlertRoutes,
-  { hasAlertmanagers }: Update,
+  { hasAlertmanagers }: EvaluationInput,
 ): boolean {
   const { toAlertmanagers, coveredBy } = routeOf(alert, routes);
   const isReported =

@@ -4,7 +4,7 @@
  * Failures with less than this in between are in a row. It covers pauses of 90 s, and the token timeout that corosync
  * needs to notice the next failure.
  */
-export const CALM_MS = 120_000;
+export const FLAP_WINDOW_MS = 120_000;
 
 export function isFlapping(failuresInARow: number): boolean {
   return failuresInARow >= 3;

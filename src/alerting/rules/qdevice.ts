@@ -13,7 +13,7 @@ export function membersWithoutQdevice({
     .map(({ nodeId }) => nodeName(config, nodeId));
 }
 
-export function lacksQdevice(state: State): boolean {
+export function anyMemberLacksQdevice(state: State): boolean {
   return (
     state.config?.hasQdevice === true && membersWithoutQdevice(state).length > 0
   );

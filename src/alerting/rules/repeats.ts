@@ -11,7 +11,7 @@ export interface Urgency {
   readonly isUrgent: boolean;
 }
 
-export interface DeliveryDoubt {
+export interface UnconfirmedAttempts {
   /** How many attempts were not confirmed. */
   readonly attempts: number;
   /** When the last unconfirmed attempt ended. */
@@ -19,24 +19,25 @@ export interface DeliveryDoubt {
 }
 
 export function nextRepeatMs(
-  doubt: DeliveryDoubt | undefined,
+  unconfirmed: UnconfirmedAttempts | undefined,
   { isUrgent }: Urgency,
 ): number {
-  if (doubt === undefined) return -Infinity;
-  const delayMs = DELAYS_MS[doubt.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
+  if (unconfirmed === undefined) return -Infinity;
+  const delayMs =
+    DELAYS_MS[unconfirmed.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
   return (
-    doubt.atMs +
+    unconfirmed.atMs +
     (isUrgent ? Math.min(delayMs, LONGEST_URGENT_DELAY_MS) : delayMs)
   );
 }
 
 /** Adds an unconfirmed attempt. Returns undefined after the last one: then the message counts as delivered. */
-export function addDoubt(
-  doubt: DeliveryDoubt | undefined,
+export function addUnconfirmedAttempt(
+  unconfirmed: UnconfirmedAttempts | undefined,
   { isUrgent }: Urgency,
   nowMs: number,
-): DeliveryDoubt | undefined {
-  const attempts = (doubt?.attempts ?? 0) + 1;
+): UnconfirmedAttempts | undefined {
+  const attempts = (unconfirmed?.attempts ?? 0) + 1;
   const isGivenUp = !isUrgent && attempts > DELAYS_MS.length;
   return isGivenUp ? undefined : { attempts, atMs: nowMs };
 }

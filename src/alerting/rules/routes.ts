@@ -5,7 +5,7 @@ import {
   type Alert,
   hasLasted,
   isOpen,
-  isWorthTelling,
+  shouldBeAnnounced,
   keyOf,
 } from "./alert.ts";
 import { EXIT_MS, hasFailed } from "./corosync-failures.ts";
@@ -39,7 +39,7 @@ export function followRoutes(
 ): AlertRoutes {
   const routes = alerts.map(
     (alert) =>
-      [keyOf(alert), widen(routeOf(alert, before), alert, input)] as const,
+      [keyOf(alert), widenRoute(routeOf(alert, before), alert, input)] as const,
   );
   const isSame =
     routes.length === before.size &&
@@ -47,7 +47,11 @@ export function followRoutes(
   return isSame ? before : new Map(routes);
 }
 
-function widen(before: AlertRoute, alert: Alert, input: RuleInput): AlertRoute {
+function widenRoute(
+  before: AlertRoute,
+  alert: Alert,
+  input: RuleInput,
+): AlertRoute {
   const previous = alertOf(alert, input);
   const wasOpen = previous !== undefined && isOpen(previous);
   const hasBegun =
@@ -57,7 +61,8 @@ function widen(before: AlertRoute, alert: Alert, input: RuleInput): AlertRoute {
   const isInIncident = wasOpen || isOpen(alert);
   const toAlertmanagers =
     kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, input);
-  const toWebhooks = kept.toWebhooks || isElected(alert, hasBegun, input);
+  const toWebhooks =
+    kept.toWebhooks || reportsToWebhooks(alert, hasBegun, input);
   const earlierCover = hasBegun ? undefined : kept.coveredBy;
   const coveredBy = isInIncident
     ? (coverOf(alert, input) ?? earlierCover)
@@ -105,7 +110,7 @@ function isBlocked({ state, quorum, now }: RuleInput): boolean {
   );
 }
 
-function isElected(
+function reportsToWebhooks(
   { name, phase }: Alert,
   hasBegun: boolean,
   { state, now, isStandIn = false }: RuleInput,
@@ -113,7 +118,7 @@ function isElected(
   // No other node knows of a reset.
   if (name === "CorosyncNodeReset") return hasBegun;
   // A page is resolved when its sender works again, so the nodes that stay behind have to take over as reporters.
-  if (isPage(name) && isWorthTelling(phase, now))
+  if (isPage(name) && shouldBeAnnounced(phase, now))
     return isStandIn || isReporter(state);
   return hasBegun && isReporter(state);
 }

@@ -2,7 +2,7 @@
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import {
-  type Current,
+  type CurrentQuorum,
   isMember,
   type SeenNode,
 } from "../../state/quorum/current.ts";
@@ -17,11 +17,11 @@ import {
   isOpen,
   keyOf,
   type Peer,
-  type Subject,
+  type AlertSubject,
 } from "./alert.ts";
 import { type Availability } from "./availability.ts";
-import { hasPeerWithQdevice, lacksQdevice } from "./qdevice.ts";
-import { describeReset, type Facts } from "./text.ts";
+import { hasPeerWithQdevice, anyMemberLacksQdevice } from "./qdevice.ts";
+import { describeReset, type AlertFacts } from "./text.ts";
 
 /** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
 export const ABSENT_FOR_MS = 600_000;
@@ -31,10 +31,10 @@ const IDENTIFIED_WITHIN_MS = 60_000;
 /** A shutdown stops corosync within this time after corosync-qdevice. It is just under the default poll interval. */
 const SHUTDOWN_STEP_MS = 900;
 
-const LOSS: Subject = { name: "CorosyncQuorumLost", peers: [] };
-const STUCK: Subject = { name: "CorosyncMembershipStuck", peers: [] };
+const LOSS: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
+const STUCK: AlertSubject = { name: "CorosyncMembershipStuck", peers: [] };
 
-export interface RuleInput extends Facts {
+export interface RuleInput extends AlertFacts {
   /** The changes since the previous evaluation. */
   readonly changes: readonly Change[];
   /** Nodes that have just left without a clean stop. */
@@ -49,7 +49,7 @@ export interface RuleInput extends Facts {
   readonly alertsByKey: ReadonlyMap<string, Alert>;
 }
 
-export interface Observation extends Subject {
+export interface Observation extends AlertSubject {
   readonly condition: Condition;
   /** Set if the condition has just begun. Only this opens an alert. */
   readonly beganAt: Instant | undefined;
@@ -210,7 +210,10 @@ function peerVanished(input: RuleInput): readonly Observation[] {
 }
 
 /** A node can come back and be stopped cleanly before its alert has resolved. What counts is the way it left last. */
-function followStops(subject: Subject, input: RuleInput): Alert["stoppedIds"] {
+function followStops(
+  subject: AlertSubject,
+  input: RuleInput,
+): Alert["stoppedIds"] {
   const { stoppedIds, vanished } = input;
   const known = [...(alertOf(subject, input)?.stoppedIds ?? []), ...stoppedIds];
   const ids = subject.peers
@@ -225,7 +228,7 @@ function followStops(subject: Subject, input: RuleInput): Alert["stoppedIds"] {
 /** If a node comes back before the others, its next absence is an incident of its own. */
 function followReturns(
   alert: Alert,
-  quorum: Current | undefined,
+  quorum: CurrentQuorum | undefined,
 ): Pick<Observation, "condition" | "returnedIds"> {
   const awaited = awaitedPeers(alert);
   const condition = absenceOf(awaited, quorum);
@@ -258,7 +261,7 @@ function nodeLost(input: RuleInput): readonly Observation[] {
   );
   const absent = (quorum?.quorate ? quorum.nodes : [])
     .filter((node) => !isMember(node) && isUnreported(node))
-    .map((node): Subject => ({ name, peers: [peerOf(node)] }));
+    .map((node): AlertSubject => ({ name, peers: [peerOf(node)] }));
   return lastPerSubject([...known, ...absent]).map(({ peers }) =>
     whenLasting({ name, peers }, absenceOf(peers, quorum), input),
   );
@@ -267,7 +270,7 @@ function nodeLost(input: RuleInput): readonly Observation[] {
 /** A node that was removed from the configuration is not absent. A node without quorum cannot tell who is the one that is away. */
 function absenceOf(
   peers: readonly Peer[],
-  quorum: Current | undefined,
+  quorum: CurrentQuorum | undefined,
 ): Condition {
   if (quorum === undefined) return "unknown";
   const isAbsent = peers.some(({ nodeId }) => {
@@ -289,12 +292,12 @@ function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
   if (!state.config.hasQdevice) return "gone";
   // The device is supposed to refuse its vote to the losing partition.
   if (!quorum.quorate) return "unclear";
-  return lacksQdevice(state) ? "present" : "gone";
+  return anyMemberLacksQdevice(state) ? "present" : "gone";
 }
 
 /** Observes a condition that fires only after ten minutes. A restart of corosync restarts that wait. */
 function whenLasting(
-  subject: Subject,
+  subject: AlertSubject,
   condition: Condition,
   input: RuleInput,
 ): Observation {
@@ -312,13 +315,13 @@ function whenLasting(
 }
 
 export function alertOf(
-  subject: Subject,
+  subject: AlertSubject,
   { alertsByKey }: RuleInput,
 ): Alert | undefined {
   return alertsByKey.get(keyOf(subject));
 }
 
-function isAlertOpen(subject: Subject, input: RuleInput): boolean {
+function isAlertOpen(subject: AlertSubject, input: RuleInput): boolean {
   const alert = alertOf(subject, input);
   return alert !== undefined && isOpen(alert);
 }
@@ -327,7 +330,7 @@ function peerOf({ nodeId, name }: SeenNode): Peer {
   return { nodeId, nodeName: name };
 }
 
-function lastPerSubject<Item extends Subject>(
+function lastPerSubject<Item extends AlertSubject>(
   items: readonly Item[],
 ): readonly Item[] {
   return [...new Map(items.map((item) => [keyOf(item), item])).values()];

@@ -8,7 +8,7 @@ import {
   idleAlert,
   isOpen,
   keyOf,
-  type Subject,
+  type AlertSubject,
 } from "./alert.ts";
 import { noAlerts, type Evaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOf } from "./routes.ts";
@@ -166,7 +166,7 @@ export function mergeEvaluations(
 function subjectOf(
   key: string,
   { peers = [], acceptedLabels }: SavedAlert,
-): Subject | undefined {
+): AlertSubject | undefined {
   const name = alertNames.find((name) => keyOf({ name, peers }) === key);
   const isMislabelled =
     acceptedLabels !== undefined && acceptedLabels["alertname"] !== name;
@@ -174,7 +174,7 @@ function subjectOf(
 }
 
 function restoreAlert(
-  subject: Subject,
+  subject: AlertSubject,
   saved: SavedAlert,
   now: Instant,
 ): Alert {

@@ -1,7 +1,7 @@
 // Labels and annotations of the alerts.
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import type { Current } from "../../state/quorum/current.ts";
+import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import {
   causes,
   missing,
@@ -25,10 +25,10 @@ import { isFlapping } from "./flapping.ts";
 import { membersWithoutQdevice } from "./qdevice.ts";
 
 /** What the text of an alert is derived from. */
-export interface Facts {
+export interface AlertFacts {
   readonly state: State;
   /** The current quorum, or undefined while corosync does not answer. */
-  readonly quorum: Current | undefined;
+  readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
   readonly explainer: Explainer;
   /** These labels are added to each alert, unless it has such a label. */
@@ -43,7 +43,7 @@ interface Wording {
   readonly severity: Severity;
   /** The summary is the same on all nodes, so that it is common to Alertmanager's group. */
   readonly summary: string;
-  readonly describe: (alert: Alert, names: Names, facts: Facts) => string;
+  readonly describe: (alert: Alert, names: Names, facts: AlertFacts) => string;
 }
 
 interface Names {
@@ -112,7 +112,7 @@ export function nodeLabels(
   return "cluster_name" in labels ? labels : undefined;
 }
 
-export function textOf(alert: Alert, facts: Facts): Alert["text"] {
+export function textOf(alert: Alert, facts: AlertFacts): Alert["text"] {
   const { name, phase } = alert;
   if (phase.kind === "idle" || phase.kind === "pending") return undefined;
   const labels = alert.acceptedLabels ?? labelsOf(alert, facts);
@@ -160,7 +160,7 @@ export function repeatedFailures(inARow = 0): readonly string[] {
 
 function labelsOf(
   { name, peers }: Alert,
-  { state, externalLabels }: Facts,
+  { state, externalLabels }: AlertFacts,
 ): Labels | undefined {
   const labels = nodeLabels(state, externalLabels);
   if (labels === undefined) return undefined;
@@ -190,7 +190,7 @@ function listNodes(names: readonly string[], { config }: State): string {
 function describeLoss(
   { phase, beganAt }: Alert,
   { self }: Names,
-  { state, quorum, now, explainer, corosyncFailures }: Facts,
+  { state, quorum, now, explainer, corosyncFailures }: AlertFacts,
 ): string {
   if (hasFailed(state)) {
     const failure =
@@ -223,7 +223,7 @@ function describeLoss(
 function describeStuck(
   _alert: Alert,
   { self }: Names,
-  { quorum }: Facts,
+  { quorum }: AlertFacts,
 ): string {
   if (quorum === undefined) {
     return `${self}: cluster membership was stuck, and now corosync does not answer.`;
@@ -241,7 +241,7 @@ function describeStuck(
 export function describeReset(
   boot: Change,
   lostAtMs: number | undefined,
-  { state, explainer }: Facts,
+  { state, explainer }: AlertFacts,
 ): string {
   const lastSeen = dateText((boot.since ?? boot.at).realtimeMs);
   const sentences = [`was reset after ${lastSeen} UTC.`];
@@ -255,7 +255,7 @@ export function describeReset(
 function describeVanished(
   alert: Alert,
   names: Names,
-  { state, quorum }: Facts,
+  { state, quorum }: AlertFacts,
 ): string {
   if (isOver(alert)) return describeReturn(alert, names, quorum);
   const stopped = awaitedPeers(alert)
@@ -280,7 +280,11 @@ function describeVanished(
   return sentences.join(" ");
 }
 
-function describeAbsent(alert: Alert, names: Names, { quorum }: Facts): string {
+function describeAbsent(
+  alert: Alert,
+  names: Names,
+  { quorum }: AlertFacts,
+): string {
   if (isOver(alert)) return describeReturn(alert, names, quorum);
   return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
 }
@@ -288,7 +292,7 @@ function describeAbsent(alert: Alert, names: Names, { quorum }: Facts): string {
 function describeReturn(
   { peers }: Alert,
   names: Names,
-  quorum: Current | undefined,
+  quorum: CurrentQuorum | undefined,
 ): string {
   const isRemoved = peers.some((peer) =>
     quorum?.nodes.every(({ nodeId }) => nodeId !== peer.nodeId),
@@ -302,7 +306,7 @@ function describeReturn(
 function describeQdevice(
   alert: Alert,
   { self }: Names,
-  { state, quorum }: Facts,
+  { state, quorum }: AlertFacts,
 ): string {
   if (isOver(alert)) {
     const news = state.config?.hasQdevice ? "is voting again" : "was removed";
@@ -316,6 +320,6 @@ function isOver({ phase }: Alert): boolean {
   return phase.kind === "recovering" || phase.kind === "resolved";
 }
 
-function statusSentence(quorum: Current | undefined): string {
+function statusSentence(quorum: CurrentQuorum | undefined): string {
   return `Status: ${quorum ? summary(quorum) : "corosync does not answer"}.`;
 }

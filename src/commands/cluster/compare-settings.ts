@@ -7,7 +7,7 @@ import {
   groupByValue,
   namesOf,
   type NodeStatus,
-  type View,
+  type NodeView,
   viewsOf,
 } from "./compare.ts";
 import { transportSteps } from "../../state/health/transport.ts";
@@ -33,7 +33,7 @@ interface Setting {
   /** The name of the setting, in the plural. */
   readonly name: string;
   /** Returns the value, or undefined if the node does not report it. */
-  readonly read: (view: View) => string | undefined;
+  readonly read: (view: NodeView) => string | undefined;
   readonly advice?: string;
 }
 
@@ -122,7 +122,7 @@ export function compareSettings(
 
 function compare(
   { code, severity, name, read, advice = SAME_FILE }: Setting,
-  views: readonly View[],
+  views: readonly NodeView[],
 ): readonly Conclusion<SettingsCode>[] {
   const values = groupByValue(views, read).map(
     ({ value, items }) => `${value} on ${namesOf(items)}`,
@@ -147,7 +147,7 @@ function ringAddressesOf({ nodeId, name }: NodeStatus): Setting {
   };
 }
 
-function linkNumbers(views: readonly View[]): readonly number[] {
+function linkNumbers(views: readonly NodeView[]): readonly number[] {
   const all = views.flatMap(({ status }) =>
     status.links.map(({ link }) => link),
   );
@@ -172,7 +172,7 @@ function mtuOf(linkNumber: number): Setting {
 
 /** The exporters cannot read the keys. But they can tell that corosync runs on two nodes that have never met. */
 function suspectAuthkey(
-  views: readonly View[],
+  views: readonly NodeView[],
 ): readonly Conclusion<SettingsCode>[] {
   const keyed = views.filter(
     ({ status }) => status.config?.totem?.authenticated === true,
@@ -193,7 +193,7 @@ function suspectAuthkey(
 }
 
 function suspectNetwork(
-  views: readonly View[],
+  views: readonly NodeView[],
 ): readonly Conclusion<SettingsCode>[] {
   const apart = views.find((a) => views.some((b) => areApart(a, b)));
   if (apart === undefined) return [];
@@ -211,7 +211,7 @@ function suspectNetwork(
 }
 
 /** corosync learns the votes of a node when it first joins. */
-function hasNeverSeen({ quorum }: View, other: View): boolean {
+function hasNeverSeen({ quorum }: NodeView, other: NodeView): boolean {
   return quorum.nodes.some(
     ({ nodeId, votes }) => nodeId === other.nodeId && votes === null,
   );

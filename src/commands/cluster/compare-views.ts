@@ -11,7 +11,7 @@ import {
   groupByValue,
   namesOf,
   type NodeStatus,
-  type View,
+  type NodeView,
   viewsOf,
 } from "./compare.ts";
 import { hasNode } from "./stop-votes.ts";
@@ -116,7 +116,7 @@ function worstFound(findings: readonly NodeFinding[]): Conclusion | undefined {
   };
 }
 
-export function splitBrain(views: readonly View[]): Concluded {
+export function splitBrain(views: readonly NodeView[]): Concluded {
   const quorate = views.filter(
     (view) => view.quorum.quorate && !isPending(view),
   );
@@ -130,8 +130,8 @@ export function splitBrain(views: readonly View[]): Concluded {
 }
 
 /** Partitions have no member in common. Views that overlap are from before and after a membership change. */
-export function differentMembers(views: readonly View[]): Concluded {
-  const membersOf = ({ quorum }: View) => memberIds(quorum).join();
+export function differentMembers(views: readonly NodeView[]): Concluded {
+  const membersOf = ({ quorum }: NodeView) => memberIds(quorum).join();
   const sides = groupByValue(views, membersOf).map(({ items }) =>
     namesOf(items),
   );
@@ -156,7 +156,10 @@ export function differentMembers(views: readonly View[]): Concluded {
 }
 
 /** Whether there is quorum without this node. Otherwise it may be the nodes that answer who are cut off. */
-function isMissing({ nodeId }: NodeStatus, views: readonly View[]): boolean {
+function isMissing(
+  { nodeId }: NodeStatus,
+  views: readonly NodeView[],
+): boolean {
   return (
     views.some(({ quorum }) => quorum.quorate) &&
     views.every(({ quorum }) => !memberIds(quorum).includes(nodeId))
@@ -165,7 +168,7 @@ function isMissing({ nodeId }: NodeStatus, views: readonly View[]): boolean {
 
 function nodesMissing(
   missing: readonly NodeStatus[],
-  views: readonly View[],
+  views: readonly NodeView[],
 ): Concluded {
   const quorate = views.find(({ quorum }) => quorum.quorate);
   if (missing.length === 0 || quorate === undefined) return undefined;
@@ -192,7 +195,7 @@ function nodesMissing(
 
 function noAnswer(
   silent: readonly NodeStatus[],
-  views: readonly View[],
+  views: readonly NodeView[],
 ): Concluded {
   if (silent.length === 0) return undefined;
   const mayBeQuorate =
@@ -208,6 +211,6 @@ function noAnswer(
   };
 }
 
-function isPending({ status }: View): boolean {
+function isPending({ status }: NodeView): boolean {
   return hasFinding(status, "quorum-pending");
 }

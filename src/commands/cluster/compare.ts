@@ -12,7 +12,7 @@ export interface NodeStatus {
 }
 
 /** The cluster as seen by a node whose corosync answers. */
-export interface View extends NodeStatus {
+export interface NodeView extends NodeStatus {
   readonly status: StatusDocument;
   readonly quorum: StatusQuorum;
 }
@@ -32,14 +32,14 @@ export interface ValueGroup<Item> {
   readonly items: readonly Item[];
 }
 
-export function viewsOf(nodes: readonly NodeStatus[]): readonly View[] {
+export function viewsOf(nodes: readonly NodeStatus[]): readonly NodeView[] {
   return nodes.flatMap(({ nodeId, name, status }) =>
     status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
   );
 }
 
 /** Whether two views have no member in common. */
-export function areApart(a: View, b: View): boolean {
+export function areApart(a: NodeView, b: NodeView): boolean {
   const members = new Set(memberIds(a.quorum));
   return a !== b && !memberIds(b.quorum).some((id) => members.has(id));
 }

@@ -7,7 +7,7 @@ import {
   groupByValue,
   namesOf,
   type NodeStatus,
-  type View,
+  type NodeView,
 } from "./compare.ts";
 
 export interface NodeFinding extends Finding {
@@ -41,7 +41,7 @@ export function findingsNotRuledOut(
 
 /** The findings of all nodes, the worst first. */
 export function findingsOfViews(
-  views: readonly View[],
+  views: readonly NodeView[],
   nodes: readonly NodeStatus[],
 ): readonly NodeFinding[] {
   return worstFirst(

@@ -14,7 +14,7 @@ import {
   mayHoldLastVote,
   type Partition,
   sumVotes,
-  type View,
+  type VoterView,
   type VoteCount,
   type Voter,
 } from "./stop-votes.ts";
@@ -37,7 +37,7 @@ export const stopAnswers = {
   "no-such-node": "unknown",
 } as const satisfies Record<string, StopAnswer>;
 
-export interface Verdict {
+export interface StopVerdict {
   readonly code: keyof typeof stopAnswers;
   /** The text that follows "YES: " or another answer. */
   readonly reason: string;
@@ -55,7 +55,7 @@ const ASK_AGAIN = "Ask again soon.";
 export function okToStop(
   reports: readonly NodeReport[],
   asked: readonly string[],
-): Verdict {
+): StopVerdict {
   const views = viewsOf(reports);
   const partition = findPartition(reports, views);
   if (partition === undefined) {
@@ -119,7 +119,7 @@ export function stopWarnings(
 
 function findPartition(
   reports: readonly NodeReport[],
-  all: readonly View[],
+  all: readonly VoterView[],
 ): Partition | undefined {
   const views = all
     .filter(({ quorum }) => quorum.quorate)
@@ -157,16 +157,16 @@ function findPartition(
 
 /** Votes mean nothing until all nodes with quorum see the same members. */
 function agreeOnMembership(
-  all: readonly View[],
+  all: readonly VoterView[],
   partition: Partition,
-): Verdict | undefined {
+): StopVerdict | undefined {
   const { views } = partition;
-  const changing: Verdict = {
+  const changing: StopVerdict = {
     code: "membership-changing",
     reason: "nodes are joining or leaving.",
     advice: ASK_AGAIN,
   };
-  const split: Verdict = {
+  const split: StopVerdict = {
     code: "split-brain",
     reason: "the cluster is split, and two partitions have quorum.",
   };
@@ -202,7 +202,7 @@ function agreeOnMembership(
 function requireEnoughNodes(
   partition: Partition,
   stopping: readonly Voter[],
-): Verdict | undefined {
+): StopVerdict | undefined {
   const others = partition.nodes.filter((node) => !stopping.includes(node));
   if (couldBeQuorate(partition, others)) return undefined;
   const { expectedVotes, unknownVotes = 0 } = partition.quorum;
@@ -215,7 +215,7 @@ function requireQuorum(
   reports: readonly NodeReport[],
   partition: Partition,
   stopping: readonly Voter[],
-): Verdict | undefined {
+): StopVerdict | undefined {
   if (partition.quorum.quorate) return undefined;
   const answering = reports.filter(({ status }) => status !== null);
   const missing = partition.nodes.filter(({ isMember }) => !isMember);
@@ -232,7 +232,7 @@ function requireQuorum(
 }
 
 /** corosync counts a failed member for token + consensus. Its links go down earlier. */
-function requireLinks({ nodes, views }: Partition): Verdict | undefined {
+function requireLinks({ nodes, views }: Partition): StopVerdict | undefined {
   for (const view of views) {
     const lost = nodes.filter(
       (node) => node.isMember && linkState(view, [node]) === "down",
@@ -249,7 +249,7 @@ function requireLinks({ nodes, views }: Partition): Verdict | undefined {
 }
 
 /** At first, only the node behind the fault in the ring misses the token. */
-function requireToken({ views }: Partition): Verdict | undefined {
+function requireToken({ views }: Partition): StopVerdict | undefined {
   const waiting = views.filter(
     ({ quorum: { token } }) => token && token.state !== "circulating",
   );
@@ -263,7 +263,7 @@ function requireToken({ views }: Partition): Verdict | undefined {
 }
 
 /** A stop needs a new membership, which cannot form unless messages arrive. The token may circulate all the same. */
-function requireDelivery({ views }: Partition): Verdict | undefined {
+function requireDelivery({ views }: Partition): StopVerdict | undefined {
   for (const { name, status } of views) {
     const obstacle = status.findings.find(
       (each) =>
@@ -282,7 +282,7 @@ function requireDelivery({ views }: Partition): Verdict | undefined {
 
 /** "up" if any link to any of these nodes is. Only knet reports links. */
 function linkState(
-  from: View,
+  from: VoterView,
   to: readonly Voter[],
 ): "up" | "down" | "unknown" {
   const links = from.status.links.filter(
@@ -293,10 +293,10 @@ function linkState(
 }
 
 function judgeNonMembers(
-  views: readonly View[],
+  views: readonly VoterView[],
   { nodes }: Partition,
   stopping: readonly Voter[],
-): Verdict {
+): StopVerdict {
   const members = nodes.filter(({ isMember }) => isMember);
   const running = views.filter((view) => hasNode(stopping, view));
   const joining = running.filter((view) => mayBeJoining(view, members));
@@ -311,7 +311,7 @@ function judgeNonMembers(
 }
 
 /** Whether the node reaches a member, or its corosync has not had the time to find one. */
-function mayBeJoining(view: View, members: readonly Voter[]): boolean {
+function mayBeJoining(view: VoterView, members: readonly Voter[]): boolean {
   const links = linkState(view, members);
   const { observedSeconds } = view.quorum;
   const totem = view.status.config?.totem;
@@ -324,7 +324,7 @@ function judgeVotes(
   reports: readonly NodeReport[],
   partition: Partition,
   stopping: readonly Voter[],
-): Verdict {
+): StopVerdict {
   const leaving = stopping.filter(({ isMember }) => isMember);
   const count = countRemainingVotes(partition, leaving);
   const { confirmedVotes, possibleVotes, neededVotes, leastNeededVotes } =

@@ -17,7 +17,7 @@ export interface Voter extends Omit<NamedNode, "addresses"> {
 }
 
 /** What the exporter of a node reports while its corosync answers. */
-export interface View {
+export interface VoterView {
   readonly nodeId: number;
   readonly name: string;
   readonly status: StatusDocument;
@@ -31,7 +31,7 @@ export interface Partition {
   /** The quorum as the node with the highest expected votes reports it, because corosync uses the highest. */
   readonly quorum: StatusQuorum;
   /** The views of the nodes that report quorum. */
-  readonly views: readonly View[];
+  readonly views: readonly VoterView[];
   readonly settings: StatusConfig["quorum"];
 }
 
@@ -160,7 +160,7 @@ function algorithmOf({ settings }: Partition): string {
 
 function countNeededVotes(
   { nodes, quorum }: Partition,
-  deciding: readonly View[],
+  deciding: readonly VoterView[],
   remaining: readonly Voter[],
 ): Pick<VoteCount, "neededVotes" | "leastNeededVotes"> {
   if (deciding.every((view) => view.quorum.flags.includes("two_node"))) {
@@ -188,7 +188,7 @@ type TieBreaker = Voter | "none" | "unknown";
 
 /** With auto_tie_breaker, half of the votes is enough for the side of this member. */
 function tieBreakerOf(
-  { status, quorum }: View,
+  { status, quorum }: VoterView,
   members: readonly Voter[],
 ): TieBreaker {
   const settings = status.config?.quorum ?? {};

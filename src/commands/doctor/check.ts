@@ -1,10 +1,10 @@
 /** A warning does not fail `doctor`, because the cluster works, and may be set up like that on purpose. */
-export type Outcome = "passed" | "warning" | "failed";
+export type CheckOutcome = "passed" | "warning" | "failed";
 
 export interface Check {
   /** What was checked. */
   readonly code: string;
-  readonly outcome: Outcome;
+  readonly outcome: CheckOutcome;
   /** What was found, then what to do about it. */
   readonly text: string;
 }

@@ -1,7 +1,7 @@
 // corosync on this host: its configuration file and its shared memory.
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
-import { type NodeStatus, type View, viewsOf } from "../cluster/compare.ts";
+import { type NodeStatus, type NodeView, viewsOf } from "../cluster/compare.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
 import type { Host } from "./host.ts";
@@ -38,7 +38,7 @@ export async function checkConfigVersion(
   const peers = viewsOf(nodes).filter(
     ({ status }) => status.clusterName === conf.clusterName,
   );
-  const versionOf = ({ status }: View) => status.config?.version ?? 0;
+  const versionOf = ({ status }: NodeView) => status.config?.version ?? 0;
   const newest = Math.max(...peers.map(versionOf));
   // corosync does not compare a version of 0.
   if (conf.configVersion === 0 || conf.configVersion >= newest) return [];

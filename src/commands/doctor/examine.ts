@@ -2,7 +2,7 @@
 import type { StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { failureText } from "../../peers/failure.ts";
-import type { Found } from "../../peers/find-exporter.ts";
+import type { ExporterSearch } from "../../peers/find-exporter.ts";
 import { askNodes } from "../../peers/peers.ts";
 import { nodeUnit } from "../../config/flags/environment-file.ts";
 import { askConfig } from "../service-config.ts";
@@ -31,7 +31,7 @@ import { checkWatchdogs } from "./watchdogs.ts";
 
 /** @param host undefined if the exporter may be on another host */
 export async function examine(
-  { exporter, failures }: Found,
+  { exporter, failures }: ExporterSearch,
   host: Host | undefined,
   addonDirectory: string,
 ): Promise<readonly Check[]> {

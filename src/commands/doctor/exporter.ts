@@ -16,9 +16,15 @@ import {
 } from "../../state/health/table.ts";
 import { isDueForRenewal } from "../../state/health/exporter-findings.ts";
 import { durationText } from "../../text.ts";
-import { type Check, failed, type Outcome, passed, warning } from "./check.ts";
+import {
+  type Check,
+  failed,
+  type CheckOutcome,
+  passed,
+  warning,
+} from "./check.ts";
 
-const outcomes: Readonly<Record<Effect, Outcome>> = {
+const outcomes: Readonly<Record<Effect, CheckOutcome>> = {
   outage: "failed",
   fault: "failed",
   risk: "warning",

@@ -14,7 +14,7 @@ export interface Host {
   readonly run: (
     program: string,
     args: readonly string[],
-  ) => Promise<ToolResult>;
+  ) => Promise<ProgramResult>;
   /** The free space for ordinary users, on the file system of `path`. undefined if unknown. */
   readonly freeBytes: (path: string) => Promise<number | undefined>;
   /** The IP addresses of a host name, or the IP address itself. Empty if there are none. */
@@ -29,7 +29,7 @@ export interface FileContent {
   readonly text: string;
 }
 
-export type ToolResult =
+export type ProgramResult =
   | { readonly state: "succeeded"; readonly output: string }
   /** "not-run": it is not installed, or did not finish. */
   | { readonly state: "failed" | "not-run"; readonly error: string };
@@ -63,7 +63,7 @@ async function run(
   program: string,
   args: readonly string[],
   env: Environment,
-): Promise<ToolResult> {
+): Promise<ProgramResult> {
   const runTool = toolRunner(env, RUN_TIMEOUT_MS);
   const { stdout, stderr, failure } = await runTool(program, args);
   switch (failure) {

@@ -5,7 +5,7 @@ import { type NodeAnswer, reachPeer } from "../../peers/peers.ts";
 import { listNames } from "../../text.ts";
 import { type Check, warning } from "./check.ts";
 import type { Host } from "./host.ts";
-import { overlap } from "./ring-addresses.ts";
+import { shareAddress } from "./ring-addresses.ts";
 
 export async function checkOtherNetwork(
   host: Host,
@@ -41,7 +41,7 @@ async function isRingDedicated(
   const listed = await ip("-oneline address show scope global");
   const interfaces = [...listed.matchAll(/^\d+: (\S+) +inet6? ([^\s/]+)/gm)];
   const rings = interfaces
-    .filter(([, , address = ""]) => overlap([address], ringAddresses))
+    .filter(([, , address = ""]) => shareAddress([address], ringAddresses))
     .map(([, name]) => name);
   const routes = `${await ip("-4 route show default")} ${await ip("-6 route show default")}`;
   const gateways = [...routes.matchAll(/\bdev (\S+)/g)].map(([, name]) => name);
@@ -62,5 +62,5 @@ async function isReachedBesideRing(
   if (value?.target.kind !== "port") return false;
   const used = await host.resolve(value.target.address.host);
   const ring = (await Promise.all(peer.addresses.map(host.resolve))).flat();
-  return used.some((address) => !overlap([address], ring));
+  return used.some((address) => !shareAddress([address], ring));
 }

@@ -3,7 +3,7 @@ import { isIP, isIPv6, SocketAddress } from "node:net";
 import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { type NodeStatus, type View, viewsOf } from "../cluster/compare.ts";
+import { type NodeStatus, type NodeView, viewsOf } from "../cluster/compare.ts";
 import { memberIds } from "../../api/members.ts";
 import { type Check, failed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
@@ -89,7 +89,7 @@ async function checkOwnAddress(
     ];
   }
   const local = host.addresses();
-  if (local === undefined || overlap(resolved, local)) return [];
+  if (local === undefined || shareAddress(resolved, local)) return [];
   return [
     failed(
       "ring-address-not-local",
@@ -101,7 +101,7 @@ async function checkOwnAddress(
 /** The same name can stand for different addresses on different nodes. */
 async function checkPeerAddress(
   host: Host,
-  peer: View,
+  peer: NodeView,
   address: string,
 ): Promise<readonly Check[]> {
   if (isIP(address)) return [];
@@ -110,7 +110,7 @@ async function checkPeerAddress(
   const bound = peer.status.config?.boundAddresses ?? [];
   // corosync records these addresses when the node joins, so a link that was added later is missing.
   const linkCount = peer.status.config?.totem?.links.length ?? 1;
-  if (bound.length < linkCount || overlap(resolved, bound)) return [];
+  if (bound.length < linkCount || shareAddress(resolved, bound)) return [];
   return [
     failed(
       "ring-address-differs",
@@ -131,7 +131,7 @@ function isLoopback(address: string): boolean {
 }
 
 /** Whether two lists of hosts have an IP address in common. */
-export function overlap(
+export function shareAddress(
   some: readonly string[],
   others: readonly string[],
 ): boolean {

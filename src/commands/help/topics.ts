@@ -5,7 +5,7 @@ import { flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
 export const PROGRAM = "votequorum-exporter";
 export const DOCS_FOLDER = `/usr/share/doc/${PROGRAM}/docs`;
 
-export interface Topic {
+export interface HelpTopic {
   /** A description in one line, without a full stop. */
   readonly summary: string;
   readonly description: string;
@@ -22,7 +22,7 @@ const serviceExitCodes = {
   2: "Invalid flag or file",
 };
 
-export const topics: Readonly<Record<ProgramMode, Topic>> = {
+export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
   exporter: {
     summary:
       "Prometheus exporter and alerting sidecar for corosync's votequorum",

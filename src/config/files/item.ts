@@ -1,7 +1,7 @@
 // Values of a configuration file. Errors are one line with file, line, key and what is accepted. They never quote the file,
 // which can have secrets in the wrong place.
 import { dirname, resolve } from "node:path";
-import { nearest } from "../flags/command-line.ts";
+import { closestName } from "../flags/command-line.ts";
 import { parseDuration } from "../duration.ts";
 import { decode, readFailure, type ReadFile } from "./read.ts";
 import { UsageError } from "../usage-error.ts";
@@ -70,7 +70,7 @@ export function keysOf<const Key extends string>(
     if (name === undefined) {
       // A key without a value can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
       const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
-      const meant = isKey ? nearest(key, names) : undefined;
+      const meant = isKey ? closestName(key, names) : undefined;
       throw refusal(value, meant ?? `only ${accepted}`, isKey ? key : "");
     }
     if (value.value !== undefined) found[name] = { ...value, name };

@@ -188,13 +188,13 @@ function unknownArgument(word: string, { flags }: Syntax): UsageError {
   // Name the flag without the value, which can be a secret.
   const [typed = ""] = word.split("=");
   const names = flags.flatMap(spellings).map((name) => `--${name}`);
-  const meant = nearest(typed, names);
+  const meant = closestName(typed, names);
   const hint = meant === undefined ? "see --help" : `did you mean ${meant}?`;
   return new UsageError(`Unknown flag ${withoutSecrets(typed)}: ${hint}`);
 }
 
 /** The name that was probably meant. */
-export function nearest(
+export function closestName(
   typed: string,
   names: readonly string[],
 ): string | undefined {

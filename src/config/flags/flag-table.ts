@@ -1,7 +1,7 @@
 // Every flag of the program. A row gives the parser its name, format and default, the compiler the type of its value, and
 // src/commands/help the text of --help, the command reference and the man page.
 import { severities } from "../../state/health/finding.ts";
-import { alertmanagerUrl } from "../receivers/alertmanager-config.ts";
+import { alertmanagerUrl } from "../receivers/receivers-file.ts";
 import { notifyUrl } from "../receivers/notify-config.ts";
 import { endpointUrl, webhookUrl } from "../receivers/webhook-config.ts";
 import type { Flag, FlagValues, Syntax } from "./command-line.ts";

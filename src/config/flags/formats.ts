@@ -2,7 +2,7 @@
 import { addressOfUrl, type PeerAddress } from "../client/client-file.ts";
 import { loginOfUrl } from "../client/http-client.ts";
 import { parseDuration } from "../duration.ts";
-import { normalUrl } from "../receivers/alertmanager-config.ts";
+import { normalUrl } from "../receivers/receivers-file.ts";
 import type { Format } from "./command-line.ts";
 
 export const anyText: Format<string> = {

@@ -19,14 +19,14 @@ import {
 } from "../files/item.ts";
 
 /** Where and how to send. */
-export interface Target {
+export interface ReceiverTarget {
   /** The only part of the URL that logs, labels, the API and the journal may show. */
   readonly name: string;
   readonly url: string;
   readonly client: HttpClient;
 }
 
-export type EndpointConfig<To extends Target = Target> = To & {
+export type EndpointConfig<To extends ReceiverTarget = ReceiverTarget> = To & {
   /** Reads `url_file`, passwords and certificates again. A flag has none of them. */
   readonly reload?: () => Promise<To>;
   /** Its position among the receivers that share this URL, from 1. Missing if it has the URL to itself. */
@@ -43,7 +43,7 @@ export const endpointKeys = [
 type EndpointItems = Items<(typeof endpointKeys)[number]>;
 
 /** An entry of the configuration file. @param format of the flag that takes the same URLs */
-export async function readEndpoint<To extends Target>(
+export async function readEndpoint<To extends ReceiverTarget>(
   item: Item,
   map: EndpointItems,
   format: Format<To>,
@@ -106,7 +106,7 @@ export function parseSecretUrl(input: string): URL | undefined {
  * The receivers of one kind from flags and files. A later source replaces the entries that an earlier one has for the
  * same URL. Within a source, entries with different headers are different receivers, such as two users of one Gotify.
  */
-export function distinct<Config extends EndpointConfig>(
+export function mergeReceivers<Config extends EndpointConfig>(
   sources: readonly (readonly Config[])[],
 ): readonly Config[] {
   const byUrl = new Map(
@@ -145,7 +145,7 @@ function withDistinctNames<Config extends EndpointConfig>(
   return configs.map((config) => {
     let plain = config.name;
     let name = take(plain);
-    function rename(target: Target): Target {
+    function rename(target: ReceiverTarget): ReceiverTarget {
       if (target.name !== plain) {
         taken.delete(name);
         plain = target.name;

@@ -5,7 +5,7 @@ import {
   endpointKeys,
   parseSecretUrl,
   readEndpoint,
-  type Target,
+  type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
 import { type Item, keysOf } from "../files/item.ts";
@@ -15,11 +15,11 @@ import { hostedService, type WebService, webServices } from "./services.ts";
 import { endpointUrl } from "./webhook-config.ts";
 
 /** Its URL is without the prefix that names the service, such as `ntfy+`. */
-interface WebTarget extends Target {
+interface WebTarget extends ReceiverTarget {
   readonly service: WebService;
 }
 
-export interface MailTarget extends Target {
+export interface MailTarget extends ReceiverTarget {
   readonly service: "mail";
   readonly from: string | undefined;
   readonly to: readonly string[];

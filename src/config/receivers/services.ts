@@ -26,7 +26,7 @@ export function hostedService({
 }
 
 /** Returns a warning if the URL belongs to a service that does not understand what `--webhook.url` sends. */
-export function webhookMisfit(text: string): string | undefined {
+export function webhookFormatWarning(text: string): string | undefined {
   const url = new URL(text);
   if (TEAMS.test(url.hostname))
     return "Microsoft Teams posts nothing in Alertmanager's webhook format, unless your workflow converts it";

@@ -1,8 +1,8 @@
 // Settings that are valid, but will not notify anybody as their author expects.
-import { allReceivers, type ReceiversConfig } from "./alertmanager-config.ts";
+import { allReceivers, type ReceiversConfig } from "./receivers-file.ts";
 import { externalLabelWarnings } from "./relabel-config.ts";
 import { dropsPage } from "./relabel-effects.ts";
-import { webhookMisfit } from "./services.ts";
+import { webhookFormatWarning } from "./services.ts";
 
 export function receiverWarnings(config: ReceiversConfig): readonly string[] {
   return [
@@ -15,7 +15,7 @@ export function receiverWarnings(config: ReceiversConfig): readonly string[] {
 
 function wrongFormats({ webhooks }: ReceiversConfig): readonly string[] {
   return webhooks.flatMap(({ name, url }) => {
-    const misfit = webhookMisfit(url);
+    const misfit = webhookFormatWarning(url);
     return misfit === undefined ? [] : [`Webhook ${name}: ${misfit}`];
   });
 }

@@ -5,7 +5,7 @@ import {
   endpointKeys,
   parseSecretUrl,
   readEndpoint,
-  type Target,
+  type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
 import { isOn, type Item, keysOf } from "../files/item.ts";
@@ -15,7 +15,7 @@ export interface WebhookConfig extends EndpointConfig {
 }
 
 /** The format of `--heartbeat.url`. */
-export const endpointUrl: Format<Target> = {
+export const endpointUrl: Format<ReceiverTarget> = {
   accepted: "one URL that starts with http:// or https://",
   isSecret: true,
   parse(text) {

@@ -8,13 +8,13 @@ import type { Html } from "../pages/html.ts";
 import { findPageIncidents } from "../pages/incidents.ts";
 import { shownNodes } from "../pages/nodes.ts";
 import { renderStatusPage } from "../pages/status-page.ts";
-import { giveWay } from "../pages/steps.ts";
+import { yieldToEventLoop } from "../pages/steps.ts";
 import { type Range, ranges, renderTimeline } from "../pages/timeline.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
-import { type ChangeSource, queryOf, readEventId } from "./changes.ts";
+import { type EventFeed, queryOf, readEventId } from "./events.ts";
 import { HttpError } from "./http-error.ts";
 
-export interface PageDeps extends ChangeSource {
+export interface PageDeps extends EventFeed {
   /** The value of `--web.telemetry-path`. */
   readonly telemetryPath: string;
   readonly status: () => StatusDocument;
@@ -49,7 +49,7 @@ function createStatusPage(deps: PageDeps): Render {
     // Read together, so that all parts of the page show the same moment.
     const status = deps.status();
     const state = deps.state();
-    const events = [...deps.history()];
+    const events = [...deps.events()];
     const nodes = shownNodes(status, hostOf(request));
     const rangeName = queryOf(request).get("range");
     const range = ranges.find(({ name }) => name === rangeName);
@@ -80,7 +80,10 @@ function createStatusPage(deps: PageDeps): Render {
   };
 }
 
-function eventsPage(request: Request, { status, history }: PageDeps): string {
+function eventsPage(
+  request: Request,
+  { status, events: history }: PageDeps,
+): string {
   const beforeId =
     readEventId("before", queryOf(request).get("before")) ?? Infinity;
   return renderEventsPage(
@@ -104,7 +107,7 @@ function createQueue(): (render: Render) => RequestHandler {
     waiting += 1;
     previous = previous
       .then(async () => {
-        await giveWay();
+        await yieldToEventLoop();
         // The browser may have given up in the meantime.
         if (request.socket.writable) response.send(await render(request));
       })

@@ -3,7 +3,7 @@ import type { Express } from "express";
 import type { Report } from "../../api/messages.ts";
 import { nodeIdentity } from "../identity.ts";
 import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
-import { listChanges, queryOf, streamChanges } from "./changes.ts";
+import { listEvents, queryOf, streamEvents } from "./events.ts";
 import { addPages, type PageDeps } from "./pages.ts";
 import { addRunbooks } from "./runbooks.ts";
 
@@ -35,8 +35,8 @@ export function addRoutes(
     const status = isForPeer ? nodeIdentity(deps.state()) : deps.status();
     response.json({ ...status, messages: deps.reports?.() });
   });
-  app.get("/api/v1/events", listChanges(deps));
-  app.get("/api/v1/events/stream", streamChanges(deps, web));
+  app.get("/api/v1/events", listEvents(deps));
+  app.get("/api/v1/events/stream", streamEvents(deps, web));
   addPages(app, deps);
   addRunbooks(app);
 }

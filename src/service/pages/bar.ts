@@ -1,7 +1,7 @@
 // One bar of the timeline, as SVG. It has a fixed number of columns, so its size does not depend on the journal, and the
 // shortest outage is still visible in a week.
 import { type Html, html } from "./html.ts";
-import type { Period } from "./replay.ts";
+import type { TimeSpan } from "./replay.ts";
 import { timeText } from "./time.ts";
 import type { Tone } from "./tone.ts";
 
@@ -9,7 +9,7 @@ import type { Tone } from "./tone.ts";
 export interface Layer {
   readonly fill: Fill;
   /** The periods, oldest first. */
-  readonly periods: readonly Period[];
+  readonly periods: readonly TimeSpan[];
   /** The text for tooltips and screen readers. */
   readonly title?: string;
 }
@@ -23,7 +23,7 @@ const MAX_TOOLTIPS = 6;
 export function renderBar(
   label: string,
   layers: readonly Layer[],
-  window: Period,
+  window: TimeSpan,
 ): Html {
   const columns = new Array<Fill>(COLUMNS).fill("unknown");
   for (const { fill, periods } of layers) {
@@ -52,8 +52,8 @@ export function renderBar(
 
 /** The columns that a period covers, which is at least one. `end` is exclusive. */
 function columnsOf(
-  { startMs, endMs }: Period,
-  window: Period,
+  { startMs, endMs }: TimeSpan,
+  window: TimeSpan,
 ): { readonly start: number; readonly end: number } {
   const columnMs = (window.endMs - window.startMs) / COLUMNS;
   const first = Math.floor((startMs - window.startMs) / columnMs);
@@ -84,7 +84,7 @@ function describe(layers: readonly Layer[]): string {
 
 function renderTooltips(
   { title, periods }: Layer,
-  window: Period,
+  window: TimeSpan,
 ): readonly Html[] {
   if (title === undefined) return [];
   return periods.slice(-MAX_TOOLTIPS).map((period) => {

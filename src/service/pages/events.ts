@@ -2,15 +2,15 @@
 import {
   changeLines,
   type DegradedLink,
-  isKnownChange,
-  type RecordedChange,
+  isKnownEvent,
+  type KnownEvent,
   type RecordedEvent,
 } from "../../state/quorum/change.ts";
 import { type Html, html } from "./html.ts";
 import { renderLayout } from "./layout.ts";
 import type { ShownNode } from "./nodes.ts";
 import { clockText, dayText, renderTime, timeText } from "./time.ts";
-import { marked } from "./tone.ts";
+import { withToneSymbol } from "./tone.ts";
 
 type Nodes = readonly ShownNode[];
 
@@ -75,12 +75,12 @@ function renderNewest(
 
 /** Describes an event in the words of the log. */
 function renderEvent(event: RecordedEvent, nodes: Nodes): Html {
-  if (!isKnownChange(event)) return html`${genericText(event)}`;
+  if (!isKnownEvent(event)) return html`${genericText(event)}`;
   const { level, message } = changeLines[event.kind];
   const details = detailsOf(event, nodes);
   const text = details === "" ? message : `${message}: ${details}`;
-  if (level === "error") return marked("bad", text);
-  return level === "warn" ? marked("warning", text) : html`${text}`;
+  if (level === "error") return withToneSymbol("bad", text);
+  return level === "warn" ? withToneSymbol("warning", text) : html`${text}`;
 }
 
 function genericText(event: RecordedEvent): string {
@@ -93,7 +93,7 @@ function genericText(event: RecordedEvent): string {
     : text;
 }
 
-function detailsOf(change: RecordedChange, nodes: Nodes): string {
+function detailsOf(change: KnownEvent, nodes: Nodes): string {
   const since = change.since && timeText(Date.parse(change.since));
   switch (change.kind) {
     case "quorum-lost":

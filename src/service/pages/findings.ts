@@ -4,11 +4,11 @@ import type { StatusDocument } from "../../api/status.ts";
 import { meaningOf } from "../../state/health/table.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import { type Html, html } from "./html.ts";
-import { marked } from "./tone.ts";
+import { withToneSymbol } from "./tone.ts";
 
 const labels: Readonly<Record<Severity, Html>> = {
-  critical: marked("bad", "Critical"),
-  warning: marked("warning", "Warning"),
+  critical: withToneSymbol("bad", "Critical"),
+  warning: withToneSymbol("warning", "Warning"),
   info: html`<span class="quiet">Note</span>`,
 };
 
@@ -39,7 +39,7 @@ function renderFinding(finding: Finding): Html {
 
 function renderProblem(problem: string): Html {
   return html`<li>
-    ${marked("warning", "Exporter")}
+    ${withToneSymbol("warning", "Exporter")}
     <p>${problem} <a href="docs/troubleshooting">Troubleshooting</a></p>
   </li>`;
 }

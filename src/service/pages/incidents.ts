@@ -3,16 +3,16 @@ import type { StatusDocument } from "../../api/status.ts";
 import { evict } from "../../state/history/eviction.ts";
 import { ownEvents } from "../../state/history/identity.ts";
 import {
-  isKnownChange,
-  type RecordedChange,
+  isKnownEvent,
+  type KnownEvent,
   type RecordedEvent,
 } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
-import { MAX_EVENTS_FOR_PAGE, ownIncidents } from "../../why/alone.ts";
+import { MAX_EVENTS_FOR_PAGE, ownIncidents } from "../../why/own-journal.ts";
 import { isUsed } from "../../why/events.ts";
 import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
 import { type Html, html } from "./html.ts";
-import { giveWay, inSteps } from "./steps.ts";
+import { yieldToEventLoop, inSteps } from "./steps.ts";
 import { clockText, renderPastTime, renderTime } from "./time.ts";
 
 const MAX_INCIDENTS = 8;
@@ -29,17 +29,17 @@ export async function findPageIncidents(
   events: readonly RecordedEvent[],
 ): Promise<readonly ExplainedIncident[]> {
   const own = ownEvents(
-    events.filter(isKnownChange),
+    events.filter(isKnownEvent),
     state.config?.ownNodeId,
   ).filter(isUsed);
   const limits = {
     maxEvents: MAX_EVENTS_FOR_PAGE,
     newestKept: MAX_EVENTS_FOR_PAGE / 2,
   };
-  let chosen: readonly RecordedChange[] = [];
+  let chosen: readonly KnownEvent[] = [];
   for await (const batch of inSteps(own, EVENTS_PER_STEP))
     chosen = evict([...chosen, ...batch], limits);
-  await giveWay();
+  await yieldToEventLoop();
   return ownIncidents(state, chosen);
 }
 

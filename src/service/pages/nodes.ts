@@ -9,7 +9,7 @@ import { type Html, html } from "./html.ts";
 import { peerLink } from "./peer-link.ts";
 import { inSteps } from "./steps.ts";
 import { renderPastTime } from "./time.ts";
-import { marked } from "./tone.ts";
+import { withToneSymbol } from "./tone.ts";
 
 export interface ShownNode {
   readonly nodeId: number;
@@ -109,14 +109,14 @@ function renderNode(node: ShownNode, linkNumbers: readonly number[]): Html {
 function renderState({ seen, isOwn }: ShownNode): Html {
   switch (seen?.state) {
     case undefined:
-      return marked("unknown", "unknown");
+      return withToneSymbol("unknown", "unknown");
     case "member":
-      return marked("good", isOwn ? "this node" : "member");
+      return withToneSymbol("good", isOwn ? "this node" : "member");
     case "leaving":
-      return marked("bad", "leaving");
+      return withToneSymbol("bad", "leaving");
     case "dead":
     case "unknown":
-      return marked("bad", "missing");
+      return withToneSymbol("bad", "missing");
   }
 }
 
@@ -125,7 +125,7 @@ function renderLink({
   recentLatencySeconds,
   lossRatio,
 }: StatusLink): Html {
-  if (!connected) return marked("bad", "down");
+  if (!connected) return withToneSymbol("bad", "down");
   // Show the recent latency, not knet's long-term average, which hides a link that has become slow.
   const latency =
     typeof recentLatencySeconds === "number"
@@ -148,8 +148,8 @@ function renderDetails({
     "Quorum device":
       qdevice &&
       (qdevice.voting
-        ? marked("good", `voting (${qdevice.votes})`)
-        : marked("bad", "not voting")),
+        ? withToneSymbol("good", `voting (${qdevice.votes})`)
+        : withToneSymbol("bad", "not voting")),
     "Partition led by": quorum?.ringRepresentative,
     Timeouts:
       totem &&

@@ -1,7 +1,7 @@
 // Whether this node can notify anybody.
 import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { type Html, html } from "./html.ts";
-import { marked } from "./tone.ts";
+import { withToneSymbol } from "./tone.ts";
 
 export function renderReceivers({
   receivers,
@@ -22,7 +22,7 @@ export function renderReceivers({
     return html`<li>
       <p><span class="kind">${receiver.kind}</span> ${receiver.name}</p>
       <p>${renderHealth(receiver)}</p>
-      ${skew !== null && marked("warning", `Its clock differs by ${Math.round(skew)} s`)}
+      ${skew !== null && withToneSymbol("warning", `Its clock differs by ${Math.round(skew)} s`)}
     </li>`;
   });
   return html`<h2>Notifications</h2>
@@ -37,14 +37,15 @@ function renderHealth({ kind, error, pending, sent }: ReceiverStatus): Html {
       kind === "alertmanager"
         ? "VotequorumAlertsNotDelivered"
         : "VotequorumWebhookFailing";
-    return html`${marked("bad", error)} ${pending > 0 && `(${pending} waiting)`}
+    return html`${withToneSymbol("bad", error)}
+      ${pending > 0 && `(${pending} waiting)`}
       <a href="runbooks/${runbook}">Runbook</a>`;
   }
-  if (pending > 0) return marked("warning", `${pending} waiting`);
+  if (pending > 0) return withToneSymbol("warning", `${pending} waiting`);
   // Without a delivery there is no proof that it works.
   if (sent === 0)
     return html`<span class="quiet"
       >Nothing sent yet. Check it with <code>test-alert</code>.</span
     >`;
-  return marked("good", `${sent} sent`);
+  return withToneSymbol("good", `${sent} sent`);
 }

@@ -4,56 +4,56 @@ import type { StatusDocument } from "../../api/status.ts";
 import { journalUpgrade } from "../../api/upgrade-journal.ts";
 import { ownEvents } from "../../state/history/identity.ts";
 import {
-  isKnownChange,
-  type RecordedChange,
+  isKnownEvent,
+  type KnownEvent,
   type RecordedEvent,
 } from "../../state/quorum/change.ts";
 import { inSteps } from "./steps.ts";
 
-export type Subject =
+export type TimelineSubject =
   | "quorum"
   | "token"
   | "qdevice"
   | `node ${number}`
   | `link ${number} to ${number}`;
 
-export interface Period {
+export interface TimeSpan {
   readonly startMs: number;
   readonly endMs: number;
 }
 
 export interface Periods {
-  readonly up: readonly Period[];
-  readonly down: readonly Period[];
+  readonly up: readonly TimeSpan[];
+  readonly down: readonly TimeSpan[];
 }
 
-export interface NearMiss extends Period {
+export interface NearMiss extends TimeSpan {
   readonly count: number;
 }
 
-export interface Past {
-  readonly periodsOf: (subject: Subject) => Periods;
+export interface ReplayedJournal {
+  readonly periodsOf: (subject: TimelineSubject) => Periods;
   readonly nearMisses: readonly NearMiss[];
-  readonly unobserved: readonly Period[];
+  readonly unobserved: readonly TimeSpan[];
 }
 
 interface Replay {
   /** Only what falls into this window is kept. */
-  readonly window: Period;
+  readonly window: TimeSpan;
   readonly nodeIds: readonly number[];
   /** The subjects whose state is known in this stretch of observation. */
   readonly states: Map<
-    Subject,
+    TimelineSubject,
     { readonly isUp: boolean; readonly sinceMs: number }
   >;
   readonly periods: Map<
-    Subject,
-    { readonly up: Period[]; readonly down: Period[] }
+    TimelineSubject,
+    { readonly up: TimeSpan[]; readonly down: TimeSpan[] }
   >;
   /** The subjects that were ever up, including before the window. */
-  readonly wereUp: Set<Subject>;
+  readonly wereUp: Set<TimelineSubject>;
   readonly nearMisses: NearMiss[];
-  readonly unobserved: Period[];
+  readonly unobserved: TimeSpan[];
   /** The latest loss of the token, once it has ended. It is a near miss unless a node leaves with it. */
   lastStall?: NearMiss;
   isObserving: boolean;
@@ -67,10 +67,10 @@ const EVENTS_PER_STEP = 500;
 export async function replayJournal(
   journal: readonly RecordedEvent[],
   status: StatusDocument,
-  window: Period,
-): Promise<Past> {
+  window: TimeSpan,
+): Promise<ReplayedJournal> {
   const events = ownEvents(
-    journal.filter(isKnownChange),
+    journal.filter(isKnownEvent),
     status.nodeId ?? undefined,
   );
   const nodes = status.quorum?.nodes ?? status.config?.nodes ?? [];
@@ -90,7 +90,11 @@ export async function replayJournal(
     for (const change of batch) apply(replay, upgrade(change));
   }
   if (status.quorum === null) {
-    skip(replay, Date.parse(events.at(-1)?.time ?? status.time), window.endMs);
+    markUnobserved(
+      replay,
+      Date.parse(events.at(-1)?.time ?? status.time),
+      window.endMs,
+    );
   } else {
     inferFromStatus(replay, status);
     stopObserving(replay, window.endMs);
@@ -102,28 +106,33 @@ export async function replayJournal(
   };
 }
 
-function apply(replay: Replay, change: RecordedChange): void {
+function apply(replay: Replay, change: KnownEvent): void {
   const atMs = Date.parse(change.time);
   const sinceMs = change.since === undefined ? atMs : Date.parse(change.since);
   const when = { startMs: sinceMs, endMs: atMs };
   switch (change.kind) {
     case "quorum-lost":
     case "quorum-gained":
-      flip(replay, "quorum", change.kind === "quorum-gained", when);
+      applyStateChange(replay, "quorum", change.kind === "quorum-gained", when);
       break;
     case "node-left":
-      flip(replay, `node ${change.nodeId}`, false, when);
+      applyStateChange(replay, `node ${change.nodeId}`, false, when);
       if (change.isTokenLost === true) blameDeparture(replay, atMs);
       break;
     case "node-joined":
-      flip(replay, `node ${change.nodeId}`, true, when);
+      applyStateChange(replay, `node ${change.nodeId}`, true, when);
       break;
     case "node-added":
       startAnew(replay, `node ${change.nodeId}`, change.isMember, atMs);
       break;
     case "qdevice-vote-lost":
     case "qdevice-vote-gained":
-      flip(replay, "qdevice", change.kind === "qdevice-vote-gained", when);
+      applyStateChange(
+        replay,
+        "qdevice",
+        change.kind === "qdevice-vote-gained",
+        when,
+      );
       break;
     case "link-down":
     case "link-up":
@@ -155,10 +164,10 @@ function apply(replay: Replay, change: RecordedChange): void {
     case "corosync-back":
     case "host-booted":
     case "exporter-started":
-      skip(replay, sinceMs, atMs);
+      markUnobserved(replay, sinceMs, atMs);
       break;
     case "observation-started":
-      skip(replay, sinceMs, atMs);
+      markUnobserved(replay, sinceMs, atMs);
       set(replay, "quorum", change.quorate, atMs);
       for (const nodeId of replay.nodeIds) {
         set(replay, `node ${nodeId}`, change.members.includes(nodeId), atMs);
@@ -184,7 +193,7 @@ function apply(replay: Replay, change: RecordedChange): void {
 /** A new node that reuses an ID does not inherit the past of that ID. */
 function startAnew(
   replay: Replay,
-  subject: Subject,
+  subject: TimelineSubject,
   isUp: boolean,
   atMs: number,
 ): void {
@@ -196,7 +205,7 @@ function startAnew(
 /** Older versions do not record `node-added`. A node that was never a member may have been added just now. */
 function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
   for (const nodeId of replay.nodeIds) {
-    const subject: Subject = `node ${nodeId}`;
+    const subject: TimelineSubject = `node ${nodeId}`;
     if (!replay.wereUp.has(subject) && replay.states.has(subject))
       startAnew(replay, subject, false, atMs);
   }
@@ -218,16 +227,16 @@ function blameDeparture(replay: Replay, atMs: number): void {
 }
 
 /** A change also reveals the state before it. `when` has a length if the change was not observed directly. */
-function flip(
+function applyStateChange(
   replay: Replay,
-  subject: Subject,
+  subject: TimelineSubject,
   isUp: boolean,
-  when: Period,
+  when: TimeSpan,
 ): void {
-  if (when.startMs > replay.sinceMs) infer(replay, subject, !isUp);
+  if (when.startMs > replay.sinceMs) inferState(replay, subject, !isUp);
   // The other changes that were found after the same gap keep their new state.
   if (when.startMs < when.endMs && when.endMs !== replay.sinceMs)
-    skip(replay, when.startMs, when.endMs);
+    markUnobserved(replay, when.startMs, when.endMs);
   set(replay, subject, isUp, when.endMs);
 }
 
@@ -236,18 +245,18 @@ function inferFromStatus(
   { quorum, links }: StatusDocument,
 ): void {
   if (quorum === null) return;
-  infer(replay, "quorum", quorum.quorate);
-  if (quorum.qdevice) infer(replay, "qdevice", quorum.qdevice.voting);
+  inferState(replay, "quorum", quorum.quorate);
+  if (quorum.qdevice) inferState(replay, "qdevice", quorum.qdevice.voting);
   for (const { nodeId, state } of quorum.nodes)
-    infer(replay, `node ${nodeId}`, state === "member");
+    inferState(replay, `node ${nodeId}`, state === "member");
   for (const { nodeId, link, connected } of links)
-    infer(replay, `link ${link} to ${nodeId}`, connected);
+    inferState(replay, `link ${link} to ${nodeId}`, connected);
 }
 
 /** Without a recorded change, a subject has had its state since the observation began. */
-function infer(
+function inferState(
   { states, isObserving, sinceMs }: Replay,
-  subject: Subject,
+  subject: TimelineSubject,
   isUp: boolean,
 ): void {
   if (isObserving && !states.has(subject))
@@ -256,7 +265,7 @@ function infer(
 
 function set(
   replay: Replay,
-  subject: Subject,
+  subject: TimelineSubject,
   isUp: boolean,
   atMs: number,
 ): void {
@@ -271,7 +280,7 @@ function set(
   if (replay.isObserving) replay.states.set(subject, { isUp, sinceMs: atMs });
 }
 
-function close(replay: Replay, subject: Subject, endMs: number): void {
+function close(replay: Replay, subject: TimelineSubject, endMs: number): void {
   const state = replay.states.get(subject);
   if (state === undefined) return;
   const periods = replay.periods.get(subject) ?? { up: [], down: [] };
@@ -291,7 +300,7 @@ function stopObserving(replay: Replay, atMs: number): void {
 }
 
 /** Nothing was observed in between. */
-function skip(replay: Replay, startMs: number, endMs: number): void {
+function markUnobserved(replay: Replay, startMs: number, endMs: number): void {
   stopObserving(replay, startMs);
   const { unobserved, sinceMs } = replay;
   // Several events can report the same gap, or parts of it.
@@ -305,7 +314,7 @@ function skip(replay: Replay, startMs: number, endMs: number): void {
   replay.sinceMs = endMs;
 }
 
-function keep<Kept extends Period>(
+function keep<Kept extends TimeSpan>(
   { window }: Replay,
   list: Kept[],
   period: Kept,

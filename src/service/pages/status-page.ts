@@ -15,11 +15,11 @@ import {
   type ShownNode,
 } from "./nodes.ts";
 import { renderReceivers } from "./receivers.ts";
-import { giveWay } from "./steps.ts";
+import { yieldToEventLoop } from "./steps.ts";
 import { durationText } from "../../text.ts";
 import { DAY_MS, renderTime } from "./time.ts";
-import { marked, symbols } from "./tone.ts";
-import { type Verdict, verdictOf } from "./verdict.ts";
+import { withToneSymbol, symbols } from "./tone.ts";
+import { type PageVerdict, verdictOf } from "./verdict.ts";
 
 export interface PageContent {
   readonly status: StatusDocument;
@@ -41,7 +41,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
     status.hostname ??
     "this node";
   const nodeTable = await renderNodes(status, nodes);
-  await giveWay();
+  await yieldToEventLoop();
   return renderLayout({
     title: `${symbols[verdict.tone]} ${verdict.headline} – ${ownName}`,
     root: "./",
@@ -79,7 +79,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
 }
 
 function renderVerdict(
-  { tone, headline, detail, help }: Verdict,
+  { tone, headline, detail, help }: PageVerdict,
   missing: readonly ShownNode[],
   status: StatusDocument,
 ): Html {
@@ -88,7 +88,7 @@ function renderVerdict(
   );
   return html`<section id="verdict" class="${tone}">
     <div>
-      <h1 aria-live="polite">${marked(tone, headline)}</h1>
+      <h1 aria-live="polite">${withToneSymbol(tone, headline)}</h1>
       <p>${detail}</p>
       ${names.length > 0 && html`<p><b>Missing: ${names}</b></p>`}
       ${renderRecentLoss(status)}

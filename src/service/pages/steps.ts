@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 
 /** A timer rather than `setImmediate`, because sending an alert takes several turns of the event loop. */
-export function giveWay(): Promise<void> {
+export function yieldToEventLoop(): Promise<void> {
   return delay(1);
 }
 
@@ -12,7 +12,7 @@ export async function* inSteps<Item>(
   size: number,
 ): AsyncGenerator<readonly Item[]> {
   for (let start = 0; start < items.length; start += size) {
-    await giveWay();
+    await yieldToEventLoop();
     yield items.slice(start, start + size);
   }
 }

@@ -4,7 +4,11 @@ import type { RecordedEvent } from "../../state/quorum/change.ts";
 import { type Layer, renderBar } from "./bar.ts";
 import { type Html, html } from "./html.ts";
 import type { ShownNode } from "./nodes.ts";
-import { type Past, type Period, replayJournal } from "./replay.ts";
+import {
+  type ReplayedJournal,
+  type TimeSpan,
+  replayJournal,
+} from "./replay.ts";
 import { inSteps } from "./steps.ts";
 import { durationText } from "../../text.ts";
 import {
@@ -94,7 +98,7 @@ export async function renderTimeline(
 /** Without it, the time from which flaps were evicted would look healthy. */
 function renderEviction(
   events: readonly RecordedEvent[],
-  window: Period,
+  window: TimeSpan,
 ): Html | false {
   const marker = events.findLast(({ kind }) => kind === "events-evicted");
   const untilMs = marker === undefined ? -Infinity : Date.parse(marker.time);
@@ -108,8 +112,8 @@ function renderEviction(
 }
 
 function quorumRow(
-  past: Past,
-  window: Period,
+  past: ReplayedJournal,
+  window: TimeSpan,
   { quorum }: StatusDocument,
 ): Row {
   const { up, down } = past.periodsOf("quorum");
@@ -133,7 +137,7 @@ function quorumRow(
 }
 
 function nearMissRow(
-  { periodsOf, nearMisses, unobserved }: Past,
+  { periodsOf, nearMisses, unobserved }: ReplayedJournal,
   { quorum }: StatusDocument,
 ): Row {
   // An empty bar would claim that the token was never late.
@@ -151,7 +155,7 @@ function nearMissRow(
   };
 }
 
-function qdeviceRow(past: Past, window: Period): Row {
+function qdeviceRow(past: ReplayedJournal, window: TimeSpan): Row {
   const { up, down } = past.periodsOf("qdevice");
   return {
     label: "QDevice",
@@ -165,8 +169,8 @@ function qdeviceRow(past: Past, window: Period): Row {
 }
 
 function nodeRow(
-  past: Past,
-  window: Period,
+  past: ReplayedJournal,
+  window: TimeSpan,
   { nodeId, name, links }: ShownNode,
 ): Row {
   const { up, down } = past.periodsOf(`node ${nodeId}`);
@@ -195,8 +199,8 @@ function nodeRow(
 
 /** Most of the period is enough, because quorum changes only at the end of a membership change. */
 function isMostlyIn(
-  { startMs, endMs }: Period,
-  periods: readonly Period[],
+  { startMs, endMs }: TimeSpan,
+  periods: readonly TimeSpan[],
 ): boolean {
   let sharedMs = 0;
   for (const other of periods) {
@@ -206,14 +210,14 @@ function isMostlyIn(
   return sharedMs > (endMs - startMs) / 2;
 }
 
-function totalTime(periods: readonly Period[], window: Period): string {
+function totalTime(periods: readonly TimeSpan[], window: TimeSpan): string {
   if (periods.length === 0) return "";
-  const lengthOf = ({ startMs, endMs }: Period) =>
+  const lengthOf = ({ startMs, endMs }: TimeSpan) =>
     Math.min(endMs, window.endMs) - Math.max(startMs, window.startMs);
   return durationText(periods.reduce((sum, each) => sum + lengthOf(each), 0));
 }
 
-function renderRow({ label, layers, total }: Row, window: Period): Html {
+function renderRow({ label, layers, total }: Row, window: TimeSpan): Html {
   return html`<span class="label" title="${label}">${label}</span>
     ${renderBar(label, layers, window)}
     <span class="total">${total}</span>`;
@@ -221,7 +225,7 @@ function renderRow({ label, layers, total }: Row, window: Period): Html {
 
 function renderAxis(
   { lengthMs, tickMs }: Range,
-  { startMs, endMs }: Period,
+  { startMs, endMs }: TimeSpan,
 ): Html {
   const ticks: Html[] = [];
   for (

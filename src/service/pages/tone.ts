@@ -11,7 +11,7 @@ export const symbols: Readonly<Record<Tone, string>> = {
   unknown: "?",
 };
 
-export function marked(tone: Tone, text: string): Html {
+export function withToneSymbol(tone: Tone, text: string): Html {
   return html`<span class="marked ${tone}"
     ><span aria-hidden="true">${symbols[tone]}&nbsp;</span>${text}</span
   >`;

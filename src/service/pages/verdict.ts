@@ -5,7 +5,7 @@ import { type Effect, meaningOf } from "../../state/health/table.ts";
 import { capitalized } from "../../state/health/finding.ts";
 import type { Tone } from "./tone.ts";
 
-export interface Verdict {
+export interface PageVerdict {
   readonly tone: Tone;
   readonly headline: string;
   readonly detail: string;
@@ -22,7 +22,7 @@ const tones: Readonly<Record<Effect, Tone>> = {
   none: "good",
 };
 
-export function verdictOf(status: StatusDocument): Verdict {
+export function verdictOf(status: StatusDocument): PageVerdict {
   const { quorum, summary } = status;
   if (quorum === null) {
     return {
@@ -48,7 +48,9 @@ export function verdictOf(status: StatusDocument): Verdict {
 }
 
 /** With a healthy cluster, what is left to go wrong is its monitoring. */
-function judgeExporter({ problems }: StatusDocument): Omit<Verdict, "detail"> {
+function judgeExporter({
+  problems,
+}: StatusDocument): Omit<PageVerdict, "detail"> {
   if (problems.length > 0)
     return {
       tone: "warning",

@@ -16,7 +16,7 @@ export interface Sampling {
   readonly restMs: number;
 }
 
-export interface Sample {
+export interface RawTokenSample {
   readonly values: CmapValues;
   /** The last earlier sample in which the first key had moved. */
   readonly movedAt: Instant;
@@ -77,7 +77,7 @@ export function tokenSampling(config: CmapValues): Sampling | undefined {
 /** Returns undefined if a counter is missing. */
 export function tokenSample(
   config: CmapValues,
-  { values, movedAt, stillMs, isStalled }: Sample,
+  { values, movedAt, stillMs, isStalled }: RawTokenSample,
 ): TokenSample | undefined {
   const { totem, lagMs } = statsSource(config);
   const memberships = number(values, membershipsName(config));

@@ -2,7 +2,7 @@
 // status page and commands.
 import type { Instant } from "../../instant.ts";
 import {
-  type Current,
+  type CurrentQuorum,
   currentConfig,
   currentStats,
   isMember,
@@ -22,7 +22,7 @@ import { type FindingCode, worstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
 
 /** For example "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed". */
-export function summary(quorum: Current): string {
+export function summary(quorum: CurrentQuorum): string {
   const { quorate, totalVotes, expectedVotes, neededVotes } = quorum;
   const votes = `${totalVotes} of ${expectedVotes} votes`;
   if (!quorate) return `no quorum, ${votes}, ${neededVotes} needed`;
@@ -43,13 +43,13 @@ export function summary(quorum: Current): string {
 }
 
 /** Names of the nodes that are not members of this partition. */
-export function missing({ nodes }: Current): readonly string[] {
+export function missing({ nodes }: CurrentQuorum): readonly string[] {
   return nodes
     .filter((node) => !isMember(node))
     .map((node) => distinctName(node, nodes));
 }
 
-export function missingIds({ nodes }: Current): readonly number[] {
+export function missingIds({ nodes }: CurrentQuorum): readonly number[] {
   return nodes.filter((node) => !isMember(node)).map(({ nodeId }) => nodeId);
 }
 
@@ -59,7 +59,7 @@ export function missingIds({ nodes }: Current): readonly number[] {
  */
 export function findings(
   state: State,
-  quorum: Current,
+  quorum: CurrentQuorum,
   now: Instant,
   absences: readonly Absence[] = [],
 ): readonly Finding<FindingCode>[] {
@@ -74,7 +74,7 @@ export function findings(
 /** The findings about quorum as text. Without those about the ring, whose figures would change an alert every second. */
 export function causes(
   state: State,
-  quorum: Current,
+  quorum: CurrentQuorum,
   now: Instant,
 ): readonly string[] {
   return findingsAboutQuorum(state, quorum, now, []).map(findingText);
@@ -82,7 +82,7 @@ export function causes(
 
 function findingsAboutQuorum(
   state: State,
-  quorum: Current,
+  quorum: CurrentQuorum,
   now: Instant,
   absences: readonly Absence[],
 ): readonly Finding<FindingCode>[] {
@@ -93,7 +93,7 @@ function findingsAboutQuorum(
 
 function redundancyOf(
   state: State,
-  quorum: Current,
+  quorum: CurrentQuorum,
   now: Instant,
 ): Omit<Redundancy, "absences"> {
   const { config } = state;

@@ -1,22 +1,22 @@
 // Why the services that need corosync do not work on this node. Cheap enough to ask with every event.
-import type { Current } from "../quorum/current.ts";
+import type { CurrentQuorum } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import { type Detected, type FindingCode, toFindings } from "./table.ts";
+import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 
-export const noQuorum: Detected = {
+export const noQuorum: DetectedFinding = {
   code: "no-quorum",
   message: "Without quorum, services are blocked and the node may be fenced.",
   nextSteps: [],
 };
 
-export const membershipStuck: Detected = {
+export const membershipStuck: DetectedFinding = {
   code: "membership-stuck",
   message:
     "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
   nextSteps: ['Run "votequorum-exporter status --cluster" to find them.'],
 };
 
-const quorumPending: Detected = {
+const quorumPending: DetectedFinding = {
   code: "quorum-pending",
   message:
     "Membership is changing, and this node has too few votes so far. corosync reports the old quorum until the change is complete.",
@@ -24,7 +24,9 @@ const quorumPending: Detected = {
 };
 
 /** The outages, the worst first. Empty if the cluster works. */
-export function outages(quorum: Current): readonly Finding<FindingCode>[] {
+export function outages(
+  quorum: CurrentQuorum,
+): readonly Finding<FindingCode>[] {
   const { quorate, blockedSince, isQuorumPending } = quorum;
   return toFindings([
     quorate ? undefined : noQuorum,
@@ -34,7 +36,7 @@ export function outages(quorum: Current): readonly Finding<FindingCode>[] {
   ]);
 }
 
-function tokenLost({ token }: Current): Detected | undefined {
+function tokenLost({ token }: CurrentQuorum): DetectedFinding | undefined {
   if (token?.state !== "lost") return undefined;
   return {
     code: "token-lost",
@@ -48,6 +50,6 @@ export function mayBeFailing({
   isSyncing,
   token,
   unreachable,
-}: Current): boolean {
+}: CurrentQuorum): boolean {
   return isSyncing || token?.state === "overdue" || unreachable.length > 0;
 }

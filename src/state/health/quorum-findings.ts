@@ -2,11 +2,15 @@
 import { listText } from "../../text.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
-import { type Current, isMember, lacksQdeviceVote } from "../quorum/current.ts";
+import {
+  type CurrentQuorum,
+  isMember,
+  lacksQdeviceVote,
+} from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type Absence, isStopped } from "./redundancy-findings.ts";
 import { transportSteps } from "./transport.ts";
-import { type Detected, type FindingCode, toFindings } from "./table.ts";
+import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import {
   adaptsExpectedVotes,
   hasFlag,
@@ -22,14 +26,14 @@ import type { State } from "../quorum/state.ts";
 
 interface Facts {
   readonly state: State;
-  readonly quorum: Current;
+  readonly quorum: CurrentQuorum;
   /** `config` and `stats` are undefined unless they are current. */
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
   readonly absences: readonly Absence[];
 }
 
-type Found = Detected | undefined;
+type Detection = DetectedFinding | undefined;
 
 /** Commands of version 0.1.0 recognize the finding by this exact text. */
 export const RELOAD_REFUSED =
@@ -59,7 +63,7 @@ export function quorumFindings(facts: Facts): readonly Finding<FindingCode>[] {
   ]);
 }
 
-function noConsensus({ stats, config }: Facts): Found {
+function noConsensus({ stats, config }: Facts): Detection {
   if (stats?.totem.firewallEnabledOrNicFailure !== true) return undefined;
   return {
     code: "no-consensus",
@@ -72,7 +76,7 @@ function noConsensus({ stats, config }: Facts): Found {
   };
 }
 
-function nodeUnlisted({ state }: Facts): Found {
+function nodeUnlisted({ state }: Facts): Detection {
   if (!state.isUnlisted) return undefined;
   return {
     code: "node-unlisted",
@@ -83,7 +87,7 @@ function nodeUnlisted({ state }: Facts): Found {
   };
 }
 
-function reloadRefused({ config }: Facts): Found {
+function reloadRefused({ config }: Facts): Detection {
   if (config?.isReloadFailed !== true) return undefined;
   return {
     code: "reload-refused",
@@ -92,7 +96,7 @@ function reloadRefused({ config }: Facts): Found {
   };
 }
 
-function boundToLoopback({ config, quorum }: Facts): Found {
+function boundToLoopback({ config, quorum }: Facts): Detection {
   // cmap can keep the first address after corosync has bound to the right one.
   if (quorum.nodes.filter(isMember).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
@@ -110,7 +114,11 @@ function boundToLoopback({ config, quorum }: Facts): Found {
 }
 
 /** The journal can be older than this corosync process, and know that a node was stopped. */
-function neverJoined({ state: { config }, quorum, absences }: Facts): Found {
+function neverJoined({
+  state: { config },
+  quorum,
+  absences,
+}: Facts): Detection {
   const names = quorum.nodes
     .filter(
       ({ nodeId, votes }) =>
@@ -133,7 +141,10 @@ function neverJoined({ state: { config }, quorum, absences }: Facts): Found {
 }
 
 /** The expected votes in corosync.conf override the node list. With too few, two partitions that start apart get quorum. */
-function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
+function expectedVotesOverridden({
+  config,
+  quorum: { flags },
+}: Facts): Detection {
   if (config === undefined || config.hasQdevice) return undefined;
   const listed = listedVotes(config);
   const expected = configuredVotes(config);
@@ -156,7 +167,7 @@ function expectedVotesOverridden({ config, quorum: { flags } }: Facts): Found {
 }
 
 /** The votes of a quorum device are left out, because corosync may not expect them until they have been cast. */
-function expectedVotesLowered({ state, config, quorum }: Facts): Found {
+function expectedVotesLowered({ state, config, quorum }: Facts): Detection {
   const { expectedVotes, flags } = quorum;
   if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
   const configured = configuredVotes(config);
@@ -173,7 +184,7 @@ function expectedVotesLowered({ state, config, quorum }: Facts): Found {
   };
 }
 
-function twoNodeMisused({ config, quorum }: Facts): Found {
+function twoNodeMisused({ config, quorum }: Facts): Detection {
   const nodeCount = config?.nodes.length ?? 0;
   if (!hasFlag(quorum.flags, "two_node") || nodeCount <= 2) return undefined;
   return {
@@ -187,7 +198,7 @@ function twoNodeMisused({ config, quorum }: Facts): Found {
 }
 
 /** A node that started with a longer node list raises quorum at the next membership change. */
-function quorumRaised({ quorum }: Facts): Found {
+function quorumRaised({ quorum }: Facts): Detection {
   const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
   const usualVotes = majorityOf(expectedVotes);
   if (quorumVotes <= usualVotes) return undefined;
@@ -200,7 +211,7 @@ function quorumRaised({ quorum }: Facts): Found {
   };
 }
 
-function corosyncPaused({ state, quorum, stats }: Facts): Found {
+function corosyncPaused({ state, quorum, stats }: Facts): Detection {
   const { lastQuorumLossMs } = state.counters;
   const pause = stats?.pauses?.find(
     ({ realtimeMs }) =>
@@ -214,7 +225,7 @@ function corosyncPaused({ state, quorum, stats }: Facts): Found {
   };
 }
 
-function waitingForAll({ quorum }: Facts): Found {
+function waitingForAll({ quorum }: Facts): Detection {
   if (quorum.quorate || !hasFlag(quorum.flags, "wait_for_all"))
     return undefined;
   return {
@@ -226,7 +237,7 @@ function waitingForAll({ quorum }: Facts): Found {
 }
 
 /** corosync-qdevice registers when it starts, and stays registered if it is killed. */
-function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Found {
+function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Detection {
   if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
   return {
     code: "qdevice-not-running",
@@ -236,7 +247,7 @@ function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Found {
   };
 }
 
-function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Found {
+function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Detection {
   if (config?.hasQdevice !== true || qdevice.castsVote) return undefined;
   const host = config.quorum["quorum.device.net.host"] ?? "its host";
   const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
@@ -254,7 +265,7 @@ function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Found {
 }
 
 /** During a sync, the nodes get their votes one after the other. */
-function qdeviceNotVotingForPeers({ state, quorum }: Facts): Found {
+function qdeviceNotVotingForPeers({ state, quorum }: Facts): Detection {
   if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
   const peers = quorum.nodes.filter(lacksQdeviceVote);
   if (peers.length === 0) return undefined;
@@ -270,7 +281,7 @@ function qdeviceNotVotingForPeers({ state, quorum }: Facts): Found {
   };
 }
 
-function qdeviceUnconfirmed({ config, quorum: { flags } }: Facts): Found {
+function qdeviceUnconfirmed({ config, quorum: { flags } }: Facts): Detection {
   if (!isQdeviceVoting(flags) || !mayHoldLastVote(flags, config))
     return undefined;
   return {
@@ -281,7 +292,7 @@ function qdeviceUnconfirmed({ config, quorum: { flags } }: Facts): Found {
   };
 }
 
-function qdeviceNeeded({ quorum }: Facts): Found {
+function qdeviceNeeded({ quorum }: Facts): Detection {
   const { quorate, flags, totalVotes, quorumVotes, qdevice } = quorum;
   if (!quorate || !isQdeviceVoting(flags)) return undefined;
   if (totalVotes - qdevice.votes >= quorumVotes) return undefined;

@@ -2,7 +2,7 @@
 import { groupBy } from "../../groups.ts";
 import { listNames } from "../../text.ts";
 import type { Finding } from "./finding.ts";
-import { type Detected, type FindingCode, toFindings } from "./table.ts";
+import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 
 /** Facts that the status of every version has. */
 export interface Redundancy {
@@ -56,7 +56,7 @@ export function redundancyFindings(
   ]);
 }
 
-function nodesMissing(facts: Redundancy): readonly Detected[] {
+function nodesMissing(facts: Redundancy): readonly DetectedFinding[] {
   const { nodes, absences, unknownVotes } = facts;
   const explainedIds = absences.flatMap(({ nodeIds }) => nodeIds);
   const unexplained = nodes.filter(
@@ -81,7 +81,7 @@ function nodesMissing(facts: Redundancy): readonly Detected[] {
   }));
 }
 
-function noMargin(facts: Redundancy): Detected | undefined {
+function noMargin(facts: Redundancy): DetectedFinding | undefined {
   const { quorate, nodeFailuresTolerated, nodes, isQdeviceMissing } = facts;
   if (!quorate || nodeFailuresTolerated > 0) return undefined;
   const missingVoters =
@@ -106,7 +106,7 @@ function noMargin(facts: Redundancy): Detected | undefined {
 }
 
 /** A member that has lost all its links is unreachable, which is another finding. */
-function linksDown({ nodes, links }: Redundancy): readonly Detected[] {
+function linksDown({ nodes, links }: Redundancy): readonly DetectedFinding[] {
   const linksTo = groupBy(links, ({ nodeId }) => nodeId);
   const down = nodes.flatMap(({ nodeId, name, isMember }) => {
     const toNode = linksTo.get(nodeId) ?? [];

@@ -9,16 +9,16 @@ import {
 } from "../ring/degradation.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
-import { type Current, currentStats } from "../quorum/current.ts";
+import { type CurrentQuorum, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { transportSteps } from "./transport.ts";
-import { type Detected, type FindingCode, toFindings } from "./table.ts";
+import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import { lossRatio } from "../ring/link-quality.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import { lateInLastHour } from "../ring/token-gaps.ts";
 
-type Found = Detected | undefined;
+type Found = DetectedFinding | undefined;
 
 /** The same threshold as in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
 const LATE_TOKENS_TO_WARN = 3;
@@ -27,7 +27,7 @@ const MAX_NAMED_LINKS = 3;
 
 export function ringFindings(
   state: State,
-  quorum: Current,
+  quorum: CurrentQuorum,
   now: Instant,
 ): readonly Finding<FindingCode>[] {
   const stats = currentStats(state, now);
@@ -48,7 +48,7 @@ export function ringFindings(
   ]);
 }
 
-function tokenOverdue({ token }: Current): Found {
+function tokenOverdue({ token }: CurrentQuorum): Found {
   if (token?.state !== "overdue") return undefined;
   return {
     code: "token-overdue",

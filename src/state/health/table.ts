@@ -225,7 +225,10 @@ export const healthTable = {
 export type FindingCode = keyof typeof healthTable;
 
 /** What a detector returns. The severity is for the table to decide. */
-export interface Detected extends Omit<Finding<FindingCode>, "severity"> {
+export interface DetectedFinding extends Omit<
+  Finding<FindingCode>,
+  "severity"
+> {
   /** Set if the finding is worth a note, but too slight to have its effect. */
   readonly isHarmless?: boolean;
 }
@@ -250,7 +253,7 @@ const meanings = new Map<string, Meaning>(Object.entries(healthTable));
 const ranks = new Map([...meanings.keys()].map((code, rank) => [code, rank]));
 
 export function toFindings(
-  detected: readonly (Detected | undefined)[],
+  detected: readonly (DetectedFinding | undefined)[],
 ): readonly Finding<FindingCode>[] {
   return detected
     .filter((each) => each !== undefined)

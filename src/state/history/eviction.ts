@@ -9,8 +9,8 @@
 import {
   type ChangeKind,
   type EvictionScope,
-  isKnownChange,
-  type RecordedChange,
+  isKnownEvent,
+  type KnownEvent,
   type RecordedEvent,
 } from "../quorum/change.ts";
 
@@ -49,7 +49,7 @@ const SHARE_AFTER_EVICTION = 0.9;
 export function evict<Event extends RecordedEvent>(
   events: readonly Event[],
   { maxEvents, newestKept }: EvictionLimits,
-): readonly (Event | RecordedChange)[] {
+): readonly (Event | KnownEvent)[] {
   if (events.length <= maxEvents) return events;
   const excess = events.length - maxEvents * SHARE_AFTER_EVICTION;
   const episodes = findEpisodes(events, events.length - newestKept);
@@ -86,7 +86,7 @@ function findEpisodes(
   /** The position of each failure that has not ended, by what has failed. */
   const open = new Map<string, number>();
   events.slice(0, end).forEach((event, index) => {
-    if (!isKnownChange(event) || !noiseKinds.has(event.kind)) return;
+    if (!isKnownEvent(event) || !noiseKinds.has(event.kind)) return;
     const isOfLink = event.kind === "link-down" || event.kind === "link-up";
     const add = (indexes: readonly number[], from: number) =>
       episodes.push({
@@ -164,10 +164,10 @@ function without<Event extends RecordedEvent>(
   events: readonly Event[],
   evicted: ReadonlySet<number>,
   scope: EvictionScope,
-): readonly (Event | RecordedChange)[] {
+): readonly (Event | KnownEvent)[] {
   const isGone = (event: RecordedEvent, index: number) =>
     evicted.has(index) ||
-    (isKnownChange(event) &&
+    (isKnownEvent(event) &&
       event.kind === "events-evicted" &&
       event.scope === scope);
   const last = events.findLast(isGone);
@@ -179,7 +179,7 @@ function without<Event extends RecordedEvent>(
 function markerFor(
   { id, time, monotonicSeconds }: RecordedEvent,
   scope: EvictionScope,
-): RecordedChange {
+): KnownEvent {
   return {
     id,
     time,

@@ -1,7 +1,7 @@
 // A journal belongs to one node of one cluster. A host can have been something else before: a cluster of its own with the
 // distribution's corosync.conf, or the node from which it was cloned. That part is stored, but is no evidence.
 import { isDeepStrictEqual } from "node:util";
-import type { RecordedChange } from "../quorum/change.ts";
+import type { KnownEvent } from "../quorum/change.ts";
 
 /** The positions from `start` to just before `end`. */
 interface Range {
@@ -11,18 +11,16 @@ interface Range {
 
 /** Replaces each time under another cluster name or node ID by a gap, as if the exporter had not run then. */
 export function ownEvents(
-  events: readonly RecordedChange[],
+  events: readonly KnownEvent[],
   nodeId: number | undefined,
-): readonly RecordedChange[] {
+): readonly KnownEvent[] {
   const own = withGaps(events, underOtherIdentities(events));
   return nodeId === undefined
     ? own
     : withGaps(own, underOtherNodeId(own, nodeId));
 }
 
-function underOtherIdentities(
-  events: readonly RecordedChange[],
-): readonly Range[] {
+function underOtherIdentities(events: readonly KnownEvent[]): readonly Range[] {
   const changes = events.filter((event) => event.kind === "identity-changed");
   const ranges: Range[] = [];
   let start = 0;
@@ -44,7 +42,7 @@ function underOtherIdentities(
 
 /** Older versions do not record `identity-changed`. But a node is always among the members that it sees. */
 function underOtherNodeId(
-  events: readonly RecordedChange[],
+  events: readonly KnownEvent[],
   nodeId: number,
 ): readonly Range[] {
   const starts = events.filter((event) => event.kind === "observation-started");
@@ -58,13 +56,13 @@ function underOtherNodeId(
 }
 
 function withGaps(
-  events: readonly RecordedChange[],
+  events: readonly KnownEvent[],
   ranges: readonly Range[],
-): readonly RecordedChange[] {
+): readonly KnownEvent[] {
   if (ranges.length === 0) return events;
   const isForeign = (index: number) =>
     ranges.some(({ start, end }) => index >= start && index < end);
-  const kept: RecordedChange[] = [];
+  const kept: KnownEvent[] = [];
   for (const [index, event] of events.entries()) {
     if (isForeign(index)) continue;
     if (isForeign(index - 1)) kept.push(gapBetween(kept.at(-1), event));
@@ -74,9 +72,9 @@ function withGaps(
 }
 
 function gapBetween(
-  last: RecordedChange | undefined,
-  { id, time, monotonicSeconds }: RecordedChange,
-): RecordedChange {
+  last: KnownEvent | undefined,
+  { id, time, monotonicSeconds }: KnownEvent,
+): KnownEvent {
   return {
     id: id - 1,
     time,

@@ -3,7 +3,7 @@ import type { TotemSettings } from "../cmap/cluster-config.ts";
 import type { Instant, Observed } from "../../instant.ts";
 import type { DegradationSign } from "../ring/degradation.ts";
 import type { TokenFacts } from "../ring/token-change.ts";
-import type { Failure } from "./corosync-event.ts";
+import type { ConnectionFailure } from "./corosync-event.ts";
 
 /** A value that changed. The first known value is not a change. */
 export type Change = ChangeFacts & Observed;
@@ -40,7 +40,7 @@ export type ChangeFacts =
   /** A knet link to another node. */
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
-  | ({ readonly kind: "corosync-lost" } & Failure)
+  | ({ readonly kind: "corosync-lost" } & ConnectionFailure)
   /** What the PID file shows about the exit that `corosync-lost` reported. A later one replaces it. */
   | {
       readonly kind: "corosync-exited";
@@ -73,8 +73,8 @@ export type ChangeFacts =
   /** The corosync to which the exporter connected at `since` is another node, or belongs to another cluster. */
   | {
       readonly kind: "identity-changed";
-      readonly previous: NodeIdentity;
-      readonly current: NodeIdentity;
+      readonly previous: ClusterIdentity;
+      readonly current: ClusterIdentity;
       /** Whether `previous` is known only from the journal, which may have been copied from another host. */
       readonly isFromJournal: boolean;
     }
@@ -91,7 +91,7 @@ export type ChangeFacts =
     };
 
 /** Whose journal it is. The name of the node is no part of that, because a node can be renamed. */
-export interface NodeIdentity {
+export interface ClusterIdentity {
   readonly clusterName: string;
   readonly nodeId: number;
 }
@@ -187,17 +187,17 @@ export interface RecordedEvent {
 }
 
 /** A change with an ID and readable times. */
-export type RecordedChange = RecordedEvent & ChangeFacts;
+export type KnownEvent = RecordedEvent & ChangeFacts;
 
 /** False for an event of a newer version. The fields were checked where the event was read. */
-export function isKnownChange(event: RecordedEvent): event is RecordedChange {
+export function isKnownEvent(event: RecordedEvent): event is KnownEvent {
   return isChangeKind(event.kind);
 }
 
 export function record(
   { at, since, ...facts }: Change,
   id: number,
-): RecordedChange {
+): KnownEvent {
   return {
     id,
     time: new Date(at.realtimeMs).toISOString(),

@@ -64,7 +64,7 @@ export type CorosyncEvent = { readonly at: Instant } &
         readonly kind: "disconnected";
         /** Whether corosync's PID file exists: after a crash, but also for a moment while corosync starts or stops. */
         readonly hasPidFile?: boolean;
-      } & Failure)
+      } & ConnectionFailure)
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
     /** A read of cmap has not ended in time. It waits for the end of a sync. */
@@ -77,7 +77,7 @@ export type CorosyncEvent = { readonly at: Instant } &
       }
   );
 
-export interface Failure {
+export interface ConnectionFailure {
   /** The C function that failed. */
   readonly call: string;
   /** The name of a `cs_error_t`, LIBRARY_MISSING, ADDON_MISSING, NO_PROVIDER or TIMEOUT. */

@@ -10,7 +10,7 @@ import { displayName, nodeName } from "./names.ts";
 import type { State } from "./state.ts";
 import { type CurrentToken, describeToken } from "../ring/token.ts";
 
-export interface Current {
+export interface CurrentQuorum {
   readonly quorate: boolean;
   /**
    * Whether there are too few votes so far in a sync. corosync declares the result at its end, which a quorum device can
@@ -64,7 +64,7 @@ export interface SeenNode {
 }
 
 /** Returns undefined unless corosync answered a poll within `freshForMs`. */
-export function current(state: State, now: Instant): Current | undefined {
+export function current(state: State, now: Instant): CurrentQuorum | undefined {
   const { known, infos } = state;
   const [own, ...others] = infos;
   const quorate = state.isUndeclared ? undefined : known.quorate;

@@ -14,9 +14,9 @@ export const flagBits = {
   qdevice_master_wins: 512,
 } as const;
 
-export type Flag = keyof typeof flagBits;
+export type VotequorumFlag = keyof typeof flagBits;
 
-export function hasFlag(flags: number, flag: Flag): boolean {
+export function hasFlag(flags: number, flag: VotequorumFlag): boolean {
   return (flags & flagBits[flag]) !== 0;
 }
 

@@ -1,7 +1,7 @@
 // Follows corosync's node list while nodes are added, replaced and removed, and while a reload is refused.
 import type { Instant } from "../../instant.ts";
 import type { ClusterConfig, ConfiguredNode } from "../cmap/cluster-config.ts";
-import type { Change, NodeIdentity } from "./change.ts";
+import type { Change, ClusterIdentity } from "./change.ts";
 import type { State } from "./state.ts";
 
 export function applyConfig(
@@ -55,7 +55,7 @@ function changedIdentity(
   from: ClusterConfig | undefined,
   to: ClusterConfig | undefined,
 ):
-  | { readonly previous: NodeIdentity; readonly current: NodeIdentity }
+  | { readonly previous: ClusterIdentity; readonly current: ClusterIdentity }
   | undefined {
   if (from?.ownNodeId === undefined || to?.ownNodeId === undefined)
     return undefined;

@@ -5,7 +5,7 @@ import { count, type Counters, noCounts } from "./counters.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { type Instant, instantAt } from "../../instant.ts";
-import type { Failure, NodeInfo } from "./corosync-event.ts";
+import type { ConnectionFailure, NodeInfo } from "./corosync-event.ts";
 import type { Traffic } from "../ring/degradation.ts";
 import type { LinkQuality } from "../ring/link-quality.ts";
 import { noTokenGaps, type TokenGaps } from "../ring/token-gaps.ts";
@@ -18,7 +18,7 @@ export type Connection =
       readonly kind: "disconnected";
       /** Whether corosync's PID file exists although corosync is unreachable. */
       readonly hasPidFile?: boolean;
-    } & Failure);
+    } & ConnectionFailure);
 
 /** Values whose changes are reported. Missing until known since the start of corosync. */
 export interface LastKnown {

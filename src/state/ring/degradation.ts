@@ -4,7 +4,7 @@ import type { Instant } from "../../instant.ts";
 import {
   highestMtuBytes,
   type LinkQuality,
-  type Loss,
+  type PingLoss,
   lossRatio,
   lossWithin,
   RECENT_MS,
@@ -38,7 +38,7 @@ export interface Traffic {
 
 export interface JudgedLink {
   readonly link: KnetLink;
-  readonly loss: Loss;
+  readonly loss: PingLoss;
   readonly recentLatencySeconds: number | undefined;
   /** The MTU that links with this number have, or recently had. */
   readonly usualMtuBytes: number;
@@ -151,7 +151,7 @@ export function judgeLinks(
   });
 }
 
-function isLossy(loss: Loss): boolean {
+function isLossy(loss: PingLoss): boolean {
   return (
     loss.lost >= FEW_PINGS &&
     loss.lossyReads >= SEPARATE_READS &&

@@ -11,7 +11,7 @@ export interface LinkQuality extends LinkId {
   /** The pings since the exporter started. */
   readonly pings: Pings;
   /** The periods of the last ten minutes, oldest first. */
-  readonly periods: readonly Period[];
+  readonly periods: readonly QualityPeriod[];
   /** knet's counters at the last read that showed a new answer. undefined during an outage. */
   readonly answeredUntil: Pings | undefined;
   /** The pings up to that read. They count after the next answer, because their last ones may begin an outage. */
@@ -26,14 +26,14 @@ interface UsualLatency {
   readonly seenMs: number;
 }
 
-interface Period extends Loss, Latency {
+interface QualityPeriod extends PingLoss, Latency {
   /** The start, by CLOCK_MONOTONIC. */
   readonly startMs: number;
   /** The highest MTU of the period, or 0 if unknown. */
   readonly highestMtuBytes: number;
 }
 
-export interface Loss {
+export interface PingLoss {
   readonly sent: number;
   readonly lost: number;
   /** In how many reads pings were lost. A ping that was only under way is taken back by the next read. */
@@ -105,13 +105,13 @@ export function lossWithin(
   quality: LinkQuality,
   windowMs: number,
   now: Instant,
-): Loss {
+): PingLoss {
   const { sent, lost } = sum(periodsWithin(quality, windowMs, now));
   const { lossyReads } = sum(quality.periods);
   return { sent, lost: lost > 1 ? lost : 0, lossyReads };
 }
 
-export function lossRatio({ sent, lost }: Loss): number | undefined {
+export function lossRatio({ sent, lost }: PingLoss): number | undefined {
   return sent > 0 ? lost / sent : undefined;
 }
 
@@ -211,9 +211,9 @@ function latencyBetween({ previous, link }: LinkReads): Latency {
 }
 
 function addToPeriods(
-  periods: readonly Period[],
-  read: Period,
-): readonly Period[] {
+  periods: readonly QualityPeriod[],
+  read: QualityPeriod,
+): readonly QualityPeriod[] {
   const newest = periods.at(-1);
   if (newest !== undefined && read.startMs - newest.startMs < PERIOD_MS) {
     return [...periods.slice(0, -1), merge(newest, read)];
@@ -232,14 +232,14 @@ function periodsWithin(
   { periods }: LinkQuality,
   windowMs: number,
   now: Instant,
-): readonly Period[] {
+): readonly QualityPeriod[] {
   return periods.filter(
     ({ startMs }) =>
       now.monotonicMs - startMs <= windowMs + 2 * CMAP_INTERVAL_MS,
   );
 }
 
-function sum(periods: readonly Period[]): Period {
+function sum(periods: readonly QualityPeriod[]): QualityPeriod {
   return periods.reduce(merge, {
     startMs: 0,
     highestMtuBytes: 0,
@@ -251,7 +251,7 @@ function sum(periods: readonly Period[]): Period {
   });
 }
 
-function merge(first: Period, second: Period): Period {
+function merge(first: QualityPeriod, second: QualityPeriod): QualityPeriod {
   return {
     startMs: first.startMs,
     highestMtuBytes: Math.max(first.highestMtuBytes, second.highestMtuBytes),

@@ -14,9 +14,9 @@ export interface Token {
   /** How long the token has been away, at least. 0 while it circulates. */
   readonly awayMs: number;
   readonly gathering?: Gathering | undefined;
-  readonly loss?: Loss | undefined;
+  readonly loss?: TokenLoss | undefined;
   /** A loss that has ended. The next poll shows whether the same members have met again. */
-  readonly endedLoss?: (Loss & { readonly backAt: Instant }) | undefined;
+  readonly endedLoss?: (TokenLoss & { readonly backAt: Instant }) | undefined;
   /** CLOCK_MONOTONIC of the last new membership, the last one with other members, and the end of the last loss. */
   readonly formedMs: number;
   readonly membersChangedMs: number;
@@ -29,7 +29,7 @@ interface Gathering {
   readonly lastedMs: number;
 }
 
-interface Loss {
+interface TokenLoss {
   readonly seenAt: Instant;
   /** How long the token was away, at least. */
   readonly gapMs: number;

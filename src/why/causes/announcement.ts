@@ -51,7 +51,7 @@ export function announcementWithoutDrop(
   timeline: Timeline,
 ): Announcement {
   const { startMs } = exit;
-  const hasListener = companionsOf(exit, timeline).some(
+  const hasListener = partitionPeersOf(exit, timeline).some(
     (other) =>
       runStateOf(timeline, other, startMs) === "ran" &&
       !wasDownAround(other, startMs, timeline),
@@ -60,7 +60,7 @@ export function announcementWithoutDrop(
 }
 
 /** The nodes that were in one partition with the node when its downtime began. */
-export function companionsOf(
+export function partitionPeersOf(
   { node, startMs }: Downtime,
   timeline: Timeline,
 ): readonly NodeId[] {

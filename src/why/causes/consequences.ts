@@ -12,7 +12,7 @@ import { LAST_SIGN_MS, SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /** The faults that were found so far, and the timeline. */
-export interface Known {
+export interface KnownFaults {
   readonly faults: PeriodIndex<Fault>;
   readonly timeline: Timeline;
 }
@@ -23,7 +23,7 @@ const AFTERMATH_MS = 18_000;
 /** The fault to which a downtime belongs. */
 export function faultBehindDowntime(
   { node, startMs, endMs }: Downtime,
-  { faults }: Known,
+  { faults }: KnownFaults,
 ): Fault | undefined {
   return faults
     .of(node, startMs - LAST_SIGN_MS, endMs + LAST_SIGN_MS)
@@ -35,7 +35,7 @@ export function faultBehindDowntime(
 /** The token stops when a fault begins, and can stop again when its nodes resume or rejoin. */
 export function faultBehindStall(
   { startMs, latestStartMs, endMs }: Stall,
-  { faults, timeline }: Known,
+  { faults, timeline }: KnownFaults,
 ): Fault | undefined {
   const slackMs = SKEW_MS + tokenHoldMs(timeline.timersAt(startMs));
   const isAtBeginning = (fault: Fault) =>
@@ -73,7 +73,7 @@ function isRejoining(
 /** A node that fails also loses its links. A failed link explains only the same link of other pairs, at the same time. */
 export function faultBehindLinkFailure(
   failure: LinkFailure,
-  { faults, timeline }: Known,
+  { faults, timeline }: KnownFaults,
 ): Fault | undefined {
   const { startMs, link } = failure;
   const delayMs = linkDelayMs(timeline.timersAt(startMs));
@@ -90,7 +90,7 @@ export function faultBehindLinkFailure(
 /** A node can lose the vote of the quorum device when it fails, and when it comes back. */
 export function faultBehindQdeviceLoss(
   loss: Period,
-  known: Known,
+  known: KnownFaults,
 ): Fault | undefined {
   const { startMs } = loss;
   const waitMs = longestVoteDelayMs(startMs, known.timeline);
@@ -105,7 +105,7 @@ export function faultBehindQdeviceLoss(
 /** Expected votes are lowered while nodes are away, and rise when they come back. */
 export function faultBehindExpectedVotes(
   { startMs, isDecrease }: VotesChange,
-  known: Known,
+  known: KnownFaults,
 ): Fault | undefined {
   return faultsAffectingVotes(startMs, known).findLast(
     ({ endMs }) => isDecrease || endMs < startMs + SKEW_MS,
@@ -118,7 +118,7 @@ export function faultBehindExpectedVotes(
  */
 export function faultBehindQuorumChange(
   change: Period,
-  known: Known,
+  known: KnownFaults,
 ): Fault | undefined {
   const { startMs } = change;
   const { timeline } = known;
@@ -142,7 +142,7 @@ export function faultBehindQuorumChange(
  */
 function faultsAffectingVotes(
   atMs: number,
-  { faults }: Known,
+  { faults }: KnownFaults,
   lookBackMs = 0,
 ): readonly Fault[] {
   return faults

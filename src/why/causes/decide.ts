@@ -1,22 +1,22 @@
 // Every cause is decided here, by a table of rules that see nothing but named facts.
 import type { Cause } from "../../api/incidents.ts";
 import type { Extent } from "./extent.ts";
-import type { Doubt, Fault } from "./fault.ts";
+import type { Uncertainty, Fault } from "./fault.ts";
 
 export interface RuleTable<Facts> {
   /** The first rule that applies wins. */
   readonly rules: readonly CauseRule<Facts>[];
-  readonly otherwise: Conclusion;
+  readonly otherwise: CauseConclusion;
 }
 
-export interface Conclusion {
+export interface CauseConclusion {
   /** The name is unique, so that the output of `why --debug` leads to one place in the code. */
   readonly name: string;
   readonly cause: Cause;
-  readonly doubt?: Doubt;
+  readonly uncertainty?: Uncertainty;
 }
 
-export interface CauseRule<Facts> extends Conclusion {
+export interface CauseRule<Facts> extends CauseConclusion {
   readonly when: (evidence: Facts) => boolean;
 }
 
@@ -34,14 +34,14 @@ export function decide<Facts extends object>(
 
 /** Decides without a table, for an observation that can have only one cause. */
 export function conclude(
-  { name, cause, doubt }: Conclusion,
+  { name, cause, uncertainty }: CauseConclusion,
   extent: Extent,
   evidence: object = {},
 ): Fault {
   return {
     ...extent,
     cause,
-    doubt,
+    uncertainty,
     decisions: [{ rule: name, nodes: extent.nodes, evidence }],
     degradations: [],
     forcedQuorum: [],

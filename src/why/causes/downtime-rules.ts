@@ -16,7 +16,7 @@ import {
   type Announcement,
   announcementAtDrop,
   announcementWithoutDrop,
-  companionsOf,
+  partitionPeersOf,
 } from "./announcement.ts";
 import { decide, type RuleTable } from "./decide.ts";
 import { type Departure, departureExtent } from "./departure.ts";
@@ -46,7 +46,7 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
       name: "contradicted-by-others",
       when: ({ isContradicted }) => isContradicted,
       cause: "vanished",
-      doubt: "not-missed",
+      uncertainty: "not-missed",
     },
     {
       name: "host-reset",
@@ -251,7 +251,8 @@ function isContradicted(
 /** A paused member holds up the token until it resumes or is dropped, whether or not another node recorded that. */
 function blockedByPause(pause: Downtime, timeline: Timeline): number {
   const timers = timeline.timersAt(pause.startMs);
-  if (!timers.areKnown || companionsOf(pause, timeline).length === 0) return 0;
+  if (!timers.areKnown || partitionPeersOf(pause, timeline).length === 0)
+    return 0;
   const certainMs = Math.max(0, lengthOf(pause) - pauseExcessMs(timers));
   return Math.min(certainMs, timers.detectionMs);
 }

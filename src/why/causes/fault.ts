@@ -12,7 +12,7 @@ import type { Extent } from "./extent.ts";
 /** Only `decide()` creates a fault, and nothing changes its cause afterwards. */
 export interface Fault extends Extent {
   readonly cause: Cause;
-  readonly doubt: Doubt | undefined;
+  readonly uncertainty: Uncertainty | undefined;
   /** The rule that matched, for each of the faults that were joined into this one. */
   readonly decisions: readonly RuleMatch[];
   /** What the network was like in the minute before. */
@@ -30,7 +30,7 @@ export interface RuleMatch {
 }
 
 /** Why less can be said than the cause suggests. */
-export type Doubt =
+export type Uncertainty =
   /** Others dropped a node whose own journal shows nothing. */
   | "not-noticed"
   /** A node recorded a downtime, and others went on with it as a member. */

@@ -9,7 +9,7 @@ import { leftoverSearches } from "./leftovers.ts";
 import { missingNow } from "./missing-rules.ts";
 import { networkFaults } from "./network-rules.ts";
 import { joinRepeated, joinSimultaneous } from "./repeats.ts";
-import { untilBack } from "./returns.ts";
+import { extendUntilNodesReturn } from "./returns.ts";
 import { silentFaults } from "./silent-rules.ts";
 import { stayedApart } from "./stayed-apart.ts";
 import { withUndated } from "./undated.ts";
@@ -23,7 +23,7 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   ];
   const single = withDowntimes(withoutRecord, departures, timeline);
   const joined = joinRepeated(joinSimultaneous(single)).map((fault) =>
-    untilBack(fault, timeline),
+    extendUntilNodesReturn(fault, timeline),
   );
   let faults = withUndated(joined, timeline);
   for (const search of [stayedApart, missingNow, ...leftoverSearches])

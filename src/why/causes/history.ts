@@ -54,7 +54,7 @@ export function withDowntimes(
   const withBoots = ofDrops.map((fault) => {
     const boots = firstOfEachNode(bootsAfter.get(fault) ?? []);
     for (const boot of boots) attached.add(boot);
-    return withLater(
+    return withLaterDowntimes(
       fault,
       boots.flatMap(({ downtimes }) => downtimes),
     );
@@ -69,7 +69,7 @@ export function withDowntimes(
 }
 
 /** The downtimes that belong to none of these faults yet. */
-export function unclaimed(
+export function downtimesWithoutFault(
   extents: readonly Extent[],
   { downtimes }: Timeline,
 ): readonly Downtime[] {
@@ -78,7 +78,10 @@ export function unclaimed(
 }
 
 /** Adds downtimes that came while the fault kept their node out. */
-export function withLater(fault: Fault, downtimes: readonly Downtime[]): Fault {
+export function withLaterDowntimes(
+  fault: Fault,
+  downtimes: readonly Downtime[],
+): Fault {
   if (downtimes.length === 0) return fault;
   return {
     ...fault,
@@ -104,7 +107,7 @@ function undroppedCases(
   timeline: Timeline,
 ): readonly DowntimeCase[] {
   const absences = indexPeriods(dropped);
-  const ofCorosync = unclaimed(dropped, timeline)
+  const ofCorosync = downtimesWithoutFault(dropped, timeline)
     .filter(
       (each) =>
         isDated(each) &&
@@ -112,7 +115,7 @@ function undroppedCases(
         !isNegligible(each, absences, timeline),
     )
     .map((each) => undroppedCase(each, timeline));
-  const ofHosts = unclaimed([...dropped, ...ofCorosync], timeline)
+  const ofHosts = downtimesWithoutFault([...dropped, ...ofCorosync], timeline)
     .filter((each) => isDated(each) && isBoot(each))
     .map((each) => undroppedCase(each, timeline));
   return [...ofCorosync, ...ofHosts];

@@ -29,24 +29,25 @@ import {
   faultBehindQdeviceLoss,
   faultBehindQuorumChange,
   faultBehindStall,
-  type Known,
+  type KnownFaults,
 } from "./consequences.ts";
 import { conclude, decide, type RuleTable } from "./decide.ts";
 import { type Extent, extentOf, flappingExtent } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
 /** Causes come before their consequences: each search reports only what the earlier ones have not explained. */
-export const leftoverSearches: readonly ((known: Known) => readonly Fault[])[] =
-  [
-    stallsWithLinkFailures,
-    otherStalls,
-    linkFailures,
-    linksThatStayedDown,
-    qdeviceLosses,
-    qdevicesThatStayedAway,
-    expectedVotesChanges,
-    quorumLosses,
-  ];
+export const leftoverSearches: readonly ((
+  known: KnownFaults,
+) => readonly Fault[])[] = [
+  stallsWithLinkFailures,
+  otherStalls,
+  linkFailures,
+  linksThatStayedDown,
+  qdeviceLosses,
+  qdevicesThatStayedAway,
+  expectedVotesChanges,
+  quorumLosses,
+];
 
 interface RingEvidence {
   readonly hasLinkFailed: boolean;
@@ -62,7 +63,7 @@ const ringRules: RuleTable<RingEvidence> = {
       name: "last-link-failed-and-node-may-have-left",
       when: ({ isCutOff, mayNodeHaveLeft }) => isCutOff && mayNodeHaveLeft,
       cause: "interrupted",
-      doubt: "may-have-left",
+      uncertainty: "may-have-left",
     },
     {
       name: "last-link-failed",
@@ -78,7 +79,7 @@ const ringRules: RuleTable<RingEvidence> = {
       name: "token-stopped-and-node-may-have-left",
       when: ({ mayNodeHaveLeft }) => mayNodeHaveLeft,
       cause: "stalled",
-      doubt: "may-have-left",
+      uncertainty: "may-have-left",
     },
   ],
   otherwise: { name: "token-stopped", cause: "stalled" },
@@ -87,7 +88,7 @@ const ringRules: RuleTable<RingEvidence> = {
 /** Exporters read links and votes at intervals, each at its own time. What they report within this time is one fault. */
 const SAME_FAULT_MS = 18_000;
 
-function stallsWithLinkFailures(known: Known): readonly Fault[] {
+function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   return unexplained(timeline.stalls.all, faultBehindStall, known).flatMap(
     (stalls) => {
@@ -117,7 +118,7 @@ function stallsWithLinkFailures(known: Known): readonly Fault[] {
   );
 }
 
-function otherStalls(known: Known): readonly Fault[] {
+function otherStalls(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   return unexplained(timeline.stalls.all, faultBehindStall, known).map(
     (stalls) =>
@@ -134,7 +135,7 @@ function otherStalls(known: Known): readonly Fault[] {
 }
 
 /** A node that resumes after a pause loses its links for a moment, so failures around an undated pause are left out. */
-function linkFailures(known: Known): readonly Fault[] {
+function linkFailures(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const all = timeline.linkFailures.all.filter(
     (failure) => !beginsInUndatedPause(timeline, failure),
@@ -151,7 +152,7 @@ function linkFailures(known: Known): readonly Fault[] {
   });
 }
 
-function linksThatStayedDown(known: Known): readonly Fault[] {
+function linksThatStayedDown(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const failures = timeline.linkFailures.all
     .filter(
@@ -175,7 +176,7 @@ function linksThatStayedDown(known: Known): readonly Fault[] {
 }
 
 /** After a pause, a node loses the quorum device for a moment too. */
-function qdeviceLosses(known: Known): readonly Fault[] {
+function qdeviceLosses(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const losses = timeline.qdeviceLosses.all.filter(
     (loss) => isReported(loss) && !beginsInUndatedPause(timeline, loss),
@@ -188,7 +189,7 @@ function qdeviceLosses(known: Known): readonly Fault[] {
   );
 }
 
-function qdevicesThatStayedAway(known: Known): readonly Fault[] {
+function qdevicesThatStayedAway(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const losses = timeline.qdeviceLosses.all
     .filter(isReported)
@@ -198,7 +199,7 @@ function qdevicesThatStayedAway(known: Known): readonly Fault[] {
   );
 }
 
-function expectedVotesChanges(known: Known): readonly Fault[] {
+function expectedVotesChanges(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const changes = timeline.expectedVotes.all.filter(
     (change) => !isRegistration(change, timeline),
@@ -211,7 +212,7 @@ function expectedVotesChanges(known: Known): readonly Fault[] {
   );
 }
 
-function quorumLosses(known: Known): readonly Fault[] {
+function quorumLosses(known: KnownFaults): readonly Fault[] {
   const losses = known.timeline.quorumLosses.all.filter(isReported);
   return unexplained(losses, faultBehindQuorumChange, known).map((group) =>
     conclude(
@@ -224,8 +225,8 @@ function quorumLosses(known: Known): readonly Fault[] {
 /** What no fault explains, grouped by time. */
 function unexplained<Item extends Period>(
   periods: readonly Item[],
-  faultBehind: (period: Item, known: Known) => Fault | undefined,
-  known: Known,
+  faultBehind: (period: Item, known: KnownFaults) => Fault | undefined,
+  known: KnownFaults,
 ): readonly Group<Item>[] {
   const remaining = periods.filter((period) => !faultBehind(period, known));
   return groupByTime(remaining, () => SAME_FAULT_MS);
@@ -235,7 +236,7 @@ function unexplained<Item extends Period>(
 function outlastingItsFault<Item extends Period>(
   loss: Item,
   recoveryMs: number,
-  { faults, timeline }: Known,
+  { faults, timeline }: KnownFaults,
 ): readonly Item[] {
   const { nodes, startMs } = loss;
   const endMs = Math.min(loss.endMs, timeline.nowMs);
@@ -307,7 +308,7 @@ function countStalls(stalls: Group<Stall>): number {
 /** The link failures that no fault explains, and that began while the token was away or were read just afterwards. */
 function linkFailuresDuring(
   stalls: Group<Stall>,
-  known: Known,
+  known: KnownFaults,
 ): readonly LinkFailure[] {
   const fromMs = stalls[0].startMs - SKEW_MS;
   return known.timeline.linkFailures

@@ -4,7 +4,7 @@ import type { NodeId } from "../records.ts";
 import { runStateOf } from "../timeline/lookups.ts";
 import type { Loss } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import type { Known } from "./consequences.ts";
+import type { KnownFaults } from "./consequences.ts";
 import { conclude } from "./decide.ts";
 import { extentOf } from "./extent.ts";
 import type { Fault } from "./fault.ts";
@@ -15,7 +15,7 @@ interface MissingNode {
   readonly loss: Loss;
 }
 
-export function missingNow(known: Known): readonly Fault[] {
+export function missingNow(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const missing = timeline.nodeIds.flatMap(
     (node) => asMissing(node, known) ?? [],
@@ -30,14 +30,14 @@ export function missingNow(known: Known): readonly Fault[] {
   ) {
     return [
       conclude(
-        { name: "reached-nobody", cause: "alone", doubt: "found-late" },
+        { name: "reached-nobody", cause: "alone", uncertainty: "found-late" },
         { ...extentOf(losses), nodes: [reporter] },
       ),
     ];
   }
   return missing.map(({ node, loss }) =>
     conclude(
-      { name: "found-missing", cause: "vanished", doubt: "found-late" },
+      { name: "found-missing", cause: "vanished", uncertainty: "found-late" },
       { ...extentOf([loss]), nodes: [node] },
     ),
   );
@@ -46,7 +46,7 @@ export function missingNow(known: Known): readonly Fault[] {
 /** Returns undefined if a running node has this node as a member, or a known fault explains its absence. */
 function asMissing(
   node: NodeId,
-  { faults, timeline }: Known,
+  { faults, timeline }: KnownFaults,
 ): MissingNode | undefined {
   const { answering, contactLosses, nowMs } = timeline;
   if (answering.includes(node) || faults.of(node, nowMs, nowMs).length > 0)

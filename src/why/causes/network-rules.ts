@@ -51,7 +51,7 @@ const networkRules: RuleTable<NetworkEvidence> = {
       name: "links-evicted",
       when: ({ linksUp }) => linksUp === "evicted",
       cause: "vanished",
-      doubt: "links-evicted",
+      uncertainty: "links-evicted",
     },
     {
       name: "all-links-up",

@@ -24,7 +24,7 @@ const decidedForGroups: readonly Cause[] = [
 export function joinSimultaneous(faults: readonly Fault[]): readonly Fault[] {
   return groupSimultaneous(
     faults,
-    ({ cause, doubt }) => `${cause} ${doubt ?? ""}`,
+    ({ cause, uncertainty }) => `${cause} ${uncertainty ?? ""}`,
     (first, next) =>
       !decidedForGroups.includes(first.cause) && beganTogether(first, next),
   ).map(join);
@@ -113,7 +113,7 @@ function countTimes(group: Group<Fault>): number {
 function areAlike(a: Fault, b: Fault): boolean {
   return (
     a.cause === b.cause &&
-    a.doubt === b.doubt &&
+    a.uncertainty === b.uncertainty &&
     a.nodes.join() === b.nodes.join()
   );
 }

@@ -8,7 +8,10 @@ import { QUORUM_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /** In an unstable ring nodes rejoin all the time, so such a fault keeps the end of its last separation. */
-export function untilBack(fault: Fault, timeline: Timeline): Fault {
+export function extendUntilNodesReturn(
+  fault: Fault,
+  timeline: Timeline,
+): Fault {
   if (keepsRingUnstable(fault)) return fault;
   return {
     ...fault,

@@ -60,7 +60,7 @@ export function sidesByLinks(
       parted.some((other) => areLinked(node, other) && haveJoined(node, other)),
   );
   if (joining.length === 0 && !separations.some(hadLinkUp)) return undefined;
-  return closedGroups(
+  return cleanPartitions(
     [...parted, ...joining].sort((a, b) => a - b),
     areLinked,
   );
@@ -74,7 +74,7 @@ export function hadLinkUp({ links }: Separation): boolean {
  * Groups the nodes that reach each other. Returns undefined if all do, or if one reaches two that do not reach each
  * other.
  */
-function closedGroups(
+function cleanPartitions(
   nodes: readonly NodeId[],
   areLinked: (a: NodeId, b: NodeId) => boolean,
 ): Sides | undefined {

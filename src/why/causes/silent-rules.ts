@@ -32,14 +32,14 @@ const silentRules: RuleTable<SilentEvidence> = {
       name: "dropped-in-undated-pause",
       when: ({ ownJournal }) => ownJournal === "undated-pause",
       cause: "vanished",
-      doubt: "stood-still",
+      uncertainty: "stood-still",
     },
     {
       // That the node recorded nothing does not prove that it ran: its clock may have stopped with it.
       name: "dropped-without-noticing",
       when: ({ ownJournal }) => ownJournal === "claims-all-was-well",
       cause: "vanished",
-      doubt: "not-noticed",
+      uncertainty: "not-noticed",
     },
     { name: "lost-all-others", when: isAlone, cause: "alone" },
     {
@@ -119,7 +119,7 @@ function faultOfGroup(group: Group<SilentNode>, timeline: Timeline): Fault {
   return decide(
     silentRules,
     evidence,
-    isAlone(evidence) ? ofReporter(extent) : extent,
+    isAlone(evidence) ? extentOfReporter(extent) : extent,
   );
 }
 
@@ -136,7 +136,7 @@ function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
 }
 
 /** The same extent as a fault of the node that was left behind. It is alone until the first of the others is back. */
-function ofReporter(extent: Extent): Extent {
+function extentOfReporter(extent: Extent): Extent {
   return {
     ...extent,
     nodes: reportersOf(extent),

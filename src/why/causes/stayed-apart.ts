@@ -1,6 +1,6 @@
 // Nodes that stay apart for longer than any known fault explains. What keeps them apart began while nobody could see it,
 // for example while one of them was down.
-import { asAssumed } from "../clocks/standstills.ts";
+import { assumedPeriodOf } from "../clocks/standstills.ts";
 import { linkUpMs, rejoinMs } from "../clocks/timers.ts";
 import {
   concernsAll,
@@ -22,15 +22,15 @@ import {
 import { isReportedBy, type Loss } from "../timeline/losses.ts";
 import { isBoot, type Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
-import type { Known } from "./consequences.ts";
+import type { KnownFaults } from "./consequences.ts";
 import { decide } from "./decide.ts";
 import { extentOf } from "./extent.ts";
 import { canBeNetwork, type Fault } from "./fault.ts";
 import { sideRules } from "./network-rules.ts";
-import { untilBack } from "./returns.ts";
+import { extendUntilNodesReturn } from "./returns.ts";
 import { sidesByMembers, suspectsAmong } from "./sides.ts";
 
-export function stayedApart(known: Known): readonly Fault[] {
+export function stayedApart(known: KnownFaults): readonly Fault[] {
   const { faults, timeline } = known;
   // A failure of the network, or a removal, explains its separations however long they last.
   const explained = new Set(
@@ -47,14 +47,17 @@ export function stayedApart(known: Known): readonly Fault[] {
     );
   return groupByTime(unexplained, () => SKEW_MS).flatMap((pairs) =>
     suspectsAmong(
-      sidesByMembers([...pairs, ...alsoApart(pairs, timeline)]),
+      sidesByMembers([...pairs, ...otherLastingLosses(pairs, timeline)]),
     ).map(({ kind, nodes }) => {
       const fault = decide(
         sideRules,
         { suspect: kind, isFoundLate: true },
         { ...extentOf(pairs), nodes },
       );
-      return untilBack({ ...fault, doubt: "found-late" }, timeline);
+      return extendUntilNodesReturn(
+        { ...fault, uncertainty: "found-late" },
+        timeline,
+      );
     }),
   );
 }
@@ -73,7 +76,10 @@ function sinceLinksFailed(loss: Loss, { linksOf, timersAt }: Timeline): Loss {
 }
 
 /** The first part of a loss of contact in which both nodes ran, and should have found each other. */
-function firstUnexplainedPart(loss: Loss, known: Known): Period | undefined {
+function firstUnexplainedPart(
+  loss: Loss,
+  known: KnownFaults,
+): Period | undefined {
   const { timeline } = known;
   const timers = timeline.timersAt(loss.startMs);
   if (!outlastsLinkUp(loss, timeline) || !timers.areKnown) return undefined;
@@ -107,7 +113,7 @@ function isWitness(node: NodeId, loss: Loss, timeline: Timeline): boolean {
 /** The times in which one of the two nodes may not have run, or a known fault kept them apart. */
 function explainedParts(
   loss: Loss,
-  { faults, timeline }: Known,
+  { faults, timeline }: KnownFaults,
 ): readonly Period[] {
   const { nodes, startMs, endMs } = loss;
   const keepingApart = nodes
@@ -130,13 +136,13 @@ function timesNotRunning(
     ...nodes.flatMap((node) =>
       downtimesAndGaps(timeline, node, startMs, endMs),
     ),
-    ...undatedPausesIn(timeline, period).map(asAssumed),
+    ...undatedPausesIn(timeline, period).map(assumedPeriodOf),
   ];
 }
 
 /** The node's exporter answers, so it is not paused any more. If it is still out, that has another reason. */
-function isStillOutAfterPause({ doubt, endMs }: Fault): boolean {
-  return doubt === "stood-still" && endMs === Infinity;
+function isStillOutAfterPause({ uncertainty, endMs }: Fault): boolean {
+  return uncertainty === "stood-still" && endMs === Infinity;
 }
 
 /**
@@ -192,7 +198,7 @@ function outlastsLinkUp(
  * The sides depend on all pairs, so this adds the other losses between the same nodes that lasted all that time. Nodes that
  * may have a working link are left out: they are only slow to join.
  */
-function alsoApart(
+function otherLastingLosses(
   pairs: readonly Period[],
   { contactLosses, linksOf, nowMs }: Timeline,
 ): readonly Period[] {

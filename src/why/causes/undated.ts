@@ -12,8 +12,8 @@ import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import { isPartOfShutdown } from "./downtime-match.ts";
 import { downtimeFault, undroppedCase } from "./downtime-rules.ts";
 import type { Fault } from "./fault.ts";
-import { unclaimed, withLater } from "./history.ts";
-import { untilBack } from "./returns.ts";
+import { downtimesWithoutFault, withLaterDowntimes } from "./history.ts";
+import { extendUntilNodesReturn } from "./returns.ts";
 
 export interface UndatedPart extends Downtime {
   /** What the node's own record says. Missing for a reboot that the exporter did not see. */
@@ -35,9 +35,13 @@ export function withUndated(
   );
   const guessed = (undated.get(undefined) ?? [])
     .map((downtime) => downtimeFault(undroppedCase(downtime, timeline)))
-    .map((fault) => untilBack({ ...fault, doubt: "undated" }, timeline));
+    .map((fault) =>
+      extendUntilNodesReturn({ ...fault, uncertainty: "undated" }, timeline),
+    );
   return [
-    ...faults.map((fault) => withLater(fault, undated.get(fault) ?? [])),
+    ...faults.map((fault) =>
+      withLaterDowntimes(fault, undated.get(fault) ?? []),
+    ),
     ...guessed,
   ];
 }
@@ -45,9 +49,9 @@ export function withUndated(
 /** What is reported as a part of a fault, without a time. */
 export function undatedParts({
   downtimes,
-  doubt,
+  uncertainty,
 }: Fault): readonly UndatedPart[] {
-  if (doubt === "undated") return [];
+  if (uncertainty === "undated") return [];
   return downtimes
     .filter((downtime) => !isDated(downtime))
     .map((downtime) => ({ ...downtime, cause: recordedAs(downtime) }));
@@ -64,7 +68,7 @@ function undatedDowntimes(
   faults: readonly Fault[],
   timeline: Timeline,
 ): readonly Downtime[] {
-  return unclaimed(faults, timeline).filter(
+  return downtimesWithoutFault(faults, timeline).filter(
     (downtime) =>
       !isDated(downtime) &&
       (isBoot(downtime) || !isPartOfShutdown(downtime, timeline)),
@@ -80,7 +84,9 @@ function pausesWhileOut(
     .filter(({ isProven }) => isProven)
     .flatMap<Downtime>(({ node, nodes, startMs, endMs }) => {
       const around = faults.of(node, startMs, endMs);
-      const isReported = around.some(({ doubt }) => doubt === "stood-still");
+      const isReported = around.some(
+        ({ uncertainty }) => uncertainty === "stood-still",
+      );
       const isOut = around.some(
         (fault) =>
           fault.startMs < startMs + SKEW_MS && fault.endMs > endMs - SKEW_MS,

@@ -10,11 +10,11 @@ import {
   isWithOthers,
 } from "./clues.ts";
 import {
-  type Draft,
+  type DraftEntry,
   type JournalEntry,
   moveStretch,
   type Stretch,
-  undate,
+  markUndated,
 } from "./stretches.ts";
 
 /**
@@ -28,7 +28,7 @@ export function placeLoneBoots(
 ): void {
   const moved = keepBeforeLaterBoots(stretches, nowMs);
   keepAfterEarlierBoots(stretches, moved, all);
-  undateGuesses(stretches);
+  markGuessesUndated(stretches);
 }
 
 /**
@@ -135,9 +135,9 @@ function keepAfterEarlierBoots(
       moveStretch(stretch, lastSignMs - first.atMs + 1);
       const next = stretches[index + 1]?.first;
       const roomMs = (next?.atMs ?? Infinity) - stretch.endMs;
-      const waitMs = untilWelcomed(stretch, all);
+      const waitMs = delayUntilSeenJoiningMs(stretch, all);
       moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
-      if (next && waitMs >= roomMs) undate([...entries.slice(1), next]);
+      if (next && waitMs >= roomMs) markUndated([...entries.slice(1), next]);
     }
     // A `since` from before the boot was read from the previous boot's clock, so correcting this boot's clock has moved
     // it wrongly.
@@ -153,7 +153,7 @@ function keepAfterEarlierBoots(
  * A boot that shares no ring with another node stays undated if it fits in two places, or was put before a boot that
  * does.
  */
-function undateGuesses(stretches: readonly Stretch[]): void {
+function markGuessesUndated(stretches: readonly Stretch[]): void {
   let isGuess = false;
   for (const [index, stretch] of [...stretches.entries()].reverse()) {
     const { first, entries, isPlaced } = stretch;
@@ -164,7 +164,7 @@ function undateGuesses(stretches: readonly Stretch[]): void {
       continue;
     }
     isGuess ||= fitsElsewhere(stretch, previous, next);
-    if (isGuess) undate([...entries.slice(1), next]);
+    if (isGuess) markUndated([...entries.slice(1), next]);
   }
 }
 
@@ -172,7 +172,7 @@ function undateGuesses(stretches: readonly Stretch[]): void {
 function fitsElsewhere(
   { first, endMs, wallEndMs }: Stretch,
   previous: Stretch,
-  next: Draft,
+  next: DraftEntry,
 ): boolean {
   return [0, next.atMs - next.wallMs]
     .map((errorMs) => wallEndMs + errorMs - endMs)
@@ -185,7 +185,7 @@ function fitsElsewhere(
 }
 
 /** The time from when a node first saw others join until they saw it join. Infinity if either is not recorded. */
-function untilWelcomed(
+function delayUntilSeenJoiningMs(
   { by, entries }: Stretch,
   all: readonly Stretch[],
 ): number {

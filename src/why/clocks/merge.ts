@@ -5,14 +5,14 @@ import { guessEarlierClocks, placeLoneBoots } from "./lone-boots.ts";
 import { isMonotonic } from "./clues.ts";
 import { undateOutlivedShutdowns } from "./outlived.ts";
 import { alignByRings } from "./rings.ts";
-import { resolveSlips, type Standstill } from "./standstills.ts";
+import { resolveSlips, type ClockPause } from "./standstills.ts";
 import { findStretches, type JournalEntry, moveStretch } from "./stretches.ts";
 import { readTimers, type TimersAt } from "./timers.ts";
 
 export interface MergedJournals {
   /** The entries of all nodes, oldest first. */
   readonly entries: readonly JournalEntry[];
-  readonly standstills: readonly Standstill[];
+  readonly standstills: readonly ClockPause[];
   readonly timersAt: TimersAt;
 }
 

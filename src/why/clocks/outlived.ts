@@ -4,7 +4,7 @@ import { indexPeriods } from "../periods.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 import { endsWithExit, isBootAfterStop, ringIdOf } from "./clues.ts";
 import { timesLinked } from "./sightings.ts";
-import { type Draft, type Stretch, undate } from "./stretches.ts";
+import { type DraftEntry, type Stretch, markUndated } from "./stretches.ts";
 
 /** Marks such a shutdown as undated, together with what the node recorded since its last ring. */
 export function undateOutlivedShutdowns(
@@ -24,7 +24,7 @@ export function undateOutlivedShutdowns(
     const lastRing = entries.findLastIndex(
       (entry) => ringIdOf(entry) !== undefined,
     );
-    undate([...entries.slice(lastRing + 1), boot]);
+    markUndated([...entries.slice(lastRing + 1), boot]);
   }
 }
 
@@ -32,7 +32,7 @@ interface Shutdown {
   /** The stretch that the shutdown ended. */
   readonly stretch: Stretch;
   /** The first entry of the next boot. */
-  readonly boot: Draft;
+  readonly boot: DraftEntry;
 }
 
 /** The shutdowns whose beginning and end are on the cluster's clock. */

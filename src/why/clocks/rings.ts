@@ -3,16 +3,16 @@ import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
 import { getOrAdd } from "../periods.ts";
 import { ringIdOf } from "./clues.ts";
 import {
-  type Draft,
+  type DraftEntry,
   moveEntry,
   moveStretch,
   type Stretch,
 } from "./stretches.ts";
 
 /** Between two comparisons, a clock lost time. All of `entries` are dated by the later one. */
-export interface Slip {
+export interface ClockSlip {
   /** The entries from the earlier comparison until before the later one. */
-  readonly entries: readonly Draft[];
+  readonly entries: readonly DraftEntry[];
   readonly untilMs: number;
   /** The time that the clock lost; negative if it gained time. */
   readonly lostMs: number;
@@ -28,7 +28,7 @@ interface Cursor {
   readonly stretch: Stretch;
   readonly previous: Stretch | undefined;
   /** The first entry of the node's next stretch. */
-  readonly next: Draft | undefined;
+  readonly next: DraftEntry | undefined;
   /** The entries from this index on are already corrected. */
   index: number;
   /** What has to be added to the times of the entries before that index. */
@@ -41,14 +41,14 @@ interface Cursor {
 interface RingEntry {
   readonly cursor: Cursor;
   readonly index: number;
-  readonly entry: Draft;
+  readonly entry: DraftEntry;
 }
 
 /** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
 export function alignByRings(
   journals: readonly (readonly Stretch[])[],
   nowMs: number,
-): readonly Slip[] {
+): readonly ClockSlip[] {
   const cursors = journals.flatMap((stretches) =>
     stretches.map((stretch, index) => ({
       stretch,
@@ -59,7 +59,7 @@ export function alignByRings(
       atMs: nowMs,
     })),
   );
-  const slips: Slip[] = [];
+  const slips: ClockSlip[] = [];
   const rings = sharedRings(cursors);
   const onceRight = agreeingStretches(rings);
   for (const ring of rings) {
@@ -88,7 +88,7 @@ export function alignByRings(
   return slips;
 }
 
-function align(member: RingEntry, formedMs: number): Slip | undefined {
+function align(member: RingEntry, formedMs: number): ClockSlip | undefined {
   const { cursor, index, entry } = member;
   const { stretch, next } = cursor;
   const wasPlaced = stretch.isPlaced;
@@ -128,7 +128,7 @@ function agree(aMs: number, bMs: number): boolean {
   return Math.abs(aMs - bMs) <= RING_AGREEMENT_MS;
 }
 
-function advance(cursor: Cursor, index: number): readonly Draft[] {
+function advance(cursor: Cursor, index: number): readonly DraftEntry[] {
   const entries = cursor.stretch.entries.slice(index, cursor.index);
   for (const entry of entries) moveEntry(entry, cursor.moveMs);
   cursor.index = index;

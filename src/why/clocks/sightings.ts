@@ -57,7 +57,7 @@ function sightingsIn(
   for (const stretch of journal) {
     const { entries, endMs } = stretch;
     for (const entry of entries) {
-      const sighting = glimpse(entry, node, timersAt);
+      const sighting = sightingFromEvent(entry, node, timersAt);
       if (sighting) sightings.push(sighting);
     }
     const lastSignMs = stretch === journal.at(-1) ? Infinity : endMs;
@@ -67,14 +67,14 @@ function sightingsIn(
 }
 
 /** An event about the node shows that it ran at some moment before. */
-function glimpse(
-  { change, atMs, sinceMs = atMs }: JournalEntry,
+function sightingFromEvent(
+  { event, atMs, sinceMs = atMs }: JournalEntry,
   node: NodeId,
   timersAt: TimersAt,
 ): SeenRunning | undefined {
-  if (!("nodeId" in change) || change.nodeId !== node) return undefined;
+  if (!("nodeId" in event) || event.nodeId !== node) return undefined;
   const ranAfter = (endMs: number) => ({ nodes: [node], startMs: atMs, endMs });
-  switch (change.kind) {
+  switch (event.kind) {
     case "link-up":
       return ranAfter(sinceMs);
     case "link-down":
@@ -82,7 +82,7 @@ function glimpse(
     case "node-joined":
       return ranAfter(sinceMs + FOLLOW_UP_MS);
     case "node-left":
-      return change.isTokenLost === false
+      return event.isTokenLost === false
         ? ranAfter(sinceMs + EXIT_SEEN_MS)
         : undefined;
     case "node-added":
@@ -112,31 +112,31 @@ function timesInRing(
     isMember = false;
   }
 
-  for (const { change, atMs, sinceMs = atMs } of entries) {
-    if (change.kind === "token-lost") {
+  for (const { event, atMs, sinceMs = atMs } of entries) {
+    if (event.kind === "token-lost") {
       end(sinceMs);
-    } else if (change.kind === "token-late" && startMs !== undefined) {
-      const gapMs = change.gapSeconds * 1000;
+    } else if (event.kind === "token-late" && startMs !== undefined) {
+      const gapMs = event.gapSeconds * 1000;
       const backMs = Math.max(
         startMs,
-        change.count > 1 ? atMs : sinceMs + gapMs,
+        event.count > 1 ? atMs : sinceMs + gapMs,
       );
       end(Math.min(sinceMs, atMs - gapMs));
       sightings.push({ nodes: [node], startMs: backMs, endMs: backMs });
       startMs = backMs;
-    } else if (change.kind === "token-back" && isMember) {
+    } else if (event.kind === "token-back" && isMember) {
       startMs ??= atMs;
-    } else if (change.kind === "node-joined" && change.nodeId === node) {
+    } else if (event.kind === "node-joined" && event.nodeId === node) {
       isMember = true;
       startMs ??= atMs;
-    } else if (change.kind === "node-left" && change.nodeId === node) {
-      if (change.isTokenLost === false) end(atMs);
+    } else if (event.kind === "node-left" && event.nodeId === node) {
+      if (event.isTokenLost === false) end(atMs);
       loseSight(sinceMs);
-    } else if (change.kind === "corosync-lost") {
+    } else if (event.kind === "corosync-lost") {
       loseSight(atMs);
-    } else if (change.kind === "observation-started") {
+    } else if (event.kind === "observation-started") {
       loseSight(sinceMs);
-      isMember = change.members.includes(node);
+      isMember = event.members.includes(node);
       if (isMember) startMs = atMs;
     }
   }
@@ -149,12 +149,12 @@ export function timesLinked({ entries, isPlaced }: Stretch): readonly Period[] {
   if (!isPlaced) return [];
   const times: Period[] = [];
   const upSince = new Map<number, Map<number, number>>();
-  for (const { change, atMs, sinceMs = atMs } of entries) {
-    if (change.kind !== "link-up" && change.kind !== "link-down") continue;
-    const { link, nodeId } = change;
+  for (const { event, atMs, sinceMs = atMs } of entries) {
+    if (event.kind !== "link-up" && event.kind !== "link-down") continue;
+    const { link, nodeId } = event;
     const byNode = getOrAdd(upSince, link, () => new Map<number, number>());
     const startMs = byNode.get(nodeId);
-    if (change.kind === "link-up") byNode.set(nodeId, sinceMs);
+    if (event.kind === "link-up") byNode.set(nodeId, sinceMs);
     else if (startMs !== undefined)
       times.push({ nodes: [nodeId], startMs, endMs: atMs });
   }

@@ -13,9 +13,9 @@ import {
 import type { NodeId } from "../records.ts";
 import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import { isBootEntry, isSignOfLife, isWithOthers } from "./clues.ts";
-import type { Slip } from "./rings.ts";
+import type { ClockSlip } from "./rings.ts";
 import { timesUnseen } from "./sightings.ts";
-import { type Draft, moveEntry, type Stretch } from "./stretches.ts";
+import { type DraftEntry, moveEntry, type Stretch } from "./stretches.ts";
 import {
   pingTimeoutMs,
   rejoinMs,
@@ -24,7 +24,7 @@ import {
   tokenHoldMs,
 } from "./timers.ts";
 
-export interface Standstill extends Period {
+export interface ClockPause extends Period {
   readonly node: NodeId;
   /** Whether the time of the pause is known. If not, the node was paused for some part of this period. */
   readonly isDated: boolean;
@@ -36,7 +36,7 @@ export interface Standstill extends Period {
   readonly assumedAtMs: number;
 }
 
-type StandstillEstimate = Omit<Standstill, "lostMs" | "assumedAtMs">;
+type StandstillEstimate = Omit<ClockPause, "lostMs" | "assumedAtMs">;
 
 /** A clock without NTP drifts by less than this share of the time. */
 const MAX_DRIFT = 0.0005;
@@ -46,10 +46,10 @@ const RESUME_MS = 500;
 
 /** Finds the pauses that explain the slips, and moves the entries from before each pause to their true times. */
 export function resolveSlips(
-  slips: readonly Slip[],
+  slips: readonly ClockSlip[],
   journals: readonly (readonly Stretch[])[],
   timersAt: TimersAt,
-): readonly Standstill[] {
+): readonly ClockPause[] {
   const unseen = new Map<NodeId, PeriodIndex<Period>>();
   const misdated = indexPeriods(slips.filter(isCertain).map(periodOf));
   const unseenOf = (node: NodeId) =>
@@ -62,7 +62,7 @@ export function resolveSlips(
       lostMs < 0
         ? undefined
         : findStandstill(slip, unseenOf(stretch.by), timersAt(slip.untilMs));
-    const before = beforeLoss(slip, standstill);
+    const before = entriesBeforeLostTime(slip, standstill);
     for (const entry of before) moveEntry(entry, -lostMs);
     if (assumes === "end" && !standstill) stretch.endMs -= lostMs;
     if (!standstill) return [];
@@ -72,25 +72,29 @@ export function resolveSlips(
 }
 
 /** The time that was put between the node's entries for a standstill. */
-export function asAssumed({ nodes, assumedAtMs, lostMs }: Standstill): Period {
+export function assumedPeriodOf({
+  nodes,
+  assumedAtMs,
+  lostMs,
+}: ClockPause): Period {
   return { nodes, startMs: assumedAtMs, endMs: assumedAtMs + lostMs };
 }
 
 /** The time between the two comparisons. */
-function periodOf({ entries, lostMs, untilMs, stretch }: Slip): Period {
+function periodOf({ entries, lostMs, untilMs, stretch }: ClockSlip): Period {
   const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
   return { nodes: [stretch.by], startMs, endMs: untilMs };
 }
 
 /** Whether only a pause can explain the slip. */
-function isCertain(slip: Slip): boolean {
+function isCertain(slip: ClockSlip): boolean {
   // Each of the two clock comparisons has its own margin of error.
   const noiseMs = 2 * RING_AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
   return slip.assumes === "nothing" && slip.lostMs > noiseMs;
 }
 
 function findStandstill(
-  slip: Slip,
+  slip: ClockSlip,
   unseen: PeriodIndex<Period>,
   timers: TotemTimers,
 ): StandstillEstimate | undefined {
@@ -138,7 +142,7 @@ function findStandstill(
  * member at a time at which nobody saw it.
  */
 function contradictsOthers(
-  { assumes, entries, lostMs }: Slip,
+  { assumes, entries, lostMs }: ClockSlip,
   unseen: PeriodIndex<Period>,
 ): boolean {
   const together = entries.find(isWithOthers);
@@ -162,7 +166,7 @@ function contradictsOthers(
  * if, by that clock, the host booted while its previous boot still ran, or while the others saw the node all the time.
  */
 function wasWrongFromBoot(
-  { assumes, stretch: { first }, previous, lostMs }: Slip,
+  { assumes, stretch: { first }, previous, lostMs }: ClockSlip,
   unseen: PeriodIndex<Period>,
   isPauseProven: boolean,
 ): boolean {
@@ -185,7 +189,7 @@ function wasWrongFromBoot(
  */
 function wasSilentlyMissed(
   { startMs }: Period,
-  slip: Slip,
+  slip: ClockSlip,
   { tokenMs }: TotemTimers,
 ): boolean {
   const untilMs = startMs + slip.lostMs - RECORDING_LAG_MS;
@@ -199,7 +203,11 @@ function wasSilentlyMissed(
 }
 
 /** Whether the lost time explains all of a time in which the node was not seen. */
-function isFilledBy(slip: Slip, time: Period, timers: TotemTimers): boolean {
+function isFilledBy(
+  slip: ClockSlip,
+  time: Period,
+  timers: TotemTimers,
+): boolean {
   const restMs = lengthOf(time) - slip.lostMs;
   // After the pause, the node stays unseen until it has rejoined. But if it recorded failures in that rest, it ran and was
   // cut off, so allow only the time that its links need.
@@ -209,7 +217,11 @@ function isFilledBy(slip: Slip, time: Period, timers: TotemTimers): boolean {
   return restMs < limitMs;
 }
 
-function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
+function isSilent(
+  { entries }: ClockSlip,
+  fromMs: number,
+  untilMs: number,
+): boolean {
   return !entries.some(
     (entry) =>
       entry.atMs > fromMs && entry.atMs < untilMs && isSignOfLife(entry),
@@ -220,10 +232,10 @@ function isSilent({ entries }: Slip, fromMs: number, untilMs: number): boolean {
  * The entries that came before the clock lost time. If the slip rests on an assumption and no pause fits, the clock lost
  * none.
  */
-function beforeLoss(
-  { entries, untilMs, lostMs, assumes }: Slip,
+function entriesBeforeLostTime(
+  { entries, untilMs, lostMs, assumes }: ClockSlip,
   standstill: StandstillEstimate | undefined,
-): readonly Draft[] {
+): readonly DraftEntry[] {
   if (!standstill && assumes !== "nothing")
     return assumes === "end" ? entries : [];
   const surely = entries.filter(

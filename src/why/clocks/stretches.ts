@@ -1,7 +1,7 @@
 // Cuts a journal into stretches in which the time between events is known: usually one for each boot.
 import { journalUpgrade } from "../../api/upgrade-journal.ts";
 import { CLOCK_STEP_MS } from "../../state/quorum/change.ts";
-import { isUsed, type UsedChange } from "../events.ts";
+import { isUsed, type UsedEvent } from "../events.ts";
 import type { NodeId, NodeRecord } from "../records.ts";
 import {
   isBackdated,
@@ -16,13 +16,13 @@ export interface JournalEntry {
   readonly by: NodeId;
   readonly atMs: number;
   readonly sinceMs: number | undefined;
-  readonly change: UsedChange;
+  readonly event: UsedEvent;
   /** Set if the clock was wrong by an unknown amount. For a boot event, this is about the end of the previous boot. */
   readonly isUndated?: boolean;
 }
 
 /** An entry whose times are still being corrected. */
-export interface Draft extends JournalEntry {
+export interface DraftEntry extends JournalEntry {
   atMs: number;
   sinceMs: number | undefined;
   isUndated?: boolean;
@@ -36,8 +36,8 @@ export interface Draft extends JournalEntry {
  */
 export interface Stretch {
   readonly by: NodeId;
-  readonly first: Draft;
-  readonly entries: Draft[];
+  readonly first: DraftEntry;
+  readonly entries: DraftEntry[];
   /** The last sign of life. */
   endMs: number;
   /** The last sign of life, as it was recorded. */
@@ -71,20 +71,20 @@ export function findStretches(
 
 function cutJournal(
   by: NodeId,
-  journal: readonly UsedChange[],
+  journal: readonly UsedEvent[],
 ): readonly Stretch[] {
   const stretches: Stretch[] = [];
   let stretch: Stretch | undefined;
   let wallMs = 0;
   let wallText = "";
-  for (const change of journal) {
+  for (const event of journal) {
     // The events of one membership change have the same time.
-    if (change.time !== wallText) wallMs = Date.parse(change.time);
-    wallText = change.time;
+    if (event.time !== wallText) wallMs = Date.parse(event.time);
+    wallText = event.time;
     const sinceMs =
-      change.since === undefined ? undefined : Date.parse(change.since);
-    const entry = { by, atMs: wallMs, sinceMs, wallMs, change };
-    if (stretch === undefined || !continues(stretch, entry)) {
+      event.since === undefined ? undefined : Date.parse(event.since);
+    const entry = { by, atMs: wallMs, sinceMs, wallMs, event };
+    if (stretch === undefined || !belongsToStretch(stretch, entry)) {
       stretch = {
         by,
         first: entry,
@@ -100,7 +100,10 @@ function cutJournal(
   return stretches;
 }
 
-function continues({ first, entries }: Stretch, entry: Draft): boolean {
+function belongsToStretch(
+  { first, entries }: Stretch,
+  entry: DraftEntry,
+): boolean {
   if (isBootEntry(entry) || isMonotonic(entry) !== isMonotonic(first))
     return false;
   if (isMonotonic(entry)) return !mayFollowBoot(entry);
@@ -121,8 +124,8 @@ function undoSteps(
   endZeroMs: number | undefined,
 ): void {
   if (!isMonotonic(first)) return;
-  const zeroOf = ({ wallMs, change }: Draft) =>
-    wallMs - (change.monotonicSeconds ?? 0) * 1000;
+  const zeroOf = ({ wallMs, event }: DraftEntry) =>
+    wallMs - (event.monotonicSeconds ?? 0) * 1000;
   const zeroMs = endZeroMs ?? zeroOf(entries.at(-1) ?? first);
   for (const entry of entries) {
     const stepMs = Math.round(zeroMs - zeroOf(entry));
@@ -130,7 +133,7 @@ function undoSteps(
   }
 }
 
-function previousZero(boot: Draft): number | undefined {
+function previousZero(boot: DraftEntry): number | undefined {
   const { sinceMs } = boot;
   const seconds = previousUptimeSeconds(boot);
   return sinceMs === undefined || seconds === undefined
@@ -138,7 +141,7 @@ function previousZero(boot: Draft): number | undefined {
     : sinceMs - seconds * 1000;
 }
 
-export function moveEntry(entry: Draft, ms: number): void {
+export function moveEntry(entry: DraftEntry, ms: number): void {
   entry.atMs += ms;
   if (entry.sinceMs !== undefined) entry.sinceMs += ms;
 }
@@ -149,6 +152,6 @@ export function moveStretch(stretch: Stretch, ms: number): void {
   stretch.endMs += ms;
 }
 
-export function undate(entries: readonly Draft[]): void {
+export function markUndated(entries: readonly DraftEntry[]): void {
   for (const entry of entries) entry.isUndated = true;
 }

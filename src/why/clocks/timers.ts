@@ -29,9 +29,9 @@ export function readTimers(
   cluster: ClusterRecords,
 ): TimersAt {
   const recorded: { startMs: number; timers: TotemTimers }[] = [];
-  for (const { change, atMs } of entries) {
-    if (change.kind !== "totem-configured") continue;
-    recorded.push({ startMs: atMs, timers: timersOf(change) });
+  for (const { event, atMs } of entries) {
+    if (event.kind !== "totem-configured") continue;
+    recorded.push({ startMs: atMs, timers: timersOf(event) });
   }
   recorded.sort((a, b) => a.startMs - b.startMs);
   const oldest =
@@ -99,8 +99,8 @@ function defaultTimers(
   { nodeIds, records }: ClusterRecords,
 ): TotemTimers {
   const links = new Set<number>();
-  for (const { change } of entries) {
-    if ("link" in change) links.add(change.link);
+  for (const { event } of entries) {
+    if ("link" in event) links.add(event.link);
   }
   for (const { view } of records.values()) {
     view?.links.forEach(({ link }) => links.add(link));

@@ -5,7 +5,7 @@ import {
   faultBehindDowntime,
   faultBehindQuorumChange,
   faultBehindStall,
-  type Known,
+  type KnownFaults,
 } from "../causes/consequences.ts";
 import type { Fault } from "../causes/fault.ts";
 import {
@@ -53,12 +53,12 @@ const RECONNECT_MS = 3_000;
 
 /** Gives each effect to the one fault behind it. The result looks up the effects of some faults. */
 export function indexEffects(
-  known: Known,
+  known: KnownFaults,
 ): (faults: readonly Fault[]) => Effects {
   const { timeline } = known;
   function byFault<Effect>(
     effects: readonly Effect[],
-    faultBehind: (effect: Effect, known: Known) => Fault | undefined,
+    faultBehind: (effect: Effect, known: KnownFaults) => Fault | undefined,
   ): (fault: Fault) => readonly Effect[] {
     const groups = groupBy(effects, (effect) => faultBehind(effect, known));
     return (fault) => groups.get(fault) ?? [];

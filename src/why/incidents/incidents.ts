@@ -65,8 +65,8 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
  * A node that was found missing may have been off for days. Its fault is dated by some start, and so is related to no
  * other fault.
  */
-function isFoundMissing({ cause, doubt }: Fault): boolean {
-  return cause === "vanished" && doubt === "found-late";
+function isFoundMissing({ cause, uncertainty }: Fault): boolean {
+  return cause === "vanished" && uncertainty === "found-late";
 }
 
 function createIncident(

@@ -13,7 +13,7 @@ import { isDated } from "../timeline/timeline.ts";
 import { LAST_SIGN_MS } from "../tolerances.ts";
 import { undatedParts } from "../causes/undated.ts";
 import {
-  doubtWordings,
+  uncertaintyWordings,
   type ClusterManager,
   managerCommands,
   type FaultSubject,
@@ -126,7 +126,7 @@ export function explainFault(
   nameOf: NameOf,
   { facts, manager }: LocalKnowledge = NO_LOCAL_KNOWLEDGE,
 ): ExplainedFault {
-  const { cause, nodes, startMs, endMs, times, doubt } = fault;
+  const { cause, nodes, startMs, endMs, times, uncertainty } = fault;
   const subject = (who: readonly NodeId[]): FaultSubject => ({
     nodes: listText(who.map(nameOf)),
     was: who.length > 1 ? "were" : "was",
@@ -134,9 +134,9 @@ export function explainFault(
     commands: managerCommands[manager],
   });
   const wording =
-    doubt === undefined
+    uncertainty === undefined
       ? wordings[cause](subject(nodes))
-      : doubtWordings[doubt](subject(nodes), cause);
+      : uncertaintyWordings[uncertainty](subject(nodes), cause);
   const factsAbout = (node: NodeId) =>
     facts.filter(({ nodeId }) => nodeId === node);
 

@@ -1,6 +1,6 @@
 // The words for each cause. They say no more than the journals show, and then what to check.
 import type { Cause } from "../../api/incidents.ts";
-import type { Doubt } from "../causes/fault.ts";
+import type { Uncertainty } from "../causes/fault.ts";
 
 export interface CauseWording {
   /** What is certain, without a full stop. */
@@ -186,8 +186,8 @@ export const wordings: Readonly<
 };
 
 /** For a fault with an uncertainty, these words replace those for its cause. */
-export const doubtWordings: Readonly<
-  Record<Doubt, (subject: FaultSubject, cause: Cause) => CauseWording>
+export const uncertaintyWordings: Readonly<
+  Record<Uncertainty, (subject: FaultSubject, cause: Cause) => CauseWording>
 > = {
   "not-noticed": ({ nodes, was }) => ({
     summary: `${nodes} ${was} dropped, but recorded nothing`,

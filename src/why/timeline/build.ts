@@ -98,7 +98,7 @@ function nodesRecording(
   entries: readonly JournalEntry[],
 ): ReadonlySet<NodeId> {
   return new Set(
-    entries.filter(({ change }) => change.kind === kind).map(({ by }) => by),
+    entries.filter(({ event }) => event.kind === kind).map(({ by }) => by),
   );
 }
 

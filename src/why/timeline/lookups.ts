@@ -1,5 +1,5 @@
 // The questions that rules ask about a node or a pair. Each is about a moment, or about a time from `fromMs` to `untilMs`.
-import type { Standstill } from "../clocks/standstills.ts";
+import type { ClockPause } from "../clocks/standstills.ts";
 import { concernsAll, lastEnd, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { QUORUM_LAG_MS } from "../tolerances.ts";
@@ -71,7 +71,7 @@ export function shutdownAfter(
 export function undatedPausesIn(
   { undatedPauses }: Timeline,
   { nodes, startMs, endMs }: Period,
-): readonly Standstill[] {
+): readonly ClockPause[] {
   return nodes.flatMap((node) => undatedPauses.of(node, startMs, endMs));
 }
 

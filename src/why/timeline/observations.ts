@@ -1,5 +1,5 @@
 // Turns events into periods. This is the one place that says what each kind of event means for the cluster.
-import type { Failure } from "../../state/quorum/corosync-event.ts";
+import type { ConnectionFailure } from "../../state/quorum/corosync-event.ts";
 import { isMonotonic } from "../clocks/clues.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
 import type { JournalEntry } from "../clocks/stretches.ts";
@@ -157,13 +157,11 @@ function indexPeers(
   entries: readonly JournalEntry[],
   nodeIds: readonly NodeId[],
 ): Reading["peersAt"] {
-  const additions = entries.filter(
-    ({ change }) => change.kind === "node-added",
-  );
+  const additions = entries.filter(({ event }) => event.kind === "node-added");
   return ({ by, atMs }) => {
     const addedLater = additions
       .filter((each) => each.by === by && each.atMs > atMs)
-      .flatMap(({ change }) => ("nodeId" in change ? change.nodeId : []));
+      .flatMap(({ event }) => ("nodeId" in event ? event.nodeId : []));
     return nodeIds.filter((id) => id !== by && !addedLater.includes(id));
   };
 }
@@ -171,11 +169,10 @@ function indexPeers(
 function indexExits(entries: readonly JournalEntry[]): Reading["isBeforeExit"] {
   const exits: JournalEntry[] = [];
   for (const entry of entries) {
-    const { change, by } = entry;
-    if (change.kind === "corosync-lost" && change.code !== "TIMEOUT")
+    const { event, by } = entry;
+    if (event.kind === "corosync-lost" && event.code !== "TIMEOUT")
       exits.push(entry);
-    if (change.kind !== "corosync-exited" || change.hasCrashed !== true)
-      continue;
+    if (event.kind !== "corosync-exited" || event.hasCrashed !== true) continue;
     const crash = exits.findLastIndex((exit) => exit.by === by);
     if (crash >= 0) exits.splice(crash, 1);
   }
@@ -187,38 +184,34 @@ function indexExits(entries: readonly JournalEntry[]): Reading["isBeforeExit"] {
 }
 
 function readEntry(reading: Reading, entry: JournalEntry): void {
-  const { change, by, atMs, sinceMs } = entry;
+  const { event, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
-  switch (change.kind) {
+  switch (event.kind) {
     case "node-left":
-      if (isOldNews(reading, entry, change.nodeId))
-        reading.contact.find(entry, change.nodeId);
+      if (isDelayedRecord(reading, entry, event.nodeId))
+        reading.contact.find(entry, event.nodeId);
       else
-        reading.contact.begin(
-          entry,
-          change.nodeId,
-          tokenOf(change.isTokenLost),
-        );
+        reading.contact.begin(entry, event.nodeId, tokenOf(event.isTokenLost));
       break;
     case "node-joined":
-      if (sinceMs === undefined) reading.node(change.nodeId).lastJoin = entry;
-      reading.contact.end(entry, change.nodeId);
+      if (sinceMs === undefined) reading.node(event.nodeId).lastJoin = entry;
+      reading.contact.end(entry, event.nodeId);
       break;
     case "node-added":
-      if (!change.isMember && change.nodeId !== by)
-        reading.contact.find(entry, change.nodeId);
+      if (!event.isMember && event.nodeId !== by)
+        reading.contact.find(entry, event.nodeId);
       break;
     case "link-down":
-      reading.link(change.link).begin(entry, change.nodeId);
+      reading.link(event.link).begin(entry, event.nodeId);
       break;
     case "link-up":
-      reading.link(change.link).end(entry, change.nodeId);
+      reading.link(event.link).end(entry, event.nodeId);
       break;
     case "events-evicted":
-      if (change.scope === "links") reading.linksEvictedUntil.set(by, atMs);
+      if (event.scope === "links") reading.linksEvictedUntil.set(by, atMs);
       break;
     case "quorum-lost":
-      if (change.mayBeQdeviceStop && reading.isBeforeExit(entry))
+      if (event.mayBeQdeviceStop && reading.isBeforeExit(entry))
         reading.quorum.find(entry);
       else reading.quorum.begin(entry);
       break;
@@ -234,22 +227,22 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
     case "expected-votes-changed":
       reading.expectedVotes.push({
         ...endingAt(entry, atMs),
-        from: change.from,
-        to: change.to,
-        isDecrease: change.to < change.from,
+        from: event.from,
+        to: event.to,
+        isDecrease: event.to < event.from,
       });
       break;
     case "corosync-lost":
-      beginSilence(reading, entry, change);
+      beginSilence(reading, entry, event);
       break;
     case "corosync-exited":
-      if (node.silence) node.silence.hasCrashed = change.hasCrashed;
+      if (node.silence) node.silence.hasCrashed = event.hasCrashed;
       break;
     case "corosync-back":
       endSilence(node, atMs);
       break;
     case "host-booted":
-      addBoot(reading, entry, change.wasStopped);
+      addBoot(reading, entry, event.wasStopped);
       restart(node, entry);
       break;
     case "exporter-started":
@@ -259,10 +252,10 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       restart(node, entry);
       break;
     case "observation-started":
-      beginObservation(reading, entry, change.quorate, change.members);
+      beginObservation(reading, entry, event.quorate, event.members);
       break;
     case "token-late":
-      reading.stalls.push(nearMisses(entry, change.gapSeconds, change.count));
+      reading.stalls.push(nearMisses(entry, event.gapSeconds, event.count));
       break;
     case "token-lost":
       beginStall(reading, entry);
@@ -275,9 +268,9 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
         ...endingAt(entry, atMs),
         by,
         isMulticast: reading.timersAt(atMs).isMulticast,
-        signs: change.signs,
-        retransmits: change.retransmits,
-        links: change.links,
+        signs: event.signs,
+        retransmits: event.retransmits,
+        links: event.links,
       });
       break;
     case "total-votes-changed": // Only a sign of life: it follows from the members and the quorum device.
@@ -297,7 +290,7 @@ function tokenOf(isTokenLost: boolean | undefined): TokenBefore {
  * Whether a node records the loss of a peer only because it was frozen or unobserved when that happened. Such a record
  * does not show that the node ran at the time.
  */
-function isOldNews(
+function isDelayedRecord(
   reading: Reading,
   { by, atMs, sinceMs }: JournalEntry,
   peer: NodeId,
@@ -356,7 +349,7 @@ function isStaleMember(reading: Reading, by: NodeId, peer: NodeId): boolean {
 function beginSilence(
   reading: Reading,
   { by, atMs, isUndated = false }: JournalEntry,
-  { call, code }: Failure,
+  { call, code }: ConnectionFailure,
 ): void {
   const node = reading.node(by);
   // A second report during a hang means that corosync has exited while it hung.
@@ -428,12 +421,12 @@ function addBoot(
  */
 function lastSeenByOthers(
   reading: Reading,
-  { by: node, atMs, change }: JournalEntry,
+  { by: node, atMs, event }: JournalEntry,
 ): number {
   const { lastJoin } = reading.node(node);
   if (lastJoin === undefined) return 0;
   const { by: witness, atMs: joinedMs } = lastJoin;
-  const bootedMs = atMs - (change.monotonicSeconds ?? Infinity) * 1000;
+  const bootedMs = atMs - (event.monotonicSeconds ?? Infinity) * 1000;
   if (joinedMs < bootedMs) return joinedMs;
   const isLostAgain =
     reading.contact.lostSince(witness, node) !== undefined ||
@@ -449,10 +442,10 @@ function lastSeenByOthers(
 function recordedPauses(entries: readonly JournalEntry[]): readonly Pause[] {
   const pauses: Pause[] = [];
   for (const entry of entries) {
-    const { change, by, atMs } = entry;
-    if (change.kind === "corosync-paused")
+    const { event, by, atMs } = entry;
+    if (event.kind === "corosync-paused")
       pauses.push({
-        ...endingAt(entry, atMs - change.seconds * 1000),
+        ...endingAt(entry, atMs - event.seconds * 1000),
         node: by,
         hasClockStopped: false,
       });

@@ -2,7 +2,7 @@
 import type { Group } from "../../groups.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import type { DegradationSign } from "../../state/ring/degradation.ts";
-import type { Standstill } from "../clocks/standstills.ts";
+import type { ClockPause } from "../clocks/standstills.ts";
 import type { TimersAt } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -28,7 +28,7 @@ export interface Timeline {
   /** Times about which a node's journal says nothing. */
   readonly gaps: PeriodIndex<Period>;
   /** Times in some unknown part of which a node was paused together with its clock. */
-  readonly undatedPauses: PeriodIndex<Standstill>;
+  readonly undatedPauses: PeriodIndex<ClockPause>;
 
   /** Times in which two nodes were not in one partition. */
   readonly contactLosses: PeriodIndex<Loss>;

@@ -14,8 +14,8 @@ import { isDeepStrictEqual } from "node:util";
 import { until } from "../../../lab/until.ts";
 import {
   alertmanagerFromUrl,
-  readAlertmanagerFile,
-} from "../../../src/config/receivers/alertmanager-config.ts";
+  readReceiversFile,
+} from "../../../src/config/receivers/receivers-file.ts";
 import { createClient } from "../../../src/net/client.ts";
 import {
   createPager,
@@ -51,7 +51,7 @@ async function page(
   const write = (...line: readonly unknown[]) =>
     void log.push(JSON.stringify(line));
   const startMs = performance.now();
-  const pager = createPager(await readAlertmanagerFile(path, {}), {
+  const pager = createPager(await readReceiversFile(path, {}), {
     ...realDeps,
     log: { debug: write, info: write, warn: write, error: write },
     // The date stands still. Retries go by the monotonic clock.

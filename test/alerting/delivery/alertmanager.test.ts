@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import { startAlertmanager, startWebhook } from "../../../lab/monitoring.ts";
 import { startNetwork } from "../../../lab/network.ts";
 import { until } from "../../../lab/until.ts";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import { startAlertmanager as startSender } from "../../../src/alerting/delivery/alertmanager.ts";
 import { firingAlert, realDeps, resolved, toAll } from "./receivers.ts";

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { until } from "../../../lab/until.ts";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { readExporterFlags } from "../../../src/config/config.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";

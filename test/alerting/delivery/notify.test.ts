@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
-import type { View } from "../../../src/alerting/messages/view.ts";
+import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import type { Send } from "../../../src/net/client.ts";
 import { type Clock, startClock } from "../../histories/clock.ts";
@@ -22,7 +22,7 @@ function start(clock: Clock, send: Send, config = target) {
     now: () => at(clock.nowMs()),
     createClient: () => send,
   });
-  async function stay(view: View, seconds: number): Promise<void> {
+  async function stay(view: ClusterView, seconds: number): Promise<void> {
     for (let second = 0; second < seconds; second += 1) {
       receiver.update(view, []);
       await clock.runUntil(clock.nowMs() + 1_000);

@@ -1,7 +1,7 @@
 // A simulated cluster whose exporters are polled every 10 s, for what takes many minutes to show.
 import assert from "node:assert/strict";
 import type { Pager, PagerDeps } from "../../../src/alerting/delivery/pager.ts";
-import type { ReceiversConfig } from "../../../src/config/receivers/alertmanager-config.ts";
+import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import { startClock } from "../../histories/clock.ts";
 import type { FaultKind } from "../../histories/history.ts";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defaultClient } from "../../../src/config/client/http-client.ts";
-import type { ReceiversConfig } from "../../../src/config/receivers/alertmanager-config.ts";
+import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
 import {
-  distinct,
+  mergeReceivers,
   type EndpointConfig,
 } from "../../../src/config/receivers/endpoint-config.ts";
 import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
@@ -26,7 +26,7 @@ function configOf(...tokens: readonly string[]): ReceiversConfig {
   const entries = <Config extends EndpointConfig>(
     config: Config = assert.fail(),
   ) =>
-    distinct([
+    mergeReceivers([
       tokens.map((token) => ({
         ...config,
         client: { ...defaultClient, headers: { Token: [token] } },

@@ -20,7 +20,7 @@ import type {
   Notification,
 } from "../../../src/alerting/rules/alert.ts";
 import { readExporterFlags } from "../../../src/config/config.ts";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { relabel } from "../../../src/config/receivers/relabel.ts";
 import { readRules, rulesText } from "../../config/relabel-rules.ts";
 import { folderOf } from "../../service/http/serve.ts";

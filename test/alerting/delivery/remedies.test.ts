@@ -5,10 +5,10 @@ import { test } from "node:test";
 import { connectAlertmanager } from "../../../src/alerting/delivery/alertmanager-api.ts";
 import {
   connectEndpoint,
-  type Outcome,
+  type DeliveryOutcome,
 } from "../../../src/alerting/delivery/endpoint.ts";
 import { connectTransport } from "../../../src/alerting/delivery/notify-transport.ts";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
 import type { WebService } from "../../../src/config/receivers/services.ts";
 import { realDeps } from "./receivers.ts";
@@ -98,7 +98,7 @@ function answering([status, body]: Row): RequestListener {
 }
 
 /** Fails if the outcome shows the secret. */
-async function send(origin: string): Promise<Outcome> {
+async function send(origin: string): Promise<DeliveryOutcome> {
   const target =
     notifyUrl.parse(`${origin}/bots3cret?chat_id=1`) ?? assert.fail();
   const message = { title: "shop", body: "text", priority: "urgent" } as const;

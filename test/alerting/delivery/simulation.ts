@@ -2,17 +2,14 @@
 import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import type { HttpResponse, Send } from "../../../src/net/client.ts";
 import type { SavedPager } from "../../../src/alerting/delivery/saved.ts";
 import {
   createPager,
   type Pager,
 } from "../../../src/alerting/delivery/pager.ts";
-import {
-  record,
-  type RecordedChange,
-} from "../../../src/state/quorum/change.ts";
+import { record, type KnownEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   SAVE_INTERVAL_MS,
@@ -21,7 +18,7 @@ import {
 } from "../../../src/state/quorum/state.ts";
 import { createNetwork } from "../../../src/net/network.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
-import { explainMissing, explainReset } from "../../../src/why/alone.ts";
+import { explainMissing, explainReset } from "../../../src/why/own-journal.ts";
 import { type Posted, respond } from "../../histories/receivers.ts";
 import {
   at,
@@ -225,7 +222,7 @@ export class Simulation implements Disposable {
     );
     const log = (...line: readonly unknown[]) =>
       void this.log.push(JSON.stringify(line));
-    let history: readonly RecordedChange[] = [];
+    let history: readonly KnownEvent[] = [];
     const pager = createPager(
       {
         externalLabels: this.#externalLabels,

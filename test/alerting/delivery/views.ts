@@ -1,10 +1,10 @@
 // How a cluster of one node looks to a `--notify.url`, with and without quorum.
-import type { View } from "../../../src/alerting/messages/view.ts";
+import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 
 const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
-export const working: View = {
+export const working: ClusterView = {
   clusterName: "shop",
   self,
   nodes: [self],
@@ -16,7 +16,7 @@ export const working: View = {
   stopped: [],
   symptoms: [],
 };
-export const lost: View = {
+export const lost: ClusterView = {
   ...working,
   isWorking: false,
   isSteady: false,

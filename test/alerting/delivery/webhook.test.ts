@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { startAlertmanager } from "../../../lab/monitoring.ts";
 import { startNetwork } from "../../../lab/network.ts";
 import { until } from "../../../lab/until.ts";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import {
   type Config,
   readExporterFlags,

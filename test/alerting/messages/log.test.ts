@@ -10,7 +10,7 @@ import {
 } from "../../../src/alerting/messages/log.ts";
 import { noOnsets } from "../../../src/alerting/messages/onsets.ts";
 import { restoreLog, saveLog } from "../../../src/alerting/messages/saved.ts";
-import type { View } from "../../../src/alerting/messages/view.ts";
+import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { at, healthy as healthyState } from "../../state/quorum/events.ts";
@@ -20,8 +20,8 @@ const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
 
 const { self } = working;
-const healthy: View = { ...working, quorum: undefined };
-const crashed: View = {
+const healthy: ClusterView = { ...working, quorum: undefined };
+const crashed: ClusterView = {
   ...healthy,
   isWorking: false,
   isSteady: false,
@@ -39,7 +39,12 @@ const deadLink: Warning = {
 };
 
 /** Delivers what is due. */
-function step(before: MessageLog, topic: Topic, view: View, nowMs: number) {
+function step(
+  before: MessageLog,
+  topic: Topic,
+  view: ClusterView,
+  nowMs: number,
+) {
   const log = updateLog(before, view, noOnsets, nowMs);
   const message = dueMessage(topic, {
     view,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { until } from "../../../lab/until.ts";
 import { createPager } from "../../../src/alerting/delivery/pager.ts";
-import { alertmanagerFromUrl } from "../../../src/config/receivers/alertmanager-config.ts";
+import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import {
   at,
   cmap,

@@ -9,7 +9,7 @@ import { type AddressInfo, connect, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { readAlertmanagerFile } from "../../../src/config/receivers/alertmanager-config.ts";
+import { readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
 import { createClient, type HttpResponse } from "../../../src/net/client.ts";
 import { folderOf, makeCertificate } from "../../service/http/serve.ts";
 import { needs } from "../../needs.ts";
@@ -27,7 +27,7 @@ async function clientOf(folder: string, settings: object): Promise<Request> {
   const path = join(folder, "alertmanagers.yml");
   // JSON is YAML.
   writeFileSync(path, JSON.stringify({ alertmanagers: [settings] }));
-  const { alertmanagers } = await readAlertmanagerFile(path, {});
+  const { alertmanagers } = await readReceiversFile(path, {});
   const [config = assert.fail()] = alertmanagers;
   const url = `${config.url}/api/v2/alerts`;
   return () => createClient(config)({ method: "POST", url, body: "[]" });

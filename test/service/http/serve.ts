@@ -65,7 +65,7 @@ export async function serve(
     status: () => quorate,
     state: () => healthy,
     isReady: () => true,
-    history: () => events,
+    events: () => events,
     subscribe: () => () => undefined,
     ...deps,
   };

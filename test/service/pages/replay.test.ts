@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  type Period,
+  type TimeSpan,
   replayJournal,
-  type Subject,
+  type TimelineSubject,
 } from "../../../src/service/pages/replay.ts";
 import {
   event,
@@ -19,19 +19,19 @@ import {
 const corosyncLost = { kind: "corosync-lost", call: "", code: "" } as const;
 
 async function replay(options: SceneOptions) {
-  const { history, status } = scene(options);
+  const { events: history, status } = scene(options);
   const past = await replayJournal(history(), status(), {
     startMs: NOW_MS - 1_000_000,
     endMs: NOW_MS,
   });
   const ago = (ms: number) => (NOW_MS - ms) / 1000;
-  const text = (periods: readonly Period[]) =>
+  const text = (periods: readonly TimeSpan[]) =>
     periods
       .map(({ startMs, endMs }) => `${ago(startMs)}-${ago(endMs)}`)
       .join(" ");
   return {
-    up: (subject: Subject) => text(past.periodsOf(subject).up),
-    down: (subject: Subject) => text(past.periodsOf(subject).down),
+    up: (subject: TimelineSubject) => text(past.periodsOf(subject).up),
+    down: (subject: TimelineSubject) => text(past.periodsOf(subject).down),
     unobserved: text(past.unobserved),
     nearMisses: text(past.nearMisses),
   };

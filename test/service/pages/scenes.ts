@@ -4,7 +4,7 @@ import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import type { PageDeps } from "../../../src/service/http/pages.ts";
 import type {
   ChangeFacts,
-  RecordedChange,
+  KnownEvent,
   RecordedEvent,
 } from "../../../src/state/quorum/change.ts";
 import { quorate } from "../../api/statuses.ts";
@@ -19,7 +19,7 @@ export interface SceneOptions {
   readonly status?: Partial<StatusDocument>;
 }
 
-export type Scene = Pick<PageDeps, "status" | "state" | "history">;
+export type Scene = Pick<PageDeps, "status" | "state" | "events">;
 
 export const NOW_MS = Date.parse(quorate.time);
 
@@ -73,7 +73,7 @@ export function scene(options: SceneOptions = {}): Scene {
   });
   const state = { ...healthy, config: { ...config([]), nodes } };
   const history = events.map((each, index) => ({ ...each, id: index + 1 }));
-  return { status: () => status, state: () => state, history: () => history };
+  return { status: () => status, state: () => state, events: () => history };
 }
 
 /** Times are in seconds before now. */
@@ -81,7 +81,7 @@ export function event(
   ago: number,
   facts: ChangeFacts,
   sinceAgo?: number,
-): RecordedChange {
+): KnownEvent {
   const time = (seconds: number) =>
     new Date(NOW_MS - seconds * 1000).toISOString();
   return {
@@ -93,11 +93,7 @@ export function event(
 }
 
 /** With all nodes. */
-export function observing(
-  ago: number,
-  sinceAgo = ago,
-  size = 5,
-): RecordedChange {
+export function observing(ago: number, sinceAgo = ago, size = 5): KnownEvent {
   return event(
     ago,
     { kind: "observation-started", quorate: true, members: idsUpTo(size) },
@@ -109,7 +105,7 @@ export function vanishes(
   ago: number,
   nodeId: number,
   nodeName = usualName(nodeId),
-): readonly RecordedChange[] {
+): readonly KnownEvent[] {
   return [
     ...[0, 1].map((link) =>
       event(ago + 3, { kind: "link-down", nodeId, nodeName, link }),
@@ -118,10 +114,7 @@ export function vanishes(
   ];
 }
 
-export function returns(
-  ago: number,
-  nodeId: number,
-): readonly RecordedChange[] {
+export function returns(ago: number, nodeId: number): readonly KnownEvent[] {
   const peer = { nodeId, nodeName: usualName(nodeId) };
   return [
     ...[0, 1].map((link) => event(ago + 1, { kind: "link-up", ...peer, link })),

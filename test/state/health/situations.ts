@@ -72,7 +72,7 @@ export function statusIn(situation: Situation): StatusDocument {
       version: "1.2.3",
       state: run(events).state,
       isRestored: true,
-      history: [],
+      events: [],
       alertmanagers: [],
       problems: [],
       hostname: "node1",

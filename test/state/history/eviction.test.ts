@@ -4,7 +4,7 @@ import {
   evict,
   hasLostBeginning,
 } from "../../../src/state/history/eviction.ts";
-import type { RecordedChange } from "../../../src/state/quorum/change.ts";
+import type { KnownEvent } from "../../../src/state/quorum/change.ts";
 import {
   cutOff,
   type Lines,
@@ -27,7 +27,7 @@ function flaps(fromSeconds: number, count: number, everySeconds = 240): Lines {
   ]);
 }
 
-function scopes(events: readonly RecordedChange[]): readonly string[] {
+function scopes(events: readonly KnownEvent[]): readonly string[] {
   return events.flatMap((event) =>
     event.kind === "events-evicted" ? event.scope : [],
   );
@@ -36,7 +36,7 @@ function scopes(events: readonly RecordedChange[]): readonly string[] {
 test("a flapping link is evicted before an older quorum loss and the link events around that", () => {
   const incident = merged(start, cutOff(1_000, "n2", "n3"));
   const events = recorded(merged(incident, flaps(2_000, 100)));
-  const kept = events.reduce<readonly RecordedChange[]>(
+  const kept = events.reduce<readonly KnownEvent[]>(
     (journal, event) => evict([...journal, event], limits),
     [],
   );

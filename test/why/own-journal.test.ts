@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apply } from "../../src/state/quorum/apply.ts";
-import { explainMissing, explainReset } from "../../src/why/alone.ts";
+import { explainMissing, explainReset } from "../../src/why/own-journal.ts";
 import { cmap, healthy } from "../state/quorum/events.ts";
 import { absence, type Lines, recorded, timeOf } from "./journals.ts";
 

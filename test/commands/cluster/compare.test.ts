@@ -14,7 +14,7 @@ import {
   withConfig,
   withFacts,
   withQuorum,
-} from "./views.ts";
+} from "../doctor/views.ts";
 
 /** The health, then each conclusion. */
 function compared(

@@ -50,19 +50,19 @@ export interface MissingFault {
 export function explainMissing(
   missing: readonly NodeId[],
   state: State,
-  changes: NodeJournal,
+  events: NodeJournal,
 ): readonly string[] {
-  return missingFaults(missing, state, changes).map(({ message }) => message);
+  return missingFaults(missing, state, events).map(({ message }) => message);
 }
 
 /** Why these nodes are missing. */
 export function missingFaults(
   missing: readonly NodeId[],
   state: State,
-  changes: NodeJournal,
+  events: NodeJournal,
 ): readonly MissingFault[] {
-  if (missing.length === 0 || !areLinksRead(state, changes)) return [];
-  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  if (missing.length === 0 || !areLinksRead(state, events)) return [];
+  const { cluster, nameOf } = ownRecords(state, events, MAX_EVENTS_FOR_ALERTS);
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
     (causesSeenFromOutside.includes(cause) &&
@@ -71,7 +71,7 @@ export function missingFaults(
     .filter(
       (fault) =>
         fault.endMs === Infinity &&
-        fault.doubt === undefined &&
+        fault.uncertainty === undefined &&
         isRelevant(fault),
     )
     .map((fault) => ({
@@ -84,9 +84,9 @@ export function missingFaults(
 /** What happened before the latest reset of this host. */
 export function explainReset(
   state: State,
-  changes: NodeJournal,
+  events: NodeJournal,
 ): readonly string[] {
-  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_ALERTS);
+  const { cluster, nameOf } = ownRecords(state, events, MAX_EVENTS_FOR_ALERTS);
   // A journal has only the resets of its own host.
   const fault = faultsIn(cluster).findLast(({ downtimes }) =>
     downtimes.some(({ kind }) => kind === "reset"),
@@ -97,17 +97,17 @@ export function explainReset(
 /** The incidents in the newest of `changes`, oldest first. */
 export function ownIncidents(
   state: State,
-  changes: NodeJournal,
+  events: NodeJournal,
 ): readonly ExplainedIncident[] {
-  const { cluster, nameOf } = ownRecords(state, changes, MAX_EVENTS_FOR_PAGE);
+  const { cluster, nameOf } = ownRecords(state, events, MAX_EVENTS_FOR_PAGE);
   return findIncidents(cluster).map((incident) =>
     explainIncident(incident, nameOf),
   );
 }
 
 /** The links are read just after a node has left. An alert does not wait for that. */
-function areLinksRead({ statsAt }: State, changes: NodeJournal): boolean {
-  const left = changes.findLast(({ kind }) => kind === "node-left");
+function areLinksRead({ statsAt }: State, events: NodeJournal): boolean {
+  const left = events.findLast(({ kind }) => kind === "node-left");
   return (
     left !== undefined &&
     statsAt !== undefined &&
@@ -128,7 +128,7 @@ interface OwnRecords {
 
 function ownRecords(
   state: State,
-  changes: NodeJournal,
+  events: NodeJournal,
   limit: number,
 ): OwnRecords {
   const { config, infos } = state;
@@ -139,7 +139,7 @@ function ownRecords(
     countedUntil.monotonicMs > connectedAt.monotonicMs
       ? countedUntil
       : connectedAt;
-  const used = ownEvents(changes, ownId).filter(isUsed);
+  const used = ownEvents(events, ownId).filter(isUsed);
   const record = {
     journal: used.slice(-limit),
     isTruncated: used.length >= limit || hasLostBeginning(used),

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { launchCommand } from "../../lab/launcher.ts";
-import { type Outcome, outcomeOf } from "../../lab/process.ts";
-import { partition } from "../api/statuses.ts";
-import { folderOf, serve } from "../service/http/serve.ts";
+import { launchCommand } from "../lab/launcher.ts";
+import { type Outcome, outcomeOf } from "../lab/process.ts";
+import { partition } from "./api/statuses.ts";
+import { folderOf, serve } from "./service/http/serve.ts";
 
 /** In the script, "$@" is the program. */
 function shell(script: string): Promise<Outcome> {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { test } from "node:test";
-import type { RecordedChange } from "../../../src/state/quorum/change.ts";
+import type { KnownEvent } from "../../../src/state/quorum/change.ts";
 import { folderOf, serve, until } from "./serve.ts";
 import { events } from "../../api/statuses.ts";
 
@@ -21,7 +21,7 @@ test("events are listed newest first, by time, kind and number", async (t) => {
   ] as const;
   for (const [query, ids] of cases) {
     const { body } = await get(`/api/v1/events${query}`);
-    const answer = JSON.parse(body) as { events: readonly RecordedChange[] };
+    const answer = JSON.parse(body) as { events: readonly KnownEvent[] };
     assert.deepEqual(
       answer.events.map(({ id }) => id),
       ids,
@@ -71,7 +71,7 @@ async function openStream(port: number, lastEventId?: string, query = "") {
 test("a new web config ends the stream, and an event at that moment does no harm", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
   const webConfigFile = `${folderOf(t, { "web.yml": "{}" })}/web.yml`;
-  const listeners = new Set<(events: readonly RecordedChange[]) => void>();
+  const listeners = new Set<(events: readonly KnownEvent[]) => void>();
   const { port, log } = await serve(
     t,
     { webConfigFile, webConfigIntervalMs: 10 },
@@ -92,7 +92,7 @@ test("a new web config ends the stream, and an event at that moment does no harm
 });
 
 test("the stream sends missed events first, and then each new one", async (t) => {
-  const listeners = new Set<(events: readonly RecordedChange[]) => void>();
+  const listeners = new Set<(events: readonly KnownEvent[]) => void>();
   const { port } = await serve(
     t,
     {},
@@ -104,7 +104,7 @@ test("the stream sends missed events first, and then each new one", async (t) =>
     },
   );
   const stream = await openStream(port, "3");
-  const event: RecordedChange = {
+  const event: KnownEvent = {
     id: 6,
     time: "2026-02-03T02:20:00.000Z",
     kind: "quorum-gained",
@@ -132,7 +132,7 @@ test("kinds that version 0.1.0 would misread are only served on request", async 
       time,
       kind,
     }));
-  const { get, port } = await serve(t, {}, { history });
+  const { get, port } = await serve(t, {}, { events: history });
   const idsIn = (text: string) =>
     text
       .match(/(?<="id":)\d/g)

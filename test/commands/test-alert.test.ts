@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { command } from "../../../src/commands/test-alert.ts";
-import { readCommandLine } from "../../../src/config/flags/command-line.ts";
-import { startServer } from "../../../src/service/http/server.ts";
-import { addTestAlert } from "../../../src/service/http/test-alert.ts";
-import type { TestResult } from "../../../src/api/test-alert.ts";
-import { assertExample } from "../../docs/example.ts";
-import { folderOf } from "../../service/http/serve.ts";
-import { realDeps } from "./receivers.ts";
+import { command } from "../../src/commands/test-alert.ts";
+import { readCommandLine } from "../../src/config/flags/command-line.ts";
+import { startServer } from "../../src/service/http/server.ts";
+import { addTestAlert } from "../../src/service/http/test-alert.ts";
+import type { TestResult } from "../../src/api/test-alert.ts";
+import { assertExample } from "../docs/example.ts";
+import { folderOf } from "../service/http/serve.ts";
+import { realDeps } from "../alerting/delivery/receivers.ts";
 
 /** Runs the command beside an exporter with these results. */
 async function run(

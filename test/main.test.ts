@@ -8,8 +8,8 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { folderOf, makeCertificate, until } from "../service/http/serve.ts";
-import { needs } from "../needs.ts";
+import { folderOf, makeCertificate, until } from "./service/http/serve.ts";
+import { needs } from "./needs.ts";
 
 const HANG_GUARD = { timeout: 120_000 };
 

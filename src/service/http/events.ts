@@ -9,9 +9,9 @@ import {
 } from "../../state/quorum/change.ts";
 import { HttpError } from "./http-error.ts";
 
-export interface ChangeSource {
+export interface EventFeed {
   /** The journal, oldest event first, including events of a newer version. */
-  readonly history: () => readonly RecordedEvent[];
+  readonly events: () => readonly RecordedEvent[];
   /** Returns a function that unsubscribes. */
   readonly subscribe: (
     listener: (events: readonly RecordedEvent[]) => void,
@@ -25,7 +25,7 @@ const DEFAULT_LIMIT = 100;
 const MAX_LIMIT = 1000;
 
 /** Lists events, newest first. */
-export function listChanges({ history }: ChangeSource): RequestHandler {
+export function listEvents({ events: history }: EventFeed): RequestHandler {
   return (request, response) => {
     const query = queryOf(request);
     refuseUnknownParameters(query);
@@ -112,8 +112,8 @@ const MAX_MISSED = 1000;
 const MAX_UNSENT_BYTES = 256 * 1024;
 
 /** Server-sent events. A client that reconnects with `Last-Event-ID` receives the events that it missed. */
-export function streamChanges(
-  source: ChangeSource,
+export function streamEvents(
+  source: EventFeed,
   web: () => WebConfig,
 ): RequestHandler {
   return (request, response) => {
@@ -126,11 +126,11 @@ export function streamChanges(
       return;
     }
     if (lastId !== undefined) {
-      const missed = source.history().filter(({ id }) => id > lastId);
+      const missed = source.events().filter(({ id }) => id > lastId);
       send(response, missed.filter(hasKind).slice(-MAX_MISSED));
     }
-    const unsubscribe = source.subscribe((changes) =>
-      send(response, changes.filter(hasKind)),
+    const unsubscribe = source.subscribe((events) =>
+      send(response, events.filter(hasKind)),
     );
     const heartbeat = setInterval(() => {
       response.write(":\n\n");
@@ -149,12 +149,12 @@ export function streamChanges(
   };
 }
 
-function send(response: Response, changes: readonly RecordedEvent[]): void {
-  const events = changes.map(
-    (change) =>
-      `id: ${change.id}\nevent: ${change.kind}\ndata: ${JSON.stringify(change)}\n\n`,
+function send(response: Response, events: readonly RecordedEvent[]): void {
+  const frames = events.map(
+    (event) =>
+      `id: ${event.id}\nevent: ${event.kind}\ndata: ${JSON.stringify(event)}\n\n`,
   );
-  response.write(events.join(""));
+  response.write(frames.join(""));
   // Flush the event now, because Node.js would send it only after the alert has been written.
   response.socket?.uncork();
   // The client reads too slowly. It can reconnect and receive the rest.

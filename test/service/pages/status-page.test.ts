@@ -202,7 +202,7 @@ test("a new event is in the timeline and the incidents of the very next page", a
   const { get } = await serve(
     t,
     {},
-    { ...shown, history: () => shown.history() },
+    { ...shown, events: () => shown.events() },
   );
   const outage = /node3: [^"]*Missing 1×[^]*<details/;
   assert.doesNotMatch((await get("/")).body, outage);
@@ -290,7 +290,7 @@ test("a scrape overtakes the pages of many tabs, which read only a part of a ful
   const full = crowded();
   const readInTurn = new Set<number>();
   let mostRead = 0;
-  const history = full.history().map((each) => ({
+  const history = full.events().map((each) => ({
     ...each,
     get time() {
       if (readInTurn.size === 0) setImmediate(() => readInTurn.clear());
@@ -298,7 +298,7 @@ test("a scrape overtakes the pages of many tabs, which read only a part of a ful
       return each.time;
     },
   }));
-  const { get } = await serve(t, {}, { ...full, history: () => history });
+  const { get } = await serve(t, {}, { ...full, events: () => history });
   const pages = Promise.all(Array.from({ length: 8 }, () => get("/?range=1w")));
   await until(() => mostRead > 0);
   const first = await Promise.race([

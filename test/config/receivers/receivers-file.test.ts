@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import {
   alertmanagerFromUrl,
-  readAlertmanagerFile,
-} from "../../../src/config/receivers/alertmanager-config.ts";
+  readReceiversFile,
+} from "../../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../../src/config/usage-error.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "votequorum-config-"));
@@ -16,7 +16,7 @@ after(() => rmSync(folder, { recursive: true }));
 function read(text: string | Buffer, env = {}) {
   const path = join(folder, "alertmanagers.yml");
   writeFileSync(path, text);
-  return readAlertmanagerFile(path, env);
+  return readReceiversFile(path, env);
 }
 
 test("paths are relative to the configuration file", async () => {

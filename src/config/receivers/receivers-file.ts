@@ -3,7 +3,7 @@ import { isIPv4 } from "node:net";
 import {
   type Environment,
   type Format,
-  nearest,
+  closestName,
   parseOrRefuse,
 } from "../flags/command-line.ts";
 import type { EndpointConfig } from "./endpoint-config.ts";
@@ -117,7 +117,7 @@ const ignoredKeys = [
 ] as const;
 
 /** The file can be a whole prometheus.yml. */
-export async function readAlertmanagerFile(
+export async function readReceiversFile(
   path: string,
   env: Environment,
   options: ReadOptions = {},
@@ -188,7 +188,7 @@ function readGlobalLabels(
 ): Readonly<Record<string, string>> {
   const global = entriesOf(item);
   for (const [key, value] of global) {
-    const meant = nearest(key, ["external_labels"]);
+    const meant = closestName(key, ["external_labels"]);
     if (meant && meant !== key) throw refusal(value, meant, key);
   }
   return readLabels(global.get("external_labels"), env);
