@@ -41,7 +41,7 @@ export interface State {
   readonly colour: string;
 }
 
-export interface Thresholds {
+interface Thresholds {
   /** The colour below the first step, and of a missing value. */
   readonly base: string;
   readonly steps?: readonly {

@@ -3,7 +3,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Cluster } from "./cluster.ts";
 
-export interface NameServer extends Disposable {
+interface NameServer extends Disposable {
   /** The IPv4 address of each name. No other name exists. */
   readonly records: Map<string, string>;
   /** While it is silent, it drops all queries. */

@@ -2,7 +2,7 @@
 import type { Cluster } from "./cluster.ts";
 import { createService, type Service } from "./service.ts";
 
-export interface StoredMessage {
+interface StoredMessage {
   /** Unix time in seconds. */
   readonly time: number;
   readonly title: string;
@@ -11,7 +11,7 @@ export interface StoredMessage {
   readonly priority: number;
 }
 
-export interface Ntfy {
+interface Ntfy {
   readonly service: Service;
   /** Of its topic. */
   readonly url: string;

@@ -1,7 +1,7 @@
 // Clusters with the timers of production. Their nodes notice a failure only after token + consensus.
 import type { ClusterOptions } from "./cluster.ts";
 
-export type ProfileName = "A" | "B" | "C" | "D" | "E";
+type ProfileName = "A" | "B" | "C" | "D" | "E";
 
 export interface Profile extends ClusterOptions {
   readonly description: string;

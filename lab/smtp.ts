@@ -9,7 +9,7 @@ const SERVER = fileURLToPath(new URL("smtp.py", import.meta.url));
 /** Another Python in the PATH does not find Debian's modules. */
 export const PYTHON = "/usr/bin/python3";
 
-export interface MailServerOptions {
+interface MailServerOptions {
   /** Default: any free one. */
   readonly port?: number;
   readonly tls?: KeyPair & { readonly mode: "starttls" | "implicit" };

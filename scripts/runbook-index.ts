@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import * as v from "valibot";
 import { parse } from "yaml";
 
-export interface IndexedAlert {
+interface IndexedAlert {
   readonly name: string;
   readonly severity: "critical" | "warning";
   readonly summary: string;
@@ -65,7 +65,7 @@ corosync-quorumtool -s
 }
 
 /** Every alert of the project, sorted by name. */
-export function indexedAlerts(): readonly IndexedAlert[] {
+function indexedAlerts(): readonly IndexedAlert[] {
   const fromRules = readdirSync("alerts")
     .filter((file) => file.endsWith(".rules.yml"))
     .flatMap((file) => alertsIn(`alerts/${file}`));

@@ -235,7 +235,7 @@ function event<Kind extends ChangeKind, Fields extends v.ObjectEntries>(
 }
 
 /** Any event, including those of a newer version. */
-export const anyEventSchema = v.looseObject({
+const anyEventSchema = v.looseObject({
   ...common,
   kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
 });

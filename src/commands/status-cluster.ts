@@ -14,7 +14,7 @@ import type { Check } from "./doctor/check.ts";
 import { bullets, type Row, table } from "./help/layout.ts";
 import { ownName } from "./status-node.ts";
 
-export interface ClusterFacts {
+interface ClusterFacts {
   /** The status of the exporter that was asked first. */
   readonly first: StatusDocument;
   readonly nodes: readonly NodeAnswer[];

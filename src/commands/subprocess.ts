@@ -7,7 +7,7 @@ const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 export type ToolFailure =
   "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
 
-export interface ToolResult {
+interface ToolResult {
   /** After a failure, what was printed until then. */
   readonly stdout: string;
   readonly stderr: string;

@@ -15,7 +15,7 @@ import { traceLines } from "../why/text/trace.ts";
 import type { ClusterManager } from "../why/text/wording.ts";
 import type { LogFacts } from "./why-log.ts";
 
-export interface WhyReport {
+interface WhyReport {
   readonly question: IncidentQuery;
   readonly incidents: readonly Incident[];
   /** The incident that is shown in full. */

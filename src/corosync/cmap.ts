@@ -40,7 +40,7 @@ export interface CorosyncDeps {
   readonly now: () => Instant;
 }
 
-export interface CmapReader {
+interface CmapReader {
   /** Learns from an event of votequorum when a sync begins and ends. */
   readonly follow: (event: CorosyncEvent) => void;
   /** Starts a read, or another one after the current one. */

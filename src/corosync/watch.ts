@@ -18,7 +18,7 @@ export interface CorosyncOptions extends Pick<
   readonly bootId: string;
 }
 
-export interface CorosyncWatch {
+interface CorosyncWatch {
   /** Processes the queue of the native thread now. */
   readonly pump: () => void;
   /** Resolves when the threads have ended, but after 300 ms at the latest: corosync may block them. */

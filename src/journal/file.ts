@@ -34,7 +34,7 @@ const STALE_TIME = new Date(0);
 /** No version writes a journal of much more than half this size. Disk images also start with zeroes. */
 const MAX_DAMAGED_BYTES = 32 * 1024 * 1024;
 
-export interface JournalFile extends Content {
+interface JournalFile extends Content {
   /** The open journal, or undefined if it does not exist. */
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */

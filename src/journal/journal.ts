@@ -65,7 +65,7 @@ export interface Journal {
 
 type Listener = (events: readonly KnownEvent[]) => void;
 
-export interface JournalDeps {
+interface JournalDeps {
   readonly log: Log;
   readonly now: () => Instant;
   readonly lock: Lock;

@@ -7,7 +7,7 @@ import type { Metric, MetricSample, Scrape } from "./section.ts";
 export type Origin = Readonly<Record<"cluster_name" | "node_name", string>>;
 
 /** Reads all values before it returns, so that they belong to one moment. */
-export type Exposition = (scrape: Scrape, origin: Origin) => Promise<string>;
+type Exposition = (scrape: Scrape, origin: Origin) => Promise<string>;
 
 interface Formatted {
   readonly origin: Origin;

@@ -25,7 +25,7 @@ export const sections: readonly Section[] = [
   receivers,
 ];
 
-export interface ExporterMetrics {
+interface ExporterMetrics {
   readonly render: () => Promise<string>;
 }
 

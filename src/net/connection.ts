@@ -7,7 +7,7 @@ import { unlessAborted } from "./deadline.ts";
 import type { Lookup } from "./lookup.ts";
 import { RequestError } from "./request-error.ts";
 
-export interface HostAndPort {
+interface HostAndPort {
   /** A name or an IP address, without brackets. */
   readonly host: string;
   readonly port: number;

@@ -45,7 +45,7 @@ export interface Names {
   readonly restore: (saved: unknown) => void;
 }
 
-export interface NamesDeps {
+interface NamesDeps {
   readonly lookup: Lookup;
   /** Tells the answer that a name does not exist from a failure to get any answer. */
   readonly isNoSuchName: (hostname: string, error: unknown) => Promise<boolean>;

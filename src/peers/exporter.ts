@@ -18,7 +18,7 @@ export interface Exporter {
   readonly clock: ClockOffset;
 }
 
-export interface ClockOffset {
+interface ClockOffset {
   /** Positive if its clock is ahead of this host's. */
   readonly offsetMs: number;
   /** The possible error in either direction: half the time that the answer took. */

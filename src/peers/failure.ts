@@ -29,7 +29,7 @@ export interface QueryFailure {
   readonly fix: string;
 }
 
-export interface FailureDetails {
+interface FailureDetails {
   /** A reason to use instead of the usual one for the code. */
   readonly reason?: string | undefined;
   /** The port, or undefined for a Unix socket. */

@@ -10,7 +10,7 @@ import type { Exporter } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
 import { failureAt } from "./target.ts";
 
-export interface PeerJournal {
+interface PeerJournal {
   readonly journal: NodeJournal;
   /** Whether older events are missing, because the journal is full or was not read to its beginning. */
   readonly isTruncated: boolean;

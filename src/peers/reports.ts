@@ -52,7 +52,7 @@ export interface PeerReports {
   readonly prepare: () => void;
 }
 
-export interface PeerReportsDeps {
+interface PeerReportsDeps {
   /** The status of this exporter. */
   readonly status: () => StatusDocument;
   readonly network: Network;

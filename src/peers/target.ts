@@ -20,7 +20,7 @@ export interface SocketTarget {
   readonly name: string;
 }
 
-export interface PortTarget {
+interface PortTarget {
   readonly kind: "port";
   /** For example https://node2:10064 */
   readonly name: string;
@@ -42,10 +42,9 @@ export interface PeerAccess {
   readonly usesTls: () => Promise<boolean>;
 }
 
-export type TargetRequest = Pick<
-  HttpRequest,
-  "method" | "timeoutMs" | "maxBytes"
-> & { readonly path: string };
+type TargetRequest = Pick<HttpRequest, "method" | "timeoutMs" | "maxBytes"> & {
+  readonly path: string;
+};
 
 export interface TargetResponse extends HttpResponse {
   readonly login: "none" | "sent" | "withheld";

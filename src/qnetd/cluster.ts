@@ -17,7 +17,7 @@ export interface ClusterNode {
   readonly hasVote: boolean | undefined;
 }
 
-export interface SavedClusters {
+interface SavedClusters {
   readonly clusters: readonly Cluster[];
   /** Number of entries that could not be read. */
   readonly skipped: number;

@@ -3,7 +3,7 @@ import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
 import { type Cluster, disconnectedNode } from "./cluster.ts";
 
-export interface DeviceDeps {
+interface DeviceDeps {
   /** Called after each query. */
   readonly store: (clusters: readonly Cluster[]) => void;
   /** Asks corosync-qnetd for the connected clusters. Rejects with a message for operators. */

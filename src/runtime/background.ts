@@ -1,4 +1,4 @@
-export interface BackgroundTask {
+interface BackgroundTask {
   readonly start: () => void;
   readonly ended: () => Promise<void>;
 }

@@ -8,7 +8,7 @@ import { isSystemLog, priorityPrefix } from "./system-log.ts";
 /** As in pino: `log.info({ address }, "Listening")` */
 export type Log = Pick<pino.Logger, "debug" | "info" | "warn" | "error">;
 
-export interface LogOutput {
+interface LogOutput {
   readonly log: Log;
   /** Waits until all lines are written, but at most 200 ms. */
   readonly flush: () => Promise<void>;

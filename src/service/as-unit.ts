@@ -16,7 +16,7 @@ import { UsageError } from "../config/usage-error.ts";
 const SANDBOX_VARIABLE = "VOTEQUORUM_EXPORTER_SANDBOX";
 const TOOL_TIMEOUT_MS = 5_000;
 
-export interface UnitStart {
+interface UnitStart {
   /** The flags from ARGS. */
   readonly argv: readonly string[];
   readonly env: Environment;

@@ -6,7 +6,7 @@ import type { Certificate } from "../state/health/exporter-findings.ts";
 type TlsFiles = Pick<SecureContextOptions, "cert" | "ca">;
 type Validity = Omit<Certificate, "name">;
 
-export interface TlsSettings {
+interface TlsSettings {
   readonly server: TlsFiles | undefined;
   /** The TLS settings of clients, each with the name of what it connects to. */
   readonly clients: readonly {

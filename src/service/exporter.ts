@@ -37,7 +37,7 @@ import { explainMissing, explainReset } from "../why/own-journal.ts";
 /** Changes are logged after this delay, by which their alert has been sent. */
 const LOG_DELAY_MS = 10;
 
-export interface ExporterDeps {
+interface ExporterDeps {
   readonly build: { readonly version: string; readonly revision: string };
   /** Folder of the native addons. */
   readonly addonDirectory: string;
@@ -58,7 +58,7 @@ export interface ExporterDeps {
   readonly askPeer?: AskPeer;
 }
 
-export interface RunningExporter {
+interface RunningExporter {
   /** One-line status. */
   readonly summary: () => string;
   readonly reload: Reloader["reload"];

@@ -18,7 +18,7 @@ export interface Service {
   readonly close: () => Promise<void>;
 }
 
-export interface ServiceDeps {
+interface ServiceDeps {
   readonly env: Environment;
   readonly addon: ProcessAddon;
   readonly build: { readonly version: string; readonly revision: string };

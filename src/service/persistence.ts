@@ -11,7 +11,7 @@ import type { Names, SavedNames } from "../net/names.ts";
 import { save } from "../state/quorum/state.ts";
 import type { Store } from "../state/store.ts";
 
-export interface PersistenceDeps {
+interface PersistenceDeps {
   readonly journal: Journal;
   readonly store: Store;
   readonly pager: Pick<Pager, "saved" | "restore">;

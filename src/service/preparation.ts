@@ -10,7 +10,7 @@ const FAILURES_IN_A_ROW = 2;
 const NO_ADDRESS =
   "the host name cannot be resolved: check the host in the URL or of the proxy, and this node's name servers";
 
-export interface Preparation {
+interface Preparation {
   /** Call when the receivers have changed. Waits for nothing. */
   readonly renew: () => void;
   /** Why the next message to this receiver is bound to fail, if that is known without sending one. */
@@ -18,7 +18,7 @@ export interface Preparation {
   readonly close: () => void;
 }
 
-export interface PreparationDeps {
+interface PreparationDeps {
   readonly network: Network;
   /** Reads the files of all receivers again. Never rejects. */
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;

@@ -34,7 +34,7 @@ export interface Reloader {
   readonly close: () => Promise<void>;
 }
 
-export interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
+interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
   readonly apply: (config: Config) => Promise<void>;
   readonly log: Log;
 }

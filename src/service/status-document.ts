@@ -49,7 +49,7 @@ import type {
   StatusQuorum,
 } from "../api/status.ts";
 
-export interface StatusSources {
+interface StatusSources {
   readonly version: string;
   readonly state: State;
   readonly isRestored: boolean;

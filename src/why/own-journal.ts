@@ -39,7 +39,7 @@ const causesSeenFromOutside: readonly Cause[] = [
   "link",
 ];
 
-export interface MissingFault {
+interface MissingFault {
   readonly cause: Cause;
   /** The nodes that failed. With the cause `alone` it is this node, and the fault explains all missing nodes. */
   readonly nodeIds: readonly NodeId[];

@@ -13,7 +13,7 @@ export interface Chain {
   readonly clauses: readonly Span[];
 }
 
-export interface Removal {
+interface Removal {
   readonly clause: string;
   /** The expression without the clause and its operator. */
   readonly rest: string;

@@ -19,7 +19,7 @@ const groupSchema = v.object({
 });
 
 export type Rule = v.InferOutput<typeof ruleSchema>;
-export type RuleGroup = v.InferOutput<typeof groupSchema>;
+type RuleGroup = v.InferOutput<typeof groupSchema>;
 
 export const RULES = "alerts/votequorum.rules.yml";
 

@@ -38,7 +38,7 @@ export function quantile(values: readonly number[], share: number): number {
   return sorted[Math.ceil(share * sorted.length) - 1] ?? NaN;
 }
 
-export interface ThreadUsage {
+interface ThreadUsage {
   /** CPU time. */
   readonly ms: number;
   readonly wakeUps: number;

@@ -4,7 +4,7 @@ import { type Profile, PROFILES } from "../../lab/profiles.ts";
 import { draw, randomFault, type RandomFault } from "./random-fault.ts";
 
 export type NetworkAction = "cut" | "cut link 1" | "separate";
-export type HostAction =
+type HostAction =
   | "kill corosync"
   | "stop corosync"
   | "freeze corosync"

@@ -23,7 +23,7 @@ import { impactErrors } from "./impact-errors.ts";
 import { type Injection, injectionText, type Truth } from "./recording.ts";
 import { lengthMs, overlap, spansWhere } from "./views.ts";
 
-export interface Judgement {
+interface Judgement {
   /** Right: nothing is wrong, and each fault that had an effect is told with its cause. */
   readonly verdict: "right" | "open" | "wrong";
   /** Causes, nodes, counts and times that did not happen, and silence about what keeps a node out. */

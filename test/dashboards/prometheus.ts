@@ -23,7 +23,7 @@ import {
 } from "../state/quorum/events.ts";
 import { interpolate } from "./shipped.ts";
 
-export interface PrometheusOfAnIncident {
+interface PrometheusOfAnIncident {
   /** The labels and the value of each series, sorted. */
   readonly ask: (expr: string) => Promise<readonly string[]>;
   /** Resolves when Prometheus has noticed. */

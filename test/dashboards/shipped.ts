@@ -115,9 +115,7 @@ const dashboardSchema = v.object({
 
 export type Panel = v.InferOutput<typeof panelSchema>;
 
-export interface ShippedDashboard extends v.InferOutput<
-  typeof dashboardSchema
-> {
+interface ShippedDashboard extends v.InferOutput<typeof dashboardSchema> {
   /** Including those in collapsed rows. */
   readonly panels: Panel[];
   readonly firstScreen: readonly Panel[];

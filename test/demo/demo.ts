@@ -6,7 +6,7 @@ import { collect, spawn } from "../../lab/process.ts";
 import { parseSamples, type Scrape } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
 
-export interface Demo {
+interface Demo {
   /** Of the status pages. */
   readonly urls: readonly [string, ...string[]];
   readonly printed: () => string;

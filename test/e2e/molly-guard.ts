@@ -6,7 +6,7 @@ import { launchCommand } from "../../lab/launcher.ts";
 import { folderOf } from "../service/http/serve.ts";
 
 /** Runs a shell command in which `$REBOOT` is guarded. Resolves with its output, and its exit code if that is not 0. */
-export type GuardedShell = (command: string) => Promise<string>;
+type GuardedShell = (command: string) => Promise<string>;
 
 /** script(1) runs a command in a terminal. */
 export const IN_TERMINAL = "script -qec $REBOOT /dev/null";

@@ -21,7 +21,7 @@ import {
   type NodeFacts,
 } from "./recording.ts";
 
-export interface Audit extends Disposable {
+interface Audit extends Disposable {
   /** For each exporter. */
   readonly flags: readonly string[];
   /** Call when the cluster has settled for the first time. */
@@ -32,7 +32,7 @@ export interface Audit extends Disposable {
   readonly finish: () => Promise<Verdict>;
 }
 
-export interface Verdict {
+interface Verdict {
   readonly wrong: readonly string[];
   readonly summary: string;
 }

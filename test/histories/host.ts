@@ -36,7 +36,7 @@ export interface Host {
   readonly tell: (news: News | "poll") => void;
 }
 
-export interface HostDeps {
+interface HostDeps {
   readonly clock: Clock;
   readonly connect: () => Client;
   readonly send: Send;

@@ -9,7 +9,7 @@ import { type Told, type Word, wordOf } from "./recording.ts";
 
 type Failure = "hangs" | "rejects";
 
-export interface RealReceivers extends Disposable {
+interface RealReceivers extends Disposable {
   readonly flags: readonly string[];
   readonly told: readonly Told[];
   readonly failing: () => readonly string[];

@@ -90,10 +90,7 @@ export interface Recording {
   readonly endMs: number;
 }
 
-export type NotifiedAlert = Omit<
-  Notification["alerts"][number],
-  "generatorURL"
->;
+type NotifiedAlert = Omit<Notification["alerts"][number], "generatorURL">;
 
 export function wordOf(
   { status, labels, annotations }: NotifiedAlert,

@@ -8,7 +8,7 @@ import { until } from "../../lab/until.ts";
 import { draw, type RandomFault, randomFault } from "../chains/random-fault.ts";
 
 const kinds = ["add nodes", "remove link", "add nodes, remove link"] as const;
-export type Reload = RandomFault<(typeof kinds)[number]>;
+type Reload = RandomFault<(typeof kinds)[number]>;
 
 const USUAL: Layout = { extraNodes: 0, links: 2 };
 const LAYOUTS: Readonly<Record<Reload["kind"], Layout>> = {

@@ -31,7 +31,7 @@ import {
   type Witness,
 } from "./witness.ts";
 
-export interface SoakOptions extends LaunchOptions {
+interface SoakOptions extends LaunchOptions {
   readonly seed: number;
   readonly maxRounds: number;
   /** No round begins after this time. */

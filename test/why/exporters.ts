@@ -37,7 +37,7 @@ export interface Output {
   readonly prose: string;
 }
 
-export interface Served extends Disposable {
+interface Served extends Disposable {
   readonly urlOf: (nodeId: number) => string;
 }
 

@@ -23,7 +23,7 @@ export type AcceptedState =
   | { readonly kind: "nothing" | "open" }
   | { readonly kind: "resolved"; readonly processName: string | undefined };
 
-export interface RecordedAlert {
+interface RecordedAlert {
   readonly key: string;
   readonly version: AlertVersion;
   /** Whether the cause of the alert is back, so that sending it as resolved would be a false all-clear. */
@@ -107,7 +107,7 @@ export function dueAlerts(
     }));
 }
 
-export interface Attempt {
+interface Attempt {
   /** undefined if Alertmanager has accepted nothing in this attempt. */
   readonly accepted: AcceptedState | undefined;
   readonly error: string | undefined;

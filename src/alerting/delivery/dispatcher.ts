@@ -27,10 +27,7 @@ export interface DueRequest {
 }
 
 /** What distinguishes one kind of receiver. */
-export interface Integration<
-  Item extends DueRequest,
-  Result extends DeliveryOutcome,
-> {
+interface Integration<Item extends DueRequest, Result extends DeliveryOutcome> {
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
   readonly send: (item: Item) => Promise<Result>;
@@ -44,7 +41,7 @@ export interface Integration<
   readonly isWorking?: () => boolean;
 }
 
-export interface Dispatcher {
+interface Dispatcher {
   /** Call when something else may be due. Requests that need not wait start in this tick. */
   readonly wake: () => void;
   /** Makes one last attempt without waiting, because the host may be going down for good. */

@@ -26,7 +26,7 @@ import {
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import type { MailOptions } from "./smtp.ts";
 
-export interface NotifyTransport extends Pick<Receiver, "test"> {
+interface NotifyTransport extends Pick<Receiver, "test"> {
   readonly endpoint: Endpoint<NotifyTarget>;
   /** Makes one attempt, and never rejects. For mail, it can take minutes. */
   readonly send: (

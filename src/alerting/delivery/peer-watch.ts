@@ -30,7 +30,7 @@ export type PeerStatus = Pick<
 /** Rejects with the reason if the exporter of that node cannot be queried. */
 export type AskStatus = (nodeId: number) => Promise<PeerStatus>;
 
-export interface PeerWatch {
+interface PeerWatch {
   /** Call after each batch of events. It asks one peer if the time has come. */
   readonly update: (
     ownId: number | undefined,

@@ -23,7 +23,7 @@ const messages = {
   },
 } as const;
 
-export interface ReceiverLog {
+interface ReceiverLog {
   readonly failed: (name: string, reason: string) => void;
   readonly recovered: (name: string) => void;
 }

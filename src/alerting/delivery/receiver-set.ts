@@ -27,9 +27,9 @@ import {
 } from "./records.ts";
 import { startWebhook, type Webhook, type WebhookDeps } from "./webhook.ts";
 
-export type AnyReceiver = Alertmanager | Webhook | NotifyReceiver | Heartbeat;
+type AnyReceiver = Alertmanager | Webhook | NotifyReceiver | Heartbeat;
 
-export interface ReceiverSet {
+interface ReceiverSet {
   readonly alertmanagers: readonly Alertmanager[];
   readonly webhooks: readonly Webhook[];
   readonly notifiers: readonly NotifyReceiver[];

@@ -24,9 +24,7 @@ export interface ReceiverRecords {
   readonly messages: ById<SavedLog>;
 }
 
-export type ReceiverIds = Readonly<
-  Record<keyof ReceiverRecords, readonly string[]>
->;
+type ReceiverIds = Readonly<Record<keyof ReceiverRecords, readonly string[]>>;
 
 export const noRecords: ReceiverRecords = {
   webhooks: {},

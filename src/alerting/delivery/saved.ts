@@ -19,7 +19,7 @@ export interface RestoreOptions {
   readonly isStale: boolean;
 }
 
-export interface RestoredPager {
+interface RestoredPager {
   readonly evaluation: Evaluation;
   readonly records: ReceiverRecords;
   readonly answeringPeerIds: readonly number[];

@@ -19,7 +19,7 @@ export interface StandIn {
   readonly isNeeded: () => boolean;
 }
 
-export interface StandInDeps extends PeerWatchDeps {
+interface StandInDeps extends PeerWatchDeps {
   /** Whether the exporter of any other node has ever answered this one. */
   readonly reachesPeers: () => boolean;
   /** Called when `isNeeded` has become true. */

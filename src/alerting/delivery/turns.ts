@@ -49,7 +49,7 @@ const CONNECT_MS = 5_000;
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
 export type AskPeer = (nodeId: number) => Promise<readonly Report[]>;
 
-export interface TurnDeps {
+interface TurnDeps {
   /** Resolves with the topics that a peer is about to send, and with none if it does not answer. */
   readonly ask: (nodeId: number) => Promise<readonly string[]>;
   /** Whether a message of the topic is still due, which each answer of a peer can change. */

@@ -21,7 +21,7 @@ import {
 import { isHealthy, type ClusterView } from "./view.ts";
 import { WARN_AFTER_MS, type Warning } from "./warnings.ts";
 
-export interface MessageInput {
+interface MessageInput {
   readonly view: ClusterView;
   readonly warnings: readonly Warning[];
   readonly log: MessageLog;

@@ -21,7 +21,7 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 
-export interface ViewSources {
+interface ViewSources {
   readonly alerts: readonly Alert[];
   readonly availability: Availability;
   readonly departures: Departures;

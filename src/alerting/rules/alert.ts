@@ -26,7 +26,7 @@ export const alertNames = [
 export type AlertName = (typeof alertNames)[number];
 export type Labels = Readonly<Record<string, string>>;
 
-export interface Annotations {
+interface Annotations {
   readonly summary: string;
   readonly description: string;
   readonly runbook_url?: string | undefined;

@@ -17,7 +17,7 @@ export interface Departures {
   readonly isTokenWatched: boolean;
 }
 
-export interface FollowedDepartures {
+interface FollowedDepartures {
   readonly departures: Departures;
   /** Vanished nodes are reported once, when the membership change is complete and its votes are known. */
   readonly vanished: readonly Peer[];

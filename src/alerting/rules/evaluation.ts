@@ -44,7 +44,7 @@ export interface Evaluation {
   readonly availability: Availability;
 }
 
-export interface EvaluationInput
+interface EvaluationInput
   extends
     Omit<AlertFacts, "quorum" | "corosyncFailures">,
     Pick<RuleInput, "isStandIn"> {
@@ -52,7 +52,7 @@ export interface EvaluationInput
   readonly hasAlertmanagers: boolean;
 }
 
-export interface EvaluationResult {
+interface EvaluationResult {
   readonly evaluation: Evaluation;
   /** The alerts that were open before this update, and are resolved now. */
   readonly resolved: readonly Alert[];

@@ -18,7 +18,7 @@ import { hasNode } from "./stop-votes.ts";
 import { memberIds } from "../../api/members.ts";
 import { listNames } from "../../text.ts";
 
-export type ClusterCode =
+type ClusterCode =
   | SettingsCode
   | "split-brain"
   | "partitioned"

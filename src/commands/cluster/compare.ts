@@ -27,7 +27,7 @@ export interface Conclusion<Code extends string = string> {
   readonly advice?: string;
 }
 
-export interface ValueGroup<Item> {
+interface ValueGroup<Item> {
   readonly value: string;
   readonly items: readonly Item[];
 }

@@ -19,7 +19,7 @@ import {
   type Voter,
 } from "./stop-votes.ts";
 
-export type StopAnswer = "yes" | "no" | "unknown";
+type StopAnswer = "yes" | "no" | "unknown";
 
 /** The answer, by the code of a verdict. Scripts rely on the codes, which docs/maintenance.md lists. */
 export const stopAnswers = {
@@ -44,7 +44,7 @@ export interface StopVerdict {
   readonly advice?: string;
 }
 
-export interface NodeReport extends NamedNode {
+interface NodeReport extends NamedNode {
   /** The node's status, or null if its exporter cannot be queried. */
   readonly status: StatusDocument | null;
 }

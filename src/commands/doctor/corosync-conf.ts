@@ -2,7 +2,7 @@
 
 export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
 
-export interface CorosyncConf {
+interface CorosyncConf {
   readonly clusterName: string | undefined;
   /** The value of config_version, or 0 if it is not set. */
   readonly configVersion: number;

@@ -29,7 +29,7 @@ export interface FileContent {
   readonly text: string;
 }
 
-export type ProgramResult =
+type ProgramResult =
   | { readonly state: "succeeded"; readonly output: string }
   /** "not-run": it is not installed, or did not finish. */
   | { readonly state: "failed" | "not-run"; readonly error: string };

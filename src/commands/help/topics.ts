@@ -5,7 +5,7 @@ import { flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
 export const PROGRAM = "votequorum-exporter";
 export const DOCS_FOLDER = `/usr/share/doc/${PROGRAM}/docs`;
 
-export interface HelpTopic {
+interface HelpTopic {
   /** A description in one line, without a full stop. */
   readonly summary: string;
   readonly description: string;

@@ -27,7 +27,7 @@ export interface ClientFile {
   readonly peers: ReadonlyMap<string, PeerAddress>;
 }
 
-export type Scheme = "http" | "https";
+type Scheme = "http" | "https";
 
 /** Without scheme or port, those of the local exporter apply. */
 export interface PeerAddress {

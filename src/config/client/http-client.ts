@@ -59,7 +59,7 @@ export const defaultClient: HttpClient = {
 };
 
 /** A request that hangs holds back the next attempt, and an urgent message has to be repeated within 10 minutes. */
-export const MAX_TIMEOUT_MS = 600_000;
+const MAX_TIMEOUT_MS = 600_000;
 
 /** Reads the client settings, and the files that they name. */
 export async function readHttpClient(

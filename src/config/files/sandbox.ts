@@ -2,7 +2,7 @@
 import { readFile, readlink } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 
-export interface SandboxRule {
+interface SandboxRule {
   /** The setting of the unit, as `systemctl show` prints it. */
   readonly setting: string;
   readonly folders: readonly string[];

@@ -49,7 +49,7 @@ export const externalUrl: Format<string> = {
   parse: (text) => normalUrl(text)?.concat("/"),
 };
 
-export interface ExporterUrl {
+interface ExporterUrl {
   readonly address: Required<PeerAddress>;
   /** The value of the Authorization header. */
   readonly login: string | undefined;

@@ -26,7 +26,7 @@ export interface WebConfig {
 }
 
 /** A token bucket: `burst` requests at once, then one per interval. */
-export interface RateLimit {
+interface RateLimit {
   readonly intervalMs: number;
   readonly burst: number;
 }

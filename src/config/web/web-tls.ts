@@ -20,7 +20,7 @@ export interface TlsConfig {
 }
 
 /** What a `client_auth_type` means for the client's certificate. */
-export interface ClientAuth {
+interface ClientAuth {
   readonly isRequested: boolean;
   readonly isRequired: boolean;
   readonly isVerified: boolean;

@@ -13,7 +13,7 @@ import { inBackground } from "../../runtime/background.ts";
 import type { Log } from "../../runtime/log.ts";
 import { errorText } from "../../text.ts";
 
-export interface WebConfigWatch {
+interface WebConfigWatch {
   /** The last valid web config. */
   readonly current: () => WebConfig;
   /** Messages for operators. Only the log has the details, because the status may be readable without a login. */

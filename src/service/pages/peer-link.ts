@@ -3,7 +3,7 @@ import { isIP, isIPv6 } from "node:net";
 import { type NamedNode, withoutDomain } from "../../api/node-names.ts";
 import type { StatusListener } from "../../api/status.ts";
 
-export interface OwnPage {
+interface OwnPage {
   readonly node: NamedNode | undefined;
   readonly listeners: readonly StatusListener[];
   /** The host in the browser's address bar, without port and brackets. */

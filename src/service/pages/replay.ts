@@ -27,7 +27,7 @@ export interface Periods {
   readonly down: readonly TimeSpan[];
 }
 
-export interface NearMiss extends TimeSpan {
+interface NearMiss extends TimeSpan {
   readonly count: number;
 }
 

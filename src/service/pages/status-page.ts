@@ -21,7 +21,7 @@ import { DAY_MS, renderTime } from "./time.ts";
 import { withToneSymbol, symbols } from "./tone.ts";
 import { type PageVerdict, verdictOf } from "./verdict.ts";
 
-export interface PageContent {
+interface PageContent {
   readonly status: StatusDocument;
   /** Events and incidents are both sorted with the oldest first. */
   readonly events: readonly RecordedEvent[];

@@ -52,7 +52,7 @@ export interface ConfiguredNode {
   readonly addresses: readonly string[];
 }
 
-export type DiscoveredNode = Pick<ConfiguredNode, "nodeId" | "addresses">;
+type DiscoveredNode = Pick<ConfiguredNode, "nodeId" | "addresses">;
 
 export interface LinkId {
   readonly nodeId: number;

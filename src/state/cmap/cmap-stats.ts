@@ -73,7 +73,7 @@ export interface SchedulingPause {
 export type CmapName = "icmap" | "stats";
 
 /** Where a version of corosync keeps its statistics. */
-export interface StatsSource {
+interface StatsSource {
   readonly map: CmapName;
   /** The prefix of totem's counters. */
   readonly totem: string;

@@ -14,7 +14,7 @@ import {
   type RecordedEvent,
 } from "../quorum/change.ts";
 
-export interface EvictionLimits {
+interface EvictionLimits {
   /** How many events may remain. */
   readonly maxEvents: number;
   /** So many of the newest events stay in any case, because they may be the beginning of an incident. */

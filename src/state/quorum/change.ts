@@ -122,7 +122,7 @@ interface Member extends Peer {
 export const RING_AGREEMENT_MS = 2_000;
 
 /** How the log and the status page show a change. */
-export interface ChangeLine {
+interface ChangeLine {
   readonly level: "debug" | "info" | "warn" | "error";
   readonly message: string;
 }

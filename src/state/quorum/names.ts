@@ -53,7 +53,7 @@ export function isHostName(text: string): boolean {
   return /^[\w.-]{1,253}$/.test(text) && /[a-z]/i.test(text);
 }
 
-export interface Identity {
+interface Identity {
   readonly clusterName: string;
   readonly nodeName: string;
 }

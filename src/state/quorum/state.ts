@@ -21,7 +21,7 @@ export type Connection =
     } & ConnectionFailure);
 
 /** Values whose changes are reported. Missing until known since the start of corosync. */
-export interface LastKnown {
+interface LastKnown {
   readonly quorate?: boolean;
   readonly expectedVotes?: number;
   readonly totalVotes?: number;
@@ -64,7 +64,7 @@ interface LifeState {
   readonly traffic: readonly Traffic[];
 }
 
-export interface StateOptions {
+interface StateOptions {
   /** The boot ID changes when the host boots. */
   readonly bootId: string;
   /** How long the answer to a poll is current: poll interval plus timeout. */

@@ -22,7 +22,7 @@ export const degradationSigns = [
 export type DegradationSign = (typeof degradationSigns)[number];
 
 /** The latest statistics, and what was kept of earlier ones. */
-export interface Measurements {
+interface Measurements {
   readonly stats: CmapStats | undefined;
   readonly statsAt: Instant | undefined;
   readonly linkQualities: readonly LinkQuality[];

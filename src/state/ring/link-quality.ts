@@ -47,7 +47,7 @@ interface Latency {
 }
 
 /** Two reads of a link in a row. `previous` is undefined if the counters have started anew in between. */
-export interface LinkReads {
+interface LinkReads {
   readonly previous: KnetLink | undefined;
   readonly link: KnetLink;
   readonly isMember: boolean;

@@ -19,7 +19,7 @@ export interface TokenGaps {
   readonly pauseMs: number;
 }
 
-export interface NearMisses {
+interface NearMisses {
   readonly since: Instant;
   readonly count: number;
   readonly longest: TokenGap;

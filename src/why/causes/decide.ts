@@ -9,14 +9,14 @@ export interface RuleTable<Facts> {
   readonly otherwise: CauseConclusion;
 }
 
-export interface CauseConclusion {
+interface CauseConclusion {
   /** The name is unique, so that the output of `why --debug` leads to one place in the code. */
   readonly name: string;
   readonly cause: Cause;
   readonly uncertainty?: Uncertainty;
 }
 
-export interface CauseRule<Facts> extends CauseConclusion {
+interface CauseRule<Facts> extends CauseConclusion {
   readonly when: (evidence: Facts) => boolean;
 }
 

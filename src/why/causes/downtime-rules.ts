@@ -23,7 +23,7 @@ import { type Departure, departureExtent } from "./departure.ts";
 import { dateDowntime, type Extent, extentOf } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
-export interface DowntimeEvidence {
+interface DowntimeEvidence {
   readonly record: DowntimeKind;
   readonly isDropped: boolean;
   /** Whether another node went on with this one as a member, for much longer than it takes to miss one. */

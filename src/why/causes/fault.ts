@@ -22,7 +22,7 @@ export interface Fault extends Extent {
 }
 
 /** Which rule decided a cause, for `why --debug`. */
-export interface RuleMatch {
+interface RuleMatch {
   readonly rule: string;
   readonly nodes: readonly NodeId[];
   /** The facts from which the rules decided. */

@@ -1,7 +1,7 @@
 // How far the clocks of the nodes are apart now.
 
 /** A node's clock minus the caller's. */
-export interface MeasuredClock {
+interface MeasuredClock {
   readonly offsetMs: number;
   readonly uncertaintyMs: number;
 }

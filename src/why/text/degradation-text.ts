@@ -9,7 +9,7 @@ import type { Degradation } from "../timeline/timeline.ts";
 import { maxOf } from "../periods.ts";
 import type { NameOf } from "../records.ts";
 
-export interface DegradationText {
+interface DegradationText {
   readonly message: string;
   readonly nextStep: string;
 }

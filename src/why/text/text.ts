@@ -55,12 +55,12 @@ export interface LogFact {
 }
 
 /** What the command learns on the host that it runs on, if that is a node of the cluster. */
-export interface LocalKnowledge {
+interface LocalKnowledge {
   readonly facts: readonly LogFact[];
   readonly manager: ClusterManager;
 }
 
-export const NO_LOCAL_KNOWLEDGE: LocalKnowledge = {
+const NO_LOCAL_KNOWLEDGE: LocalKnowledge = {
   facts: [],
   manager: "unknown",
 };

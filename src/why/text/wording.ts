@@ -2,7 +2,7 @@
 import type { Cause } from "../../api/incidents.ts";
 import type { Uncertainty } from "../causes/fault.ts";
 
-export interface CauseWording {
+interface CauseWording {
   /** What is certain, without a full stop. */
   readonly summary: string;
   /** What else can be said, such as the possible reasons. It is appended to `summary`, and must start with punctuation. */

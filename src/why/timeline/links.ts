@@ -38,7 +38,7 @@ export type LinkState =
   | { readonly kind: "up" }
   | LinksDown;
 
-export interface LinksDown {
+interface LinksDown {
   /**
    * `down-later` means that one link was still read as up, but only for as long as knet takes to notice a node that is
    * gone.
@@ -51,7 +51,7 @@ export interface LinksDown {
   readonly lastFailure: Loss;
 }
 
-export interface FailureTime {
+interface FailureTime {
   readonly earliestMs: number;
   readonly likelyMs: number;
 }

@@ -6,7 +6,7 @@ import { QUORUM_LAG_MS } from "../tolerances.ts";
 import type { Loss } from "./losses.ts";
 import type { Downtime, Timeline } from "./timeline.ts";
 
-export type RunState =
+type RunState =
   /** The node's journal covers all of the time, and has no downtime in it. */
   | "ran"
   /** The node's journal has a downtime in some of the time. */

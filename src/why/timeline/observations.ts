@@ -15,7 +15,7 @@ import {
 } from "./losses.ts";
 import type { Degradation, Downtime, Stall, VotesChange } from "./timeline.ts";
 
-export interface Observations {
+interface Observations {
   readonly downtimes: readonly Downtime[];
   /** Times about which a node's journal says nothing. */
   readonly gaps: readonly Period[];

@@ -1,7 +1,7 @@
 // How long processes were ready to run but got no CPU, so that a limit on real time also holds on a busy machine.
 import { readFileSync } from "node:fs";
 
-export interface CpuWait extends Disposable {
+interface CpuWait extends Disposable {
   /** The sum for all processes, between two times of `Date.now()`. Almost 0 on an idle machine. */
   readonly betweenMs: (fromMs: number, untilMs: number) => number;
 }

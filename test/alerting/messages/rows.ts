@@ -1,7 +1,7 @@
 // The table of docs/notifications.md for `npm run incidents`, on clusters of 3 and 7 nodes.
 
 /** `secured`: with TLS and a password. `mixed`: node1 runs a release that has no `--notify.url`. */
-export type Variant = "plain" | "first-dead" | "secured" | "mixed";
+type Variant = "plain" | "first-dead" | "secured" | "mixed";
 
 export interface MessageIncident {
   readonly name: string;

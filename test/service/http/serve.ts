@@ -26,7 +26,7 @@ import type { Pager } from "../../../src/alerting/delivery/pager.ts";
 import { events, quorate } from "../../api/statuses.ts";
 import { healthy } from "../../state/quorum/events.ts";
 
-export interface Serving {
+interface Serving {
   readonly server: Server;
   readonly port: number;
   /** The log: each message with its fields as JSON. */
