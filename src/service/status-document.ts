@@ -133,11 +133,11 @@ export function whyUnknown({ connection, isUndeclared }: State): string {
 }
 
 function absencesOf(
-  { state, events: history }: StatusSources,
+  { state, events }: StatusSources,
   quorum: CurrentQuorum,
 ): readonly Absence[] {
   const allIds = missingIds(quorum);
-  return missingFaults(allIds, state, history).map(
+  return missingFaults(allIds, state, events).map(
     ({ cause, nodeIds, message }) => ({
       nodeIds: cause === "alone" ? allIds : nodeIds,
       message,

@@ -25,7 +25,7 @@ const DEFAULT_LIMIT = 100;
 const MAX_LIMIT = 1000;
 
 /** Lists events, newest first. */
-export function listEvents({ events: history }: EventFeed): RequestHandler {
+export function listEvents({ events }: EventFeed): RequestHandler {
   return (request, response) => {
     const query = queryOf(request);
     refuseUnknownParameters(query);
@@ -35,7 +35,7 @@ export function listEvents({ events: history }: EventFeed): RequestHandler {
     const since = readTime(query, "since");
     const until = readTime(query, "until");
     const beforeId = readEventId("before", query.get("before")) ?? Infinity;
-    const matching = history().filter(
+    const matching = events().filter(
       (event) =>
         hasKind(event) &&
         event.id < beforeId &&

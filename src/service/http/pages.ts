@@ -82,12 +82,12 @@ function createStatusPage(deps: PageDeps): Render {
 
 function eventsPage(
   request: Request,
-  { status, events: history }: PageDeps,
+  { status, events }: PageDeps,
 ): string {
   const beforeId =
     readEventId("before", queryOf(request).get("before")) ?? Infinity;
   return renderEventsPage(
-    history().filter(({ id }) => id < beforeId),
+    events().filter(({ id }) => id < beforeId),
     shownNodes(status(), hostOf(request)),
   );
 }
