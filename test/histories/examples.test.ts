@@ -28,6 +28,14 @@ const examples: Readonly<Record<string, History>> = {
     ["crash corosync", [1, 2], 10, 300],
     ["freeze corosync", [3], 10, 300],
   ),
+  "a new page is retried at once, although the requests before it have failed for long":
+    historyOf(
+      3,
+      ["reset", [2], 30, 1_600],
+      ["refuses", RECEIVERS, 487, 563],
+      ["stop corosync", [1], 497, 512],
+      ["stop corosync", [1], 562, 577],
+    ),
   "a rejected page is sent again": historyOf(
     3,
     ["answers 404", RECEIVERS, 5, 30],

@@ -36,6 +36,8 @@ export interface ModelFacts {
   readonly isQuorate: boolean;
   /** Differs from that only during a sync. */
   readonly hasEnoughVotes: boolean;
+  /** The token can also be lost on a node without quorum. */
+  readonly isTokenLost: boolean;
   readonly hasQdeviceVote: boolean;
   readonly votes: Readonly<Record<"total" | "expected" | "needed", number>>;
 }

@@ -203,6 +203,7 @@ function modelFacts(node: Corosync, kinds: readonly FaultKind[]): ModelFacts {
     host: kinds.includes("reset") ? "reset" : unlessReset,
     isQuorate: isRunning(node) && node.isQuorate,
     hasEnoughVotes: isRunning(node) && node.votes.isQuorate,
+    isTokenLost: isRunning(node) && node.tokenAwaySinceMs !== undefined,
     hasQdeviceVote: isRunning(node) && totalVotes > node.members.length,
     votes: { total: totalVotes, expected: expectedVotes, needed: quorum },
   };

@@ -53,6 +53,7 @@ interface Dispatcher {
 /** The attempts for one key, as long as something is due for it. */
 interface Delivery {
   readonly version: unknown;
+  readonly isFiring: boolean;
   readonly failures: number;
   readonly nextAttemptMs: number;
 }
@@ -100,12 +101,19 @@ export function startDispatcher<
   }
 
   function deliveryOf(item: Item): Delivery {
-    const { key, groupWaitMs = 0 } = item;
+    const { key, groupWaitMs = 0, isFiring = false } = item;
     const version = versionOf(item);
     const known = deliveries.get(key);
     if (known && isDeepStrictEqual(known.version, version)) return known;
-    const failures = known?.failures ?? 0;
-    return { version, failures, nextAttemptMs: nowMs() + groupWaitMs };
+    // A new page gets the quick retries again, however often the requests before it have failed.
+    const hasBegun = isFiring && known?.isFiring === false;
+    const failures = hasBegun ? 0 : (known?.failures ?? 0);
+    return {
+      version,
+      isFiring,
+      failures,
+      nextAttemptMs: nowMs() + groupWaitMs,
+    };
   }
 
   /** Whether no request in flight has to end first. */
@@ -151,7 +159,7 @@ export function startDispatcher<
         : Math.min(FIRST_RETRY_MS * 2 ** delivery.failures, longestRetryMs);
     const failures = delivery.failures + 1;
     deliveries.set(key, {
-      version,
+      ...delivery,
       failures,
       nextAttemptMs: nowMs() + delayMs,
     });

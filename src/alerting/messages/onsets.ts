@@ -17,11 +17,12 @@ export function followOnsets(
 ): Onsets {
   const onsets = new Map<string, number | "none">();
   const nodes = view.nodes.map(({ subject }) => subject);
+  const isCurrent = view.isWorking && view.hasJustResumed !== true;
   for (const subject of [...nodes, "membership", "qdevice"]) {
     const onset = before.get(subject);
     const sight = sightOf(subject, view);
-    // A corosync that hung shows its old members at first, so watching begins only while the cluster works.
-    if (onset === undefined && !view.isWorking) continue;
+    // A corosync that hung shows its old members at first, so watching begins only once they are current.
+    if (onset === undefined && !isCurrent) continue;
     if (sight === "in order") onsets.set(subject, "none");
     else if (sight === "out of order" && onset !== undefined)
       onsets.set(subject, onset === "none" ? nowMs : onset);

@@ -47,6 +47,8 @@ export interface ClusterView {
    * recovering from an outage of which this one knows nothing.
    */
   readonly isSteady: boolean;
+  /** Whether corosync has hung until just now. It then shows its old members and quorum until it has formed a new membership. */
+  readonly hasJustResumed?: boolean;
   /** When the present outage of this node began, on the monotonic clock. */
   readonly downSinceMs: number | undefined;
   /** The subjects of the nodes that are no members, and of a quorum device that does not vote, with or without an alert. */
@@ -105,6 +107,8 @@ export function viewOf(sources: ViewSources): ClusterView | undefined {
     isSteady:
       availability.condition === "gone" &&
       now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
+    hasJustResumed:
+      now.monotonicMs - availability.failures.endedAtMs < SILENT_MS,
     corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
     absent: [
@@ -196,7 +200,7 @@ function symptomsOf(
 /** One alert stays open while an outage changes its form, and a message has to name the present one. */
 function outageOf(
   alert: Alert,
-  { self, nodes, quorum }: ViewWithoutSymptoms,
+  { self, nodes, quorum, hasJustResumed = false }: ViewWithoutSymptoms,
   { state, availability, now }: ViewSources,
 ): readonly Symptom[] {
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
@@ -218,9 +222,6 @@ function outageOf(
       state.sync === "running" ? [self] : nodes.filter((node) => node.isMember);
     return firingSymptoms(alert, "no-quorum", partition);
   }
-  // A corosync that hung comes back with its old quorum and without the token, until it has formed a new membership.
-  const hasJustResumed =
-    now.monotonicMs - availability.failures.endedAtMs < SILENT_MS;
   const isStuck =
     quorum.blockedSince !== undefined ||
     (availability.isLasting && !hasJustResumed);

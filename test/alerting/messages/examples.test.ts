@@ -51,6 +51,17 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /^node3 was away\.$/m,
   },
+  "a corosync that thaws does not shorten the absence of a node that failed meanwhile":
+    {
+      history: historyOf(
+        3,
+        ["stop exporter", [1, 2, 3], 45, 69],
+        ["freeze corosync", [1], 57, 151],
+        ["reset", [2], 87, 987],
+      ),
+      route: "management network",
+      says: /node2 was .*reset/,
+    },
   "a clock that is set while the exporters are down does not prolong an absence":
     {
       history: historyOf(

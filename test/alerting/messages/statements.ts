@@ -16,7 +16,6 @@ import {
   periods,
 } from "../../histories/periods.ts";
 import type {
-  Condition,
   ModelFacts,
   Moment,
   Recording,
@@ -183,7 +182,11 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`corosync keeps failing: it has crashed or hung (\d+) times in a row`,
     isTrue: (scene, count) =>
-      timesIn(scene, scene.message.sender, "crashed") >= Number(count),
+      countPeriods(
+        scene,
+        (moment) =>
+          factsOf(moment, scene.message.sender).corosync === "crashed",
+      ) >= Number(count),
   },
   {
     form: String.raw`Cluster services on node(\d+) are blocked although corosync reports quorum, and nodes may be reset`,
@@ -232,7 +235,10 @@ const sentences: readonly Statement[] = [
   {
     form: String.raw`On node(\d+): The token was late (once|\d+ times) in the last hour(?::|, at worst) beyond its timeout of 3\.0 s, but the cluster recovered`,
     isTrue: (scene, id, times) =>
-      timesIn(scene, Number(id), "token lost") >= countIn(times),
+      countPeriods(
+        scene,
+        (moment) => modelOf(moment, Number(id)).isTokenLost,
+      ) >= countIn(times),
   },
   { form: "The cluster has quorum", isTrue: (scene) => own(scene).isQuorate },
   {
@@ -343,15 +349,13 @@ function lately(
   return during(recording, message.ms - withinMs, message.ms).some(holds);
 }
 
-function timesIn(
+function countPeriods(
   { recording, message }: Scene,
-  nodeId: number,
-  condition: Condition,
+  holds: (moment: Moment) => boolean,
 ): number {
   return periods(
     recording,
-    (moment) =>
-      moment.ms <= message.ms && factsOf(moment, nodeId).corosync === condition,
+    (moment) => moment.ms <= message.ms && holds(moment),
   ).length;
 }
 
