@@ -9,7 +9,7 @@ import { noImportCycles } from "./scripts/no-import-cycles.js";
 
 const root = fileURLToPath(new URL("src", import.meta.url));
 
-/** A role imports only from the rows below its own. docs/architecture.md describes the roles. */
+/** A role imports only from the rows below its own. docs/contribute/architecture.md describes the roles. */
 const roles = [
   ["main.ts"],
   ["commands/", "qnetd/"],

@@ -69,7 +69,7 @@ async function main(): Promise<void> {
     say(
       reasons.length === 0
         ? `==> ${title}`
-        : `==> ${title}, because ${reasons.join("; ")} (see docs/lab.md)`,
+        : `==> ${title}, because ${reasons.join("; ")} (see docs/contribute/testing.md)`,
     );
     try {
       await start(options);
@@ -84,7 +84,7 @@ async function main(): Promise<void> {
       );
     }
   }
-  throw new Error(`${reasons.join("; ")} (see docs/lab.md)`);
+  throw new Error(`${reasons.join("; ")} (see docs/contribute/testing.md)`);
 }
 
 // Unlike the default, this runs the listeners for "exit".

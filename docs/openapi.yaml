@@ -16,7 +16,7 @@ servers:
 paths:
   /metrics:
     get:
-      summary: All metrics, see docs/metrics.md. `--web.telemetry-path` changes the path.
+      summary: All metrics, see docs/reference/metrics.md. `--web.telemetry-path` changes the path.
       responses:
         "200":
           description: Prometheus' text format

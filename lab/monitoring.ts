@@ -58,7 +58,7 @@ export async function startMonitoring(
         `--cluster.listen-address=${peers[index]}`,
         ...peers.map((peer) => `--cluster.peer=${peer}`),
         `--cluster.peer-timeout=${15_000 / speed}ms`,
-        // As docs/alertmanager.md advises.
+        // As docs/alerting/alertmanager.md advises.
         "--data.maintenance-interval=10s",
       ]),
     ),

@@ -5,12 +5,11 @@ import { Marked, type Tokens } from "marked";
 import { Html, html } from "../src/service/pages/html.ts";
 import { renderLayout } from "../src/service/pages/layout.ts";
 
-const files = ["docs", "docs/runbooks"].flatMap((folder) =>
-  readdirSync(folder)
-    .filter((name) => name.endsWith(".md"))
-    .map((name) => `${folder}/${name}`),
-);
-/** By path of their source. One folder deep, so that relative links work behind a reverse proxy as well. */
+const files = readdirSync("docs", { recursive: true, encoding: "utf8" })
+  .filter((path) => path.endsWith(".md"))
+  .map((path) => `docs/${path}`)
+  .sort();
+/** The routes by source file. All are one folder deep, so that relative links work behind a reverse proxy as well. */
 const routes = new Map([
   ["README.md", "/docs/"],
   ...files.map((file): [string, string] => [file, routeOf(file)]),
@@ -21,7 +20,7 @@ writeFileSync("dist/docs.json", JSON.stringify(Object.fromEntries(pages)));
 
 function routeOf(file: string): string {
   const name = posix.basename(file, ".md");
-  const folder = posix.basename(posix.dirname(file));
+  const folder = file.startsWith("docs/runbooks/") ? "runbooks" : "docs";
   return `/${folder}/${name === "README" ? "" : name}`;
 }
 

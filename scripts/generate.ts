@@ -15,9 +15,9 @@ const NOTE =
   '<!-- Written by "npm run generate" (scripts/generate.ts); do not edit. -->';
 
 const pages: Readonly<Record<string, () => string>> = {
-  "docs/commands.md": () => `${NOTE}\n\n${referencePage()}`,
+  "docs/reference/commands.md": () => `${NOTE}\n\n${referencePage()}`,
   "docs/openapi.yaml": openapiDocument,
-  "docs/metrics.md": metricsPage,
+  "docs/reference/metrics.md": metricsPage,
   "docs/runbooks/README.md": () => `${NOTE}\n\n${runbookIndex()}`,
   "alerts/prometheusrule.yml": () =>
     prometheusRule("votequorum-exporter", ["votequorum", "qnetd"]),

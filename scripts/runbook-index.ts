@@ -39,7 +39,7 @@ const ruleFileSchema = v.object({
 export function runbookIndex(): string {
   return `# Runbooks
 
-Each alert has a runbook, which starts with what to do now. For planned work, see [maintenance](../maintenance.md).
+Each alert has a runbook, which starts with what to do now. For planned work, see [maintenance](../operate/maintenance.md).
 
 ## Critical
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# `npm start` and `npm run lab`: installs and builds what it can, then starts the demo. See docs/lab.md.
+# `npm start` and `npm run lab`: installs and builds what it can, then starts the demo. See docs/contribute/testing.md.
 set -eu
 cd "$(dirname "$0")/.."
 

@@ -6,7 +6,7 @@ export type IncidentDocument = Parsed<typeof incidentSchema>;
 export type FaultDocument = Parsed<typeof faultSchema>;
 export type Cause = (typeof causes)[number];
 
-/** The codes of all causes. docs/why.md has the evidence for each. */
+/** The codes of all causes. docs/operate/why.md has the evidence for each. */
 export const causes = [
   "shut-down",
   "stopped",

@@ -1,4 +1,4 @@
-// Early signs of a quorum loss, which the exporter measures itself. docs/early-warnings.md has the method.
+// Early signs of a quorum loss, which the exporter measures itself. docs/alerting/alerts.md has the method.
 import { findLink, type KnetLink } from "../state/cmap/cmap-stats.ts";
 import {
   type LinkQuality,
@@ -11,7 +11,7 @@ import type { Scrape, Section } from "./section.ts";
 export const ring: Section = {
   title: "Early warnings",
   absent:
-    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the knet transport. Counters start at 0 with the exporter. [Early warnings](early-warnings.md) explains how they are measured.",
+    "Absent while cmap cannot be read, with `--no-collector.cmap`, and with corosync 2. Link metrics need the knet transport. Counters start at 0 with the exporter. [Early warnings](../alerting/alerts.md#early-warnings) explains how they are measured.",
   metrics: {
     corosync_totem_token_gaps_total: {
       help: "How often the token was away for more than this share of its timeout, and no node left (stats.srp.orf_token_rx).",

@@ -26,7 +26,7 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
 
 export interface Section {
   readonly title: string;
-  /** When the metrics are absent, for docs/metrics.md. */
+  /** When the metrics are absent, for docs/reference/metrics.md. */
   readonly absent: string;
   readonly metrics: Metrics;
 }

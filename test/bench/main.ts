@@ -1,4 +1,4 @@
-// `npm run bench`: writes docs/performance.md. With names of parts, only their sections. With
+// `npm run bench`: writes docs/reference/performance.md. With names of parts, only their sections. With
 // --compare=LAUNCHER, the parts `minute`, `minute-tls`, `delays` and `page` also measure that version,
 // and the file is left as it is.
 import { execFileSync } from "node:child_process";
@@ -16,7 +16,7 @@ import { measureScrapes } from "./scrapes.ts";
 import { measureSizes } from "./sizes.ts";
 import { measureWhy } from "./why.ts";
 
-const PAGE = "docs/performance.md";
+const PAGE = "docs/reference/performance.md";
 
 const { values: flags, positionals: names } = parseArgs({
   options: { compare: { type: "string" } },

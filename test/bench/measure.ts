@@ -7,7 +7,7 @@ import type { Service } from "../../lab/service.ts";
 export const serviceFlags: readonly string[] =
   readFileSync("packaging/start.sh", "utf8").match(/--[a-z]\S+/g) ?? [];
 
-/** A part of docs/performance.md. */
+/** A part of docs/reference/performance.md. */
 export interface Section {
   readonly title: string;
   readonly text: string;

@@ -16,7 +16,7 @@ export interface Claim extends Span {
 
 export type UndatedPart = NonNullable<FaultDocument["undated"]>[number];
 
-/** The 10 s of docs/why.md, and the delays of a busy host. */
+/** The 10 s of docs/operate/why.md, and the delays of a busy host. */
 export const TOLERANCE_MS = 12_000;
 /** corosync's callbacks pass through states that last less. */
 export const TRANSIENT_MS = 2000;

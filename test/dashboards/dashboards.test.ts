@@ -43,7 +43,7 @@ test("queries use existing metrics and recorded series", () => {
 });
 
 test("the documented federation has every series of the fleet dashboard", () => {
-  const page = readFileSync("docs/prometheus-setups.md", "utf8");
+  const page = readFileSync("docs/alerting/prometheus-setups.md", "utf8");
   const patterns = page.match(/(?<=- '\{__name__=~?")[^"]+/g) ?? [];
   const federated = new RegExp(`^(${patterns.join("|")})$`);
   const needed = seriesIn(queriesOf(fleet));

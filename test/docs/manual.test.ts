@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 import { marked, type MarkedToken } from "marked";
 import { matches, readExamples } from "./example.ts";
@@ -40,6 +40,13 @@ test("every page is listed in the README or in the index of runbooks", () => {
     .map(({ path }) => path)
     .filter((path) => path.startsWith("docs/") && !listed.includes(path));
   assert.deepEqual(unlisted, []);
+});
+
+test("no two pages have the same file name, because a node serves them without their folders", () => {
+  const names = pages
+    .filter(({ path }) => path.startsWith("docs/"))
+    .map(({ path }) => basename(path));
+  assert.deepEqual(names, [...new Set(names)]);
 });
 
 test("every console example has its own name, and a test that compares it with real output", () => {

@@ -12,10 +12,11 @@ export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The Markdown files of the manual, and those beside the README. */
 export function readPages(): readonly Page[] {
-  return [".", "docs", "docs/runbooks"]
-    .flatMap((folder) =>
-      readdirSync(join(ROOT, folder)).map((name) => join(folder, name)),
-    )
+  const docs = readdirSync(join(ROOT, "docs"), {
+    recursive: true,
+    encoding: "utf8",
+  });
+  return [...readdirSync(ROOT), ...docs.map((path) => join("docs", path))]
     .filter((path) => path.endsWith(".md"))
     .map((path) => ({
       path,

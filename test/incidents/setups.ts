@@ -22,9 +22,9 @@ export interface Setup {
   readonly job?: object;
   /** Another cluster of the same name is scraped in the same job, and stays healthy. */
   readonly hasNamesake?: boolean;
-  /** How much later the pages of the rules may come, by the limits in docs/prometheus-setups.md. */
+  /** How much later the pages of the rules may come, by the limits in docs/alerting/alerts.md. */
   readonly lagSeconds?: number;
-  /** As docs/alertmanager.md describes it. */
+  /** As docs/alerting/alertmanager.md describes it. */
   readonly hasOwnSeverities?: boolean;
 }
 
@@ -238,7 +238,7 @@ async function jobsOfServer({
 /** The block of the manual, so that the manual is what is played. */
 function relabellingOf({ hasOwnSeverities = false }: Setup): object {
   if (!hasOwnSeverities) return {};
-  const manual = readFileSync("docs/alertmanager.md", "utf8");
+  const manual = readFileSync("docs/alerting/alertmanager.md", "utf8");
   const [, block = ""] =
     /## Your own severities.*?```yaml\n(.*?)```/s.exec(manual) ?? [];
   const schema = v.object({

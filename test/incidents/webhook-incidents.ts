@@ -1,4 +1,4 @@
-// What a webhook gets in each incident of docs/webhooks.md. test/alerting/delivery/incidents.slow.test.ts also plays them in
+// What a webhook gets in each incident of docs/alerting/alerts.md. test/alerting/delivery/incidents.slow.test.ts also plays them in
 // simulated time.
 import type { Notification } from "../../lab/monitoring.ts";
 

@@ -1,4 +1,4 @@
-// The linter guards the structure that docs/architecture.md describes.
+// The linter guards the structure that docs/contribute/architecture.md describes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ESLint } from "eslint";

@@ -1,4 +1,4 @@
-// docs/why.md and the command say the same.
+// docs/operate/why.md and the command say the same.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -10,7 +10,7 @@ import { why } from "./exporters.ts";
 import { absence, cutOff, merged, recorded, totemOf } from "./journals.ts";
 
 const manual = readFileSync(
-  new URL("../../docs/why.md", import.meta.url),
+  new URL("../../docs/operate/why.md", import.meta.url),
   "utf8",
 );
 

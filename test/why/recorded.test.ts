@@ -31,7 +31,7 @@ interface Header {
 
 type EventLine = readonly [node: string, ...Lines[number]];
 
-/** As docs/why.md promises. */
+/** As docs/operate/why.md promises. */
 const ACCURACY_SECONDS = 10;
 
 const folder = new URL("recorded/", import.meta.url);

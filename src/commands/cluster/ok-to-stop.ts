@@ -21,7 +21,7 @@ import {
 
 type StopAnswer = "yes" | "no" | "unknown";
 
-/** The answer, by the code of a verdict. Scripts rely on the codes, which docs/maintenance.md lists. */
+/** The answer, by the code of a verdict. Scripts rely on the codes, which docs/operate/maintenance.md lists. */
 export const stopAnswers = {
   "quorum-kept": "yes",
   "not-a-member": "yes",

@@ -1,4 +1,4 @@
-// The command reference, docs/commands.md.
+// The command reference, docs/reference/commands.md.
 import type { Flag } from "../../config/flags/command-line.ts";
 import {
   commandNames,
@@ -43,7 +43,7 @@ function section(title: string, mode: ProgramMode): readonly string[] {
     synopsis(mode),
     "```",
     "",
-    `${description} See [${page}](${page}).`,
+    `${description} See [${page}](../${page}).`,
     "",
     ...flagRows(flagTable[mode].flags),
     "",

@@ -49,7 +49,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       purpose: "See which nodes see each other",
       arguments: "status --cluster",
     },
-    page: "troubleshooting.md",
+    page: "operate/troubleshooting.md",
   },
   why: {
     summary: "Explain why quorum or a node was lost",
@@ -63,7 +63,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       purpose: "Find out what happened to node3 in the last week",
       arguments: "why node3 --since=7d",
     },
-    page: "why.md",
+    page: "operate/why.md",
   },
   "ok-to-stop": {
     summary: "Check whether nodes can stop without losing quorum",
@@ -78,7 +78,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       purpose: "Reboot this node only if the cluster keeps quorum",
       arguments: "ok-to-stop && systemctl reboot",
     },
-    page: "maintenance.md",
+    page: "operate/maintenance.md",
   },
   doctor: {
     summary: "Check the setup, and say how to fix problems",
@@ -94,7 +94,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       purpose: "Check this node after installing the package",
       arguments: "doctor",
     },
-    page: "troubleshooting.md",
+    page: "operate/troubleshooting.md",
   },
   "test-alert": {
     summary: "Send a test alert to every receiver",
@@ -109,7 +109,7 @@ export const topics: Readonly<Record<ProgramMode, HelpTopic>> = {
       purpose: "Prove that an urgent message reaches the person on call",
       arguments: "test-alert --severity=critical",
     },
-    page: "notifications.md",
+    page: "alerting/notifications.md",
   },
   reload: {
     summary: "Apply changes of the configuration file",

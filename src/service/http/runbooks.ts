@@ -9,6 +9,19 @@ const PAGES = "../../../dist/docs.json";
 /** Keeps one copy for all servers of this process. */
 const load = createRequire(import.meta.url);
 
+/** Earlier versions link to these pages, each of which is now a section of another. */
+const mergedPages: Readonly<Record<string, string>> = {
+  "early-warnings": "alerts",
+  grafana: "prometheus",
+  lab: "testing",
+  "notification-services": "notifications",
+  "status-page": "troubleshooting",
+  "system-log": "why",
+  upgrading: "install",
+  webhooks: "notifications",
+  "why-internals": "architecture",
+};
+
 export function addRunbooks(app: Express): void {
   // In memory, because a request must not wait for a stuck disk.
   for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
@@ -26,13 +39,17 @@ export function addRunbooks(app: Express): void {
     response.redirect(`${request.path.slice(1)}/`);
   });
   // The paths in the repository, so that `runbook_url` only needs another host.
-  app.get(/^\/docs\/(runbooks\/)?([\w-]+)\.md$/, (request, response) => {
+  app.get(/^\/docs\/(\w+\/)?([\w-]+)\.md$/, (request, response) => {
     const { 0: folder, 1: name = "" } = request.params;
     const page = name === "README" ? "" : name;
-    response.redirect(
-      folder === undefined ? `./${page}` : `../../${folder}${page}`,
-    );
+    const route = `${folder === "runbooks/" ? folder : "docs/"}${page}`;
+    response.redirect(folder === undefined ? `./${page}` : `../../${route}`);
   });
+  for (const [name, successor] of Object.entries(mergedPages)) {
+    app.get(`/docs/${name}`, (_request, response) => {
+      response.redirect(`./${successor}`);
+    });
+  }
   for (const [path, page] of Object.entries(pages)) {
     app.get(path, (_request, response) => {
       response.send(page);

@@ -12,7 +12,7 @@ export function renderReceivers({
       <p>
         This node notifies nobody by itself. Set up
         <a href="docs/notifications">notifications</a>, a
-        <a href="docs/webhooks">webhook</a> or an
+        <a href="docs/notifications#webhooks">webhook</a> or an
         <a href="docs/alertmanager">Alertmanager</a>.
       </p>`;
   }

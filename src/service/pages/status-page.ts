@@ -73,7 +73,7 @@ export async function renderStatusPage(content: PageContent): Promise<string> {
     footer: html`<a href=".${telemetryPath}">Metrics</a>
       <a href="api/v1/status">Status as JSON</a>
       <a href="api/v1/events?kind=all">Events as JSON</a>
-      <a href="docs/status-page">About this page</a>
+      <a href="docs/troubleshooting#status-page">About this page</a>
       <span>votequorum-exporter ${status.version}</span>`,
   });
 }

@@ -43,7 +43,9 @@ export function verdictOf(status: StatusDocument): PageVerdict {
     headline: capitalized(headline),
     detail: effect === "outage" ? outageText(quorum) : state,
     help:
-      runbook === null ? "docs/status-page#headlines" : `runbooks/${runbook}`,
+      runbook === null
+        ? "docs/troubleshooting#headlines"
+        : `runbooks/${runbook}`,
   };
 }
 

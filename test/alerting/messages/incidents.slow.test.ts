@@ -1,4 +1,4 @@
-// The table of docs/notifications.md in simulated time. `npm run incidents` plays it on real clusters.
+// The table of docs/alerting/alerts.md in simulated time. `npm run incidents` plays it on real clusters.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Fault, FaultKind, Mode } from "../../histories/history.ts";

@@ -1,4 +1,4 @@
-// The rows of the table in docs/notifications.md: wherever one occurs in a history, its message has to be there. The urgent
+// The rows of the table in docs/alerting/alerts.md: wherever one occurs in a history, its message has to be there. The urgent
 // ones are a matter of the rules that all receivers share.
 import {
   isRepeatedSlowly,

@@ -1,4 +1,4 @@
-// The table of docs/notifications.md for `npm run incidents`, on clusters of 3 and 7 nodes.
+// The table of docs/alerting/alerts.md for `npm run incidents`, on clusters of 3 and 7 nodes.
 
 /** `secured`: with TLS and a password. `mixed`: node1 runs a release that has no `--notify.url`. */
 type Variant = "plain" | "first-dead" | "secured" | "mixed";

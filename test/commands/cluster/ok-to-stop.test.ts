@@ -298,7 +298,7 @@ test("two_node counts only on the node that remains", () => {
 });
 
 test("the manual lists every code with its answer", () => {
-  const manual = readFileSync("docs/maintenance.md", "utf8");
+  const manual = readFileSync("docs/operate/maintenance.md", "utf8");
   for (const [code, answer] of Object.entries(stopAnswers)) {
     assert.match(manual, new RegExp(`^\\| \`${answer}\` .*\`${code}\``, "m"));
   }

@@ -75,7 +75,7 @@ const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
 };
 
 test("help, command reference and man page list the same flags under each command, and every released one", () => {
-  const reference = readFileSync("docs/commands.md", "utf8");
+  const reference = readFileSync("docs/reference/commands.md", "utf8");
   const man = manPage("1.2.3").replaceAll("\\-", "-");
   for (const mode of ["exporter", ...commandNames] as const) {
     const isExporter = mode === "exporter";

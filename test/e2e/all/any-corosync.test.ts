@@ -1,4 +1,4 @@
-// What holds with every corosync. COROSYNC_PREFIX names another one than this host's: see docs/lab.md.
+// What holds with every corosync. COROSYNC_PREFIX names another one than this host's: see docs/contribute/testing.md.
 import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { isCorosync2 } from "../../../lab/corosync.ts";

@@ -1,4 +1,4 @@
-// The script of docs/maintenance.md, on a real cluster. Only `ssh`, `apt-get`, `systemctl`, `sleep` and `date` are replaced.
+// The script of docs/operate/maintenance.md, on a real cluster. Only `ssh`, `apt-get`, `systemctl`, `sleep` and `date` are replaced.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -14,7 +14,7 @@ import { until } from "../../../lab/until.ts";
 
 const [, script = ""] =
   /```sh\n(set -e\n.*?)```/s.exec(
-    readFileSync("docs/maintenance.md", "utf8"),
+    readFileSync("docs/operate/maintenance.md", "utf8"),
   ) ?? [];
 
 test("the script for a rolling upgrade reboots one node after the other without a loss of quorum, or none", async (t) => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { hashSync } from "bcryptjs";
+import { readPages } from "../../docs/pages.ts";
 import { releasedLinks } from "./released-links.ts";
 import { folderOf, serve } from "./serve.ts";
 
@@ -20,6 +21,8 @@ test("each alert has a runbook, released links still open, and all links from th
   const links = new Set([...urls].map(([, url = ""]) => url));
   assert.ok(links.size > 10);
   for (const path of releasedLinks) links.add(`${root}${path}`);
+  for (const { path } of readPages())
+    if (path.startsWith("docs/")) links.add(`${root}/${path}`);
   // A set also iterates over what is added meanwhile.
   for (const link of links) {
     const { pathname, hash } = new URL(link);

@@ -66,9 +66,10 @@ const verdicts: Readonly<Record<string, SceneOptions>> = {
       size: 2,
       quorum: { qdevice: { votes: 1, voting: false } },
     },
-  "warning: The next failure stops the cluster: docs/status-page#headlines": {
-    size: 2,
-  },
+  "warning: The next failure stops the cluster: docs/troubleshooting#headlines":
+    {
+      size: 2,
+    },
   "warning: The token is overdue: runbooks/CorosyncTokenLate": {
     status: { findings: [{ ...late, code: "token-overdue" }] },
   },

@@ -1,0 +1,68 @@
+// Pastes each block of the manual into the shipped config.yml, where its first line says.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { rootCertificates } from "node:tls";
+import { readReceiversFile } from "../../src/config/receivers/receivers-file.ts";
+import { folderOf } from "../service/http/serve.ts";
+import { readPages, ROOT } from "./pages.ts";
+
+const FILE = "/etc/votequorum-exporter/config.yml";
+const PHONE_PAGE = "docs/alerting/notifications.md";
+
+const blocks = readPages()
+  .flatMap(({ path, markdown }) =>
+    (markdown.match(/(?<=```yaml\n).*?(?=```)/gs) ?? []).map((yaml) => ({
+      path,
+      yaml,
+    })),
+  )
+  .filter(
+    ({ yaml }) =>
+      yaml.includes(FILE) ||
+      /- url(_file)?:|^ *external_labels:/m.test(
+        yaml.replace(/^global:.*/ms, ""),
+      ),
+  );
+
+function paste(file: string, block: string): string {
+  if (block.startsWith(`# At the top of ${FILE}\n`)) return block + file;
+  if (block.startsWith(`# At the end of ${FILE}\n`)) return file + block;
+  if (block.startsWith(`# In place of ${FILE}\n`)) return block;
+  return assert.fail(`The first line does not say where this goes:\n${block}`);
+}
+
+const shipped = readFileSync(join(ROOT, "packaging/config.yml"), "utf8");
+const phoneSteps = readFileSync(join(ROOT, PHONE_PAGE), "utf8");
+const phoneLine = /echo '(.+)' \| ssh/.exec(phoneSteps)?.[1] ?? assert.fail();
+const heartbeat =
+  blocks.find(({ path }) => path === PHONE_PAGE) ?? assert.fail();
+const withPhone = `${shipped}${phoneLine}\n`;
+const withHeartbeat = paste(withPhone, heartbeat.yaml);
+
+for (const block of blocks) {
+  const { path, yaml } = block;
+  const key = /^[ -]*(\w+):/m.exec(yaml)?.[1] ?? "";
+  test(`the block with "${key}" in ${path} can be pasted, also after the steps for the phone`, async (t) => {
+    const files = [
+      shipped,
+      withPhone,
+      ...(block === heartbeat ? [] : [withHeartbeat]),
+    ];
+    for (const text of files.map((file) => paste(file, yaml))) {
+      const folder = folderOf(t, {
+        "config.yml": text,
+        "alertmanager.password": "secret",
+        "ca.pem": rootCertificates[0] ?? "",
+      });
+      const { alertmanagers, notifiers, webhooks, heartbeats } =
+        await readReceiversFile(`${folder}/config.yml`, {});
+      assert.equal(
+        [alertmanagers, notifiers, webhooks, heartbeats].flat().length,
+        text.match(/^ +- url:/gm)?.length ?? 0,
+      );
+      if (text.includes(`\n${phoneLine}\n`)) assert.ok(notifiers.length > 0);
+    }
+  });
+}
