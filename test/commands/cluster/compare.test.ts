@@ -3,6 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { healthOf, healthSummary } from "../../../src/api/health.ts";
 import type { StatusDocument, StatusNode } from "../../../src/api/status.ts";
+import {
+  conclusionText,
+  explainMissingViews,
+} from "../../../src/commands/cluster/compare.ts";
+import { findingNotes } from "../../../src/commands/cluster/findings.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import {
   clusterOf,
@@ -204,4 +209,206 @@ test("the authkey is suspected only if one is used, the nodes have never met, an
   assert.equal(isSuspected(true, null, "udpu"), false);
   assert.equal(isSuspected(true, 1), false);
   assert.equal(isSuspected(false, null), false);
+});
+
+/** @param statusOf returns null for a node whose exporter does not answer */
+function stateOf(statusOf: (nodeId: number) => StatusDocument | null) {
+  const nodes = clusterOf(seenBy).map((node) => ({
+    ...node,
+    status: statusOf(node.nodeId),
+  }));
+  return compareViews(nodes, statusOf(1) ?? assert.fail());
+}
+
+function withoutCorosync(nodeId: number): StatusDocument {
+  return {
+    ...seenBy(nodeId),
+    up: false,
+    quorum: null,
+    summary: "corosync is not running",
+  };
+}
+
+function withLastCutOff(nodeId: number): StatusDocument {
+  return seenBy(nodeId, nodeId === 5 ? [5] : [1, 2, 3, 4]);
+}
+
+test("without any view of corosync, the cluster is UNKNOWN, and each node's reason is given", () => {
+  const { health, headline } = stateOf(withoutCorosync);
+  assert.deepEqual(
+    [health, headline],
+    ["UNKNOWN", "no exporter sees corosync"],
+  );
+  assert.match(compareViews([], seenBy(1)).headline, /does not know the nodes/);
+  assert.deepEqual(
+    explainMissingViews(
+      clusterOf((id) => (id < 3 ? withoutCorosync(id) : seenBy(id))),
+    ),
+    ["On pve1, pve2: corosync is not running."],
+  );
+});
+
+test("the headline of a healthy cluster says how many nodes agree, even if a timeout differs", () => {
+  const { headline } = stateOf((id) =>
+    withConfig(seenBy(id), { totem: { ...TOTEM, tokenTimeoutSeconds: id } }),
+  );
+  assert.match(headline, /^5 nodes agree: quorate/);
+  assert.match(
+    compareViews(clusterOf(seenBy).slice(0, 1), seenBy(1)).headline,
+    /^quorate/,
+  );
+});
+
+test("the headline names only the nodes that have the worst finding", () => {
+  assert.equal(stateOf(withLastCutOff).headline, "no quorum on pve5");
+  const lossy = { ...seenBy(4), findings: [findingOf("link-loss")] };
+  assert.match(
+    stateOf((id) => (id === 4 ? lossy : seenBy(id))).headline,
+    /, as seen on pve4$/,
+  );
+});
+
+test("a partition without quorum is no split brain, and gets advice about the network", () => {
+  const { conclusions } = stateOf(withLastCutOff);
+  assert.deepEqual(
+    conclusions.map(({ code }) => code),
+    ["partitioned", "network-suspected"],
+  );
+  assert.match(
+    conclusions.map(conclusionText).join("\n"),
+    /pve5\.\nThe partitions .*\. Check the ring network/,
+  );
+});
+
+test("a node whose quorum is still undecided is not one side of a split brain", () => {
+  const pending = {
+    ...withQuorum(withLastCutOff(5), { quorate: true }),
+    findings: [findingOf("quorum-pending", "critical")],
+  };
+  assert.doesNotMatch(
+    stateOf((id) => (id === 5 ? pending : withLastCutOff(id))).headline,
+    /split brain/,
+  );
+});
+
+test("the network is not suspected if a ring address differs or is a loopback address", () => {
+  const codesWith = (last: StatusDocument) =>
+    stateOf((id) => (id === 5 ? last : withLastCutOff(id))).conclusions.map(
+      ({ code }) => code,
+    );
+  const moved = withConfig(withLastCutOff(5), {
+    nodes: nodeList((id) => `192.0.2.${id}`),
+  });
+  const loopback = {
+    ...withLastCutOff(5),
+    findings: [findingOf("bound-to-loopback")],
+  };
+  assert.ok(!codesWith(moved).includes("network-suspected"));
+  assert.ok(!codesWith(loopback).includes("network-suspected"));
+});
+
+test("silent nodes may have quorum only if no node that answers has it", () => {
+  const textsOf = (
+    members: readonly number[],
+    others: typeof withoutCorosync | (() => null),
+  ) =>
+    stateOf((id) => (members.includes(id) ? seenBy(id, members) : others(id)))
+      .conclusions.map(({ text }) => text)
+      .join("\n");
+  assert.match(
+    textsOf([1, 2], () => null),
+    /there may be quorum/,
+  );
+  assert.doesNotMatch(textsOf([1, 2], withoutCorosync), /there may be quorum/);
+  assert.match(
+    textsOf([1, 2, 3], () => null),
+    /^quorate.*; pve4 and pve5 are missing$/,
+  );
+});
+
+test("a silent node that one partition sees is unknown, and one that none sees is missing", () => {
+  const codesWith = (membersOfFourth: readonly number[]) =>
+    stateOf((id) =>
+      id === 5 ? null : seenBy(id, id === 4 ? membersOfFourth : [1, 2, 3]),
+    ).conclusions.map(({ code }) => code);
+  assert.ok(codesWith([4, 5]).includes("no-answer"));
+  assert.ok(codesWith([4]).includes("nodes-missing"));
+});
+
+test("guesses about a missing node are left out if its own exporter answers", () => {
+  const findings = [findingOf("node-missing"), findingOf("link-loss")];
+  const codesWith = (last: StatusDocument | null) =>
+    new Set(
+      stateOf((id) =>
+        id === 5 ? last : { ...withLastCutOff(id), findings },
+      ).findings.map(({ code }) => code),
+    );
+  assert.deepEqual(codesWith(withoutCorosync(5)), new Set(["link-loss"]));
+  assert.deepEqual(codesWith(null), new Set(["node-missing", "link-loss"]));
+});
+
+test("each setting that differs on one node is named with both values", () => {
+  const nodes = nodeList((id) => `10.0.0.${id}`);
+  const usual = (id: number) =>
+    withConfig(seenBy(id), {
+      version: 7,
+      nodes,
+      totem: { ...TOTEM, authenticated: true },
+    });
+  const last = usual(5);
+  const cases: readonly (readonly [StatusDocument, RegExp])[] = [
+    [
+      withQuorum(last, { expectedVotes: 6 }),
+      /^expected votes differ: 5 on .*; 6 on pve5$/,
+    ],
+    [
+      withQuorum(last, { qdevice: { votes: 1, voting: true } }),
+      /^quorum devices differ: none on .*; one on pve5$/,
+    ],
+    [
+      withConfig(last, { version: 6 }),
+      /^configuration versions differ: 7 on .*; 6 on pve5$/,
+    ],
+    [
+      withConfig(last, { nodes: nodes.slice(3) }),
+      /^node lists differ: .*; 4 pve4, 5 pve5 on pve5$/,
+    ],
+    [
+      withConfig(last, { totem: { ...TOTEM, authenticated: false } }),
+      /^crypto settings differ: an authkey on .*; no authkey on pve5$/,
+    ],
+    [
+      withConfig(last, {
+        nodes: nodeList((id) => `10.0.0.${id === 2 ? 22 : id}`),
+      }),
+      /^the ring addresses of pve2 differ: 10.0.0.2 on .*; 10.0.0.22 on pve5$/,
+    ],
+    // An older exporter does not report whether there is an authkey.
+    [withConfig(last, { totem: TOTEM }), /^$/],
+  ];
+  for (const [status, expected] of cases) {
+    const [, ...texts] = compared((id) => (id === 5 ? status : usual(id)));
+    assert.match(texts.join("\n"), expected);
+  }
+});
+
+test("the same finding on several nodes is one note, and no advice is given twice", () => {
+  const found = (name: string, message: string) => ({
+    ...findingOf("link-loss"),
+    name,
+    message,
+    nextSteps: ["Check the cable.", "Check the switch."],
+  });
+  const findings = [
+    found("pve1", "Link 0 is bad."),
+    found("pve2", "Link 0 is bad."),
+    found("pve3", "Link 1 is bad."),
+  ];
+  assert.deepEqual(
+    findingNotes(findings, ["2 partitions.", "Check the switch."]),
+    [
+      "On pve1, pve2: Link 0 is bad. Check the cable.",
+      "On pve3: Link 1 is bad.",
+    ],
+  );
 });

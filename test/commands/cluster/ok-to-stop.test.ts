@@ -7,8 +7,10 @@ import type { StatusNode } from "../../../src/api/status.ts";
 import {
   okToStop,
   stopAnswers,
+  stopWarnings,
 } from "../../../src/commands/cluster/ok-to-stop.ts";
 import { statusIn } from "../../state/health/situations.ts";
+import { findingOf } from "../doctor/views.ts";
 import { type Seen, statusOf } from "./statuses.ts";
 
 const noCorosync: Seen = {
@@ -337,4 +339,172 @@ test("without a node list, the addresses of the nodes are known also while coros
       [["10.0.0.1"], ["10.0.0.2"]],
     );
   }
+});
+
+test("a mistyped name is not taken for a node that is away", () => {
+  assert.equal(
+    ask("1 nod2", {}),
+    'unknown: no such node: "nod2". Nodes: #1, #2, #3.',
+  );
+});
+
+test("a node can be named by its ring address", () => {
+  assert.match(ask("127.0.0.2", {}), /^yes: without #2,/);
+});
+
+test("the answer is UNKNOWN if no exporter sees corosync, and needs the settings of only one", () => {
+  assert.match(ask("1", noCorosync), /^unknown: no exporter reports quorum/);
+  assert.match(ask("1", {}, { 2: { status: { config: null } } }), /^yes:/);
+});
+
+test("a circulating token allows a YES", () => {
+  const token = {
+    state: "circulating",
+    ageSeconds: 0,
+    timeoutSeconds: 3,
+  } as const;
+  assert.match(ask("1", { quorum: { token } }), /^yes:/);
+});
+
+test("if the nodes expect different votes, the highest number counts", () => {
+  for (const nodeId of [1, 2, 3]) {
+    const raised = { [nodeId]: { quorum: { expectedVotes: 5 } } };
+    assert.match(ask("1", {}, raised), /^no: .*2 of 5 votes/);
+  }
+});
+
+test("a YES warns exactly if the failure of one more node would stop the cluster", () => {
+  const warning = /^yes: .*The next failure/;
+  assert.match(ask("1", { size: 4 }), warning);
+  assert.match(ask("1", { size: 5 }), /^yes: .* are needed\. $/);
+  const heavy = withNode({ size: 5, quorum: { expectedVotes: 7 } }, 2, {
+    votes: 3,
+  });
+  assert.match(ask("1", heavy), warning);
+  assert.match(ask("2 3", heavy), /^no: .*3 of 7 votes/);
+});
+
+test("a node that is already down is neither called cut off nor named as leaving", () => {
+  const four = { size: 5, members: [1, 2, 3, 4] };
+  assert.match(ask("5", four, { 5: null }), /without #5 already\. $/);
+  assert.match(ask("1 5", four, { 5: null }), /^yes: without #1, 3 of 5/);
+});
+
+test("nodes that are cut off together are not joining because they reach each other", () => {
+  const apart = { members: [4, 5] };
+  assert.match(
+    ask("5", { size: 5, members: [1, 2, 3] }, { 4: apart, 5: apart }),
+    /^yes: .* cut off/,
+  );
+});
+
+test("if all nodes answer that they have no quorum, none is assumed to have it", () => {
+  assert.match(
+    ask("1", { members: [1] }, { 2: { members: [2] }, 3: noCorosync }),
+    /^no: there is no quorum\. Missing: #2 and #3\./,
+  );
+  assert.match(
+    ask("1", { size: 2, members: [1] }, { 2: null }),
+    /too few votes would remain elsewhere/,
+  );
+});
+
+test("with two_node, a tie breaker or a quorum device, a silent minority may have quorum, unless it is the one to stop", () => {
+  for (const quorum of [
+    { flags: ["two_node"] },
+    { flags: ["auto_tie_breaker"] },
+    { qdevice: { votes: 1, voting: false } },
+  ]) {
+    const alone = { size: 2, members: [1], quorum };
+    assert.match(ask("1", alone, { 2: null }), /^unknown: no quorum here/);
+    assert.match(ask("2", alone, { 2: null }), /^no:/);
+  }
+});
+
+test("stuck membership is named even if no node has quorum", () => {
+  const quorum = { quorate: false, blockedSince: statusOf(1).time };
+  assert.match(ask("1", { quorum }), /^unknown: .*stuck/);
+});
+
+test("the tie breaker is the lowest or highest member, and decides only a tie", () => {
+  const ofType = (type: number): Seen => ({
+    size: 4,
+    config: { quorum: { "runtime.votequorum.atb_type": type } },
+  });
+  const [none, lowest, highest] = [ofType(0), ofType(1), ofType(2)];
+  assert.match(ask("3 4", none), /^no:/);
+  assert.match(ask("1 2", highest), /^yes:/);
+  assert.match(ask("3 4", highest), /^no:/);
+  assert.match(ask("4", lowest), /3 are needed/);
+  assert.match(
+    ask("4", { ...lowest, members: [2, 3, 4] }, { 1: null }),
+    /^yes:/,
+  );
+  assert.match(ask("3 4", lowest, { 2: highest }), /^no:/);
+  // Older exporters report only the flag.
+  assert.match(
+    ask("3 4", { size: 4, quorum: { flags: ["auto_tie_breaker"] } }),
+    /^unknown:/,
+  );
+});
+
+test("with two_node, one vote is needed", () => {
+  assert.match(
+    ask("1", { size: 2, quorum: { flags: ["two_node"] } }),
+    /^yes: .*and 1 is needed/,
+  );
+});
+
+test("wait_for_all in the settings makes the vote of lms uncertain, like the flag", () => {
+  const answer = (waitForAll: number) =>
+    ask("1", {
+      size: 2,
+      quorum: { qdevice: { votes: 1, voting: true } },
+      config: {
+        quorum: {
+          "quorum.device.net.algorithm": "lms",
+          "quorum.wait_for_all": waitForAll,
+        },
+      },
+    });
+  assert.match(answer(1), /^unknown: .*last vote/);
+  assert.match(answer(0), /^yes:/);
+});
+
+test("the vote of the device is not confirmed if one of the remaining nodes lacks it", () => {
+  const device = { size: 4, quorum: { qdevice: { votes: 1, voting: true } } };
+  assert.match(ask("1", device, { 4: null }), /^yes:/);
+  assert.match(
+    ask("1", withNode(device, 4, { qdeviceVoting: false }), { 4: null }),
+    /^unknown:/,
+  );
+});
+
+test("the advice offers a choice if one of several nodes is enough, and a quorum device only if there is none", () => {
+  assert.match(
+    ask("1", { size: 5, members: [1, 2, 3] }, { 4: null, 5: null }),
+    /First bring back #4 or #5\.$/,
+  );
+  assert.match(ask("1", { size: 2 }), /add nodes or a quorum device\.$/);
+  const quorum = { quorate: true, qdevice: { votes: 1, voting: true } };
+  assert.match(ask("1", { size: 1, quorum }), /or add nodes\.$/);
+});
+
+test("the warnings beside an answer are the findings that matter, of nodes with quorum", () => {
+  const findings = [
+    {
+      ...findingOf("link-loss"),
+      message: "A link loses packets.",
+      nextSteps: [],
+    },
+    findingOf("mtu-differs"),
+  ];
+  const reports = namedNodes(statusOf(1)).map((node) => ({
+    ...node,
+    status: statusOf(node.nodeId, {
+      members: node.nodeId === 3 ? [3] : [1, 2],
+      status: { findings },
+    }),
+  }));
+  assert.deepEqual(stopWarnings(reports), ["On #1, #2: A link loses packets."]);
 });
