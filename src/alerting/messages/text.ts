@@ -211,6 +211,8 @@ function details(
     ...missing,
   ];
   const isAlone = problems.length === 1;
+  // While this node was not watching, a node may have come back and left in another way.
+  const wereWatched = problems.every(({ lastedMs }) => lastedMs !== null);
   switch (kind) {
     case "no-quorum":
       return lossDetails(isAlone ? "It" : self.name, votes, view);
@@ -221,7 +223,9 @@ function details(
     case "vanished":
     case "reset":
       return [
-        `${isAlone ? "It" : "They"} left without a clean stop.`,
+        ...(wereWatched
+          ? [`${isAlone ? "It" : "They"} left without a clean stop.`]
+          : []),
         ...status,
         ...(hasFlag(quorum.flags, "two_node")
           ? [

@@ -62,6 +62,20 @@ const examples: Readonly<Record<string, Example>> = {
       route: "management network",
       says: /node2 was .*reset/,
     },
+  "a node that came back, and left while corosync was stopped here, is not said to have left without a clean stop":
+    {
+      history: {
+        ...historyOf(
+          2,
+          ["unplug", [1], 140, 248],
+          ["stop corosync", [1], 268, 1_504],
+          ["cut", [1, 2], 828, 2_000],
+        ),
+        mode: "qdevice lms",
+      },
+      route: "nowhere",
+      says: /node2 is down or cut off\nThe cluster has quorum/,
+    },
   "a clock that is set while the exporters are down does not prolong an absence":
     {
       history: historyOf(
