@@ -83,8 +83,11 @@ export function evaluate(
     quorum,
     now,
   );
+  // A clone keeps only what it has seen of its own corosync. cmap can reveal it before votequorum is connected.
   const known = changes.some(revealsClone)
-    ? before.alerts.filter(({ life }) => life === state.life)
+    ? before.alerts.filter(
+        ({ life }) => life !== undefined && life === state.life,
+      )
     : before.alerts;
   const input = {
     quorum,

@@ -7,7 +7,10 @@ import {
   type Evaluation,
   evaluate,
 } from "../../../src/alerting/rules/evaluation.ts";
-import { saveEvaluation } from "../../../src/alerting/rules/saved.ts";
+import {
+  mergeEvaluations,
+  saveEvaluation,
+} from "../../../src/alerting/rules/saved.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import {
   at,
@@ -16,6 +19,7 @@ import {
   membership,
   run,
 } from "../../state/quorum/events.ts";
+import { ALL, LOSS, scriptedNode, VANISHED } from "./scripted-node.ts";
 import { knowsNoCause } from "./explainers.ts";
 
 const NOW_MS = 10_000;
@@ -148,5 +152,45 @@ test("no damage to a healthy node's journal raises an alert or counts a missed o
       assert.deepEqual(saveEvaluation(later), { alerts: {}, missed: 0 });
     }),
     { seed: 1, numRuns: 2_000 },
+  );
+});
+
+test("the labels that Alertmanager has accepted survive restarts for 15 minutes after the end", () => {
+  for (const [seconds, name] of [
+    [800, "prod"],
+    [1_000, "new"],
+  ] as const) {
+    const node = scriptedNode();
+    node.cutTo([1]);
+    node.accept(LOSS);
+    node.form(ALL);
+    node.wait(seconds);
+    node.configure({ settings: { clusterName: "new" } });
+    node.restartExporter();
+    assert.deepEqual(node.open(), []);
+    assert.equal(node.alert(LOSS).text?.labels["cluster_name"], name);
+  }
+});
+
+test("a journal that is read late adds its open alerts and its count, and replaces no alert that has opened since", () => {
+  const earlier = scriptedNode();
+  earlier.cutTo([1, 2]);
+  earlier.cutTo([1]);
+  const restored = restore({
+    ...saveEvaluation(earlier.evaluation()),
+    missed: 2,
+  });
+  const node = scriptedNode();
+  const merged = () =>
+    saveEvaluation(
+      mergeEvaluations({ ...node.evaluation(), missed: 1 }, restored),
+    );
+  assert.equal(merged().alerts[LOSS]?.openedAtMs, at(0).realtimeMs);
+  node.wait(10);
+  node.cutTo([1]);
+  const { alerts, missed } = merged();
+  assert.deepEqual(
+    [alerts[LOSS]?.openedAtMs, alerts[VANISHED]?.isForWebhooks, missed],
+    [at(10_000).realtimeMs, true, 3],
   );
 });

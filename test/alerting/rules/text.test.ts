@@ -2,15 +2,32 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idleAlert } from "../../../src/alerting/rules/alert.ts";
-import { textOf } from "../../../src/alerting/rules/text.ts";
+import {
+  nodeLabels,
+  repeatedFailures,
+  testText,
+  textOf,
+} from "../../../src/alerting/rules/text.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import {
   at,
   cmap,
   healthy,
   membership,
+  quorum,
   run,
 } from "../../state/quorum/events.ts";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import {
+  ABSENT,
+  ALL,
+  DEVICE,
+  LOSS,
+  RESET,
+  scriptedNode,
+  STUCK,
+  VANISHED,
+} from "./scripted-node.ts";
 import { knowsNoCause } from "./explainers.ts";
 
 test("a missing node that has no name is listed with its addresses", () => {
@@ -35,4 +52,143 @@ test("a missing node that has no name is listed with its addresses", () => {
     text?.annotations.description ?? "",
     /Missing: 3 \(10\.0\.0\.3 10\.0\.1\.3\)\./,
   );
+});
+
+test("an alert has the labels of its node, which external labels do not replace, and links to the node's runbook", () => {
+  const externalLabels = {
+    site: "north",
+    cluster_name: "other",
+    severity: "none",
+  };
+  const node = scriptedNode({
+    facts: { externalLabels, exporterUrl: "http://node1/" },
+  });
+  const common = {
+    site: "north",
+    cluster_name: "prod",
+    node_name: "node1",
+    source: "node",
+  };
+  node.cutTo([1, 2]);
+  assert.deepEqual(node.alert(VANISHED).text?.labels, {
+    ...common,
+    alertname: "CorosyncPeerVanished",
+    severity: "warning",
+    peer_name: "node3",
+  });
+  node.cutTo([1]);
+  const { labels, annotations } = node.alert(LOSS).text ?? assert.fail();
+  assert.deepEqual(labels, {
+    ...common,
+    alertname: LOSS,
+    severity: "critical",
+  });
+  assert.equal(annotations.local_runbook_url, `http://node1/runbooks/${LOSS}`);
+  const tried = testText(common, "critical");
+  assert.deepEqual(tried.labels, { ...labels, alertname: "CorosyncTestAlert" });
+  assert.match(tried.annotations.description, /node1 .* No action is needed/);
+});
+
+test("a cluster without a name is named after its first node, and nothing is sent before the name is known", () => {
+  const node = scriptedNode({ ownId: 2, settings: { clusterName: "" } });
+  assert.equal(node.alert(LOSS).text?.labels["cluster_name"], "node1");
+  assert.equal(nodeLabels(healthy, {}), undefined);
+});
+
+test("a loss is described without votes until they are known, and its end keeps the text of that moment", () => {
+  const node = scriptedNode();
+  node.play([quorum(1, false)]);
+  assert.equal(
+    node.description(LOSS),
+    "Node node1 of cluster prod has lost quorum.",
+  );
+  node.wait(1);
+  node.cutTo([1]);
+  assert.match(
+    node.description(LOSS),
+    /1 of 3 votes.*may be fenced\. Missing: node2, node3\./,
+  );
+  node.form(ALL);
+  node.wait(30);
+  node.form([1, 2]);
+  assert.match(node.description(LOSS), /: quorate, 3 of 3 votes[^.]*\.$/);
+});
+
+test("a page says if corosync has crashed, hangs, was stopped since, or keeps failing", () => {
+  for (const [condition, expected] of [
+    ["crashed", /corosync has crashed\..* fenced\.$/],
+    ["frozen", /: corosync does not answer\./],
+    ["stopped", /lost quorum, and now corosync does not answer/],
+  ] as const) {
+    const node = scriptedNode();
+    node.cutTo([1]);
+    node.setCorosync(condition);
+    assert.match(node.description(LOSS), expected);
+  }
+  assert.match(repeatedFailures(3).join(), /3 times in a row/);
+});
+
+test("stuck membership is dated from the start of the sync, and is called over only while corosync answers", () => {
+  const node = scriptedNode();
+  node.wait(4);
+  node.hangInSync();
+  node.wait(20);
+  assert.match(node.description(STUCK), /stuck since \S+ 08:00:04 UTC/);
+  node.setCorosync("stopped");
+  assert.match(node.description(STUCK), /now corosync does not answer/);
+  node.startCorosync(ALL);
+  assert.match(node.description(STUCK), /no longer stuck\. Status: quorate/);
+});
+
+test("a reset names the last sign of life, and a quorum loss only if one was open", () => {
+  const node = scriptedNode();
+  node.bootAfter("reset");
+  assert.match(node.description(RESET), /08:00:00 UTC\. It went down without/);
+  node.startCorosync(ALL);
+  node.wait(5);
+  node.cutTo([1]);
+  node.wait(5);
+  node.bootAfter("reset");
+  assert.match(
+    node.description(RESET),
+    /reset after \S+ 08:00:10 UTC\. It had lost quorum at \S+ 08:00:05 UTC/,
+  );
+});
+
+test("the warning of a split is given only with two_node, and only while the node has vanished", () => {
+  const plain = scriptedNode();
+  plain.cutTo([1, 2]);
+  assert.match(
+    plain.description(VANISHED),
+    /lost contact with node3 .* clean stop\. Status: quorate[^.]*\.$/,
+  );
+  const node = scriptedNode({ flags: flagBits.two_node });
+  node.cutTo([1, 2]);
+  assert.match(node.description(VANISHED), /node3 also keeps quorum/);
+  node.form(ALL);
+  assert.match(node.description(VANISHED), /sees node3 again/);
+  node.form([1, 2]);
+  assert.match(
+    node.description(VANISHED),
+    /stopped cleanly: node3\. Status: [^.]*\.$/,
+  );
+});
+
+test("a long absence of a node or the quorum device is dated, and its end says what has changed", () => {
+  const node = scriptedNode({ settings: { hasQdevice: true } });
+  node.form([1, 2]);
+  node.wait(600);
+  assert.match(node.description(ABSENT), /not seen node3 since \S+ 08:00:00/);
+  assert.match(
+    node.description(DEVICE),
+    /not voted for node1, node2 since \S+ 08:00:00/,
+  );
+  node.form(ALL);
+  node.configure({
+    flags: flagBits.qdevice_registered | flagBits.qdevice_cast_vote,
+  });
+  assert.match(node.description(ABSENT), /sees node3 again/);
+  assert.match(node.description(DEVICE), /is voting again/);
+  node.configure({ flags: 0, settings: {} });
+  assert.match(node.description(DEVICE), /was removed/);
 });

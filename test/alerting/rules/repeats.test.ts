@@ -1,0 +1,31 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  addUnconfirmedAttempt,
+  nextRepeatMs,
+  type Urgency,
+} from "../../../src/alerting/rules/repeats.ts";
+
+/** The pauses in seconds between up to eight attempts, none of which is confirmed. */
+function pausesOf(urgency: Urgency): readonly number[] {
+  assert.ok(nextRepeatMs(undefined, urgency) <= 0);
+  const pauses: number[] = [];
+  let last = addUnconfirmedAttempt(undefined, urgency, 0);
+  while (last !== undefined && pauses.length < 7) {
+    const nextMs = nextRepeatMs(last, urgency);
+    pauses.push((nextMs - last.atMs) / 1_000);
+    last = addUnconfirmedAttempt(last, urgency, nextMs);
+  }
+  return pauses;
+}
+
+test("an unconfirmed message is repeated five times, with the pauses that the manual states", () => {
+  assert.deepEqual(pausesOf({ isUrgent: false }), [1, 30, 120, 900, 7_200]);
+});
+
+test("an urgent message goes on every 10 minutes, including the timeout of 9 s", () => {
+  assert.deepEqual(
+    pausesOf({ isUrgent: true }),
+    [1, 30, 120, 591, 591, 591, 591],
+  );
+});

@@ -1,0 +1,119 @@
+// Which node sends which alert to Alertmanager and to webhooks.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { flagBits } from "../../../src/state/quorum/flags.ts";
+import type { AlertRoute } from "../../../src/alerting/rules/routes.ts";
+import {
+  ABSENT,
+  ALL,
+  LOSS,
+  RESET,
+  scriptedNode,
+  STUCK,
+  VANISHED,
+} from "./scripted-node.ts";
+
+function kindsOf({ toAlertmanagers, toWebhooks }: AlertRoute): string {
+  if (toAlertmanagers) return toWebhooks ? "both" : "Alertmanager";
+  return toWebhooks ? "webhook" : "none";
+}
+
+test("a loss that the node has watched goes to Alertmanager, but a start without quorum is left to Prometheus", () => {
+  const node = scriptedNode();
+  node.cutTo([1]);
+  node.restartExporter();
+  assert.equal(kindsOf(node.route(LOSS)), "both");
+  node.accept(LOSS);
+  node.form(ALL);
+  node.wait(30);
+  assert.equal(kindsOf(node.route(LOSS)), "both");
+  node.startCorosync([1]);
+  node.wait(130);
+  node.restartExporter();
+  assert.equal(kindsOf(node.route(LOSS)), "webhook");
+  node.form(ALL);
+  node.wait(30);
+  assert.equal(node.evaluation().missed, 0);
+});
+
+test("a start without quorum does go to Alertmanager once membership is stuck or corosync has crashed", () => {
+  for (const fault of ["stuck", "crashed", "stopped"] as const) {
+    const node = scriptedNode();
+    node.startCorosync([1]);
+    node.wait(130);
+    if (fault === "stuck") node.hangInSync();
+    else node.setCorosync(fault);
+    assert.equal(kindsOf(node.route(LOSS)), "webhook");
+    node.wait(20);
+    assert.equal(node.route(LOSS).toAlertmanagers, fault !== "stopped", fault);
+  }
+});
+
+test("a healthy node resolves at Alertmanager what an earlier process may have left open, and sends webhooks nothing", () => {
+  const node = scriptedNode({ flags: flagBits.two_node });
+  for (const key of [LOSS, STUCK, VANISHED])
+    assert.deepEqual(
+      [node.phase(key), kindsOf(node.route(key))],
+      ["resolved", "Alertmanager"],
+      key,
+    );
+  assert.ok(node.alert(LOSS).beganAt.realtimeMs < node.now().realtimeMs);
+  assert.throws(() => node.alert("CorosyncPeerVanished/1"));
+});
+
+test("only the two members with the lowest IDs page a webhook, unless another stands in for them", () => {
+  const routes = [
+    { ownId: 1 },
+    { ownId: 2 },
+    { ownId: 3 },
+    { ownId: 3, facts: { isStandIn: true } },
+  ].map((setup) => {
+    const node = scriptedNode(setup);
+    node.hangInSync();
+    node.wait(20);
+    node.restartExporter();
+    return kindsOf(node.route(STUCK));
+  });
+  assert.deepEqual(routes, ["both", "both", "Alertmanager", "both"]);
+});
+
+test("every node reports its own crash and its own reset, which no other node knows of", () => {
+  const node = scriptedNode({ ownId: 3 });
+  node.setCorosync("crashed");
+  node.wait(120);
+  assert.equal(kindsOf(node.route(LOSS)), "both");
+  node.bootAfter("reset");
+  assert.equal(kindsOf(node.route(RESET)), "both");
+});
+
+test("alerts about other nodes go only to webhooks, except for a node that vanishes with two_node", () => {
+  for (const [flags, expected] of [
+    [0, "webhook"],
+    [flagBits.two_node, "both"],
+  ] as const) {
+    const node = scriptedNode({ flags });
+    node.cutTo([1, 2]);
+    assert.equal(kindsOf(node.route(VANISHED)), expected);
+    node.form(ALL);
+    node.form([1, 2]);
+    node.wait(700);
+    assert.equal(kindsOf(node.route(ABSENT)), "webhook");
+  }
+});
+
+test("a loss is left to the other side only if both reporters have vanished to it", () => {
+  const covers = ALL.map((ownId) => {
+    const node = scriptedNode({ ownId });
+    node.cutTo([ownId]);
+    node.restartExporter();
+    return node.route(LOSS).coveredBy;
+  });
+  assert.deepEqual(covers, [undefined, undefined, "peers"]);
+
+  const node = scriptedNode({ ownId: 3 });
+  node.cutTo([3]);
+  node.form(ALL);
+  node.wait(2);
+  node.form([3]);
+  assert.equal(node.route(LOSS).coveredBy, undefined);
+});
