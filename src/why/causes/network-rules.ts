@@ -136,7 +136,8 @@ function droppedSide(
         nodes.includes(node) && reports.some(({ by }) => by !== node),
     ),
   );
-  return suspects.every((node) => dropped.includes(node)) ? suspects : dropped;
+  const areAllDropped = suspects.every((node) => dropped.includes(node));
+  return areAllDropped || dropped.length === 0 ? suspects : dropped;
 }
 
 function shareWithLinkUp(
