@@ -18,7 +18,7 @@ import type { Command } from "../runtime/command.ts";
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
-interface Result extends StopVerdict {
+interface StopResult extends StopVerdict {
   /** Warnings, and the exporters that could not be queried. */
   readonly notes: readonly string[];
 }
@@ -50,7 +50,7 @@ async function decide(
   { exporter, failures }: ExporterSearch,
   words: readonly string[],
   env: Environment,
-): Promise<Result> {
+): Promise<StopResult> {
   if (exporter === undefined) {
     return {
       code: "no-exporter",

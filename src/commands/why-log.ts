@@ -24,7 +24,10 @@ interface LogContext {
 /** Fencing is decided some time before it takes effect. */
 const MARGIN_MS = 120_000;
 
-/** The log is still searched for these, since a fence agent can shut a node down cleanly, but nothing is missing. */
+/**
+ * These causes need no log entry to explain them. The log is still searched, because a fence agent can shut a node down
+ * cleanly.
+ */
 const selfExplanatory: readonly Cause[] = [
   "shut-down",
   "stopped",

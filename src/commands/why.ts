@@ -97,7 +97,10 @@ export const command: Command<"why"> = {
   },
 };
 
-/** A typing error should not have to wait for peers that are down. Only nodes without a name need their answers. */
+/**
+ * Refuses a mistyped node name without waiting for peers that are down. That is impossible only if some nodes have no
+ * name in corosync.conf.
+ */
 function refuseEarly(nodes: readonly NamedNode[], word: string): void {
   if (nodes.every(({ nodeId, label }) => label !== String(nodeId)))
     nodesMeant(nodes, word);

@@ -68,7 +68,10 @@ function valueOf(lines: string, name: string): string | undefined {
   return new RegExp(`^ {8}${name}:\\s*(.*)\n`, "m").exec(lines)?.[1];
 }
 
-/** @param text the last answer to the node, and in brackets the last ACK or NACK. A node that has to wait has no vote. */
+/**
+ * Reads the vote as corosync-qnetd prints it: its last answer to the node, then the last ACK or NACK in brackets. A node
+ * that has to wait has no vote.
+ */
 function parseVote(text: string): boolean | undefined {
   if (/^(?:ACK|No change \(ACK\))/.test(text)) return true;
   if (/^(?:NACK|No change|Ask later|Wait for reply)/.test(text)) return false;

@@ -37,8 +37,8 @@ function isAddition(event: KnownEvent): event is Addition {
 }
 
 /**
- * The new node can join before the exporter reads the node list again. So the events of the former one end not at the
- * addition, but with the last loss of that ID before it.
+ * Gives a removed node another ID if a new node has taken over its own. The new node can join before the exporter reads
+ * the node list again, so the old node's events end when that ID last left.
  * @param additions from all journals
  */
 function renumber(

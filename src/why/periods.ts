@@ -105,7 +105,10 @@ export function sortByStart<Item extends Dated>(
   return [...periods].sort((a, b) => a.startMs - b.startMs);
 }
 
-/** Groups what starts less than a gap after the previous one. A group spans at most three gaps: a link can flap for days. */
+/**
+ * Groups items that each start less than a gap after the previous one. A group spans at most three gaps, because a link
+ * can flap for days.
+ */
 export function groupByTime<Item extends Dated>(
   periods: readonly Item[],
   gapAt: (atMs: number) => number,

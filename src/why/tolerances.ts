@@ -17,5 +17,5 @@ export const LAST_SIGN_MS = SKEW_MS + SAVE_INTERVAL_MS;
 /** votequorum reports a change of quorum only after the change of members or votes that causes it. */
 export const QUORUM_LAG_MS = 3_000;
 
-/** What begins again this soon after its end is flapping, and is reported once. */
+/** A fault that returns within this time is flapping, and is reported once. */
 export const FLAP_MS = 20_000;

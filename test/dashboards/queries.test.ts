@@ -175,7 +175,7 @@ test("a cluster that stopped pushing 3 minutes ago is unknown, although its last
 });
 
 // Grafana-managed alerting records series, but has no ALERTS.
-test("a split brain is shown without its alert", () => {
+test("the dashboard shows a split brain even if its alert does not fire", () => {
   const expr = queryOf(cluster, "Quorum");
   assert.doesNotMatch(expr, /ALERTS/);
   assertQuery(

@@ -3,8 +3,8 @@
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
- * By subject: "none" while it is in order, and otherwise a time on the monotonic clock. A subject is missing unless this
- * node has watched it ever since it was last in order.
+ * When each subject failed, on the monotonic clock, or "none" while it is healthy. A subject has no entry if this node
+ * did not watch it fail.
  */
 export type Onsets = ReadonlyMap<string, number | "none">;
 

@@ -5,7 +5,7 @@ import type { Environment } from "../flags/command-line.ts";
 import { readBytes } from "../files/read.ts";
 import { basicLogin } from "./http-client.ts";
 
-interface Entry {
+interface NetrcEntry {
   /** The host name, or undefined for `default`. */
   readonly machine: string | undefined;
   login?: string;
@@ -36,8 +36,8 @@ async function readNetrc({ HOME }: Environment): Promise<string> {
   }
 }
 
-function parseNetrc(text: string): readonly Entry[] {
-  const entries: Entry[] = [];
+function parseNetrc(text: string): readonly NetrcEntry[] {
+  const entries: NetrcEntry[] = [];
   /** The keyword whose value comes next, possibly on another line. */
   let keyword: string | undefined;
   for (const line of withoutMacros(text).split("\n")) {
@@ -57,7 +57,7 @@ function parseNetrc(text: string): readonly Entry[] {
   return entries;
 }
 
-function addValue(entries: Entry[], keyword: string, value: string): void {
+function addValue(entries: NetrcEntry[], keyword: string, value: string): void {
   const entry = entries.at(-1);
   if (keyword === "machine") entries.push({ machine: value });
   if (entry && (keyword === "login" || keyword === "password")) {

@@ -14,7 +14,7 @@ export async function readBytes(
   path: string,
   maxKib = MAX_KIB,
 ): Promise<Buffer> {
-  // `end` is included, so one more byte is read if there is one.
+  // `end` is inclusive, so a file that is too large yields one byte more than the limit.
   const stream = createReadStream(path, { end: maxKib * 1_024 });
   const bytes = await buffer(stream).catch(async (error: unknown) => {
     const hidden = await whyHiddenHere(path);

@@ -24,7 +24,7 @@ import {
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 
-interface Facts {
+interface QuorumFacts {
   readonly state: State;
   readonly quorum: CurrentQuorum;
   /** `config` and `stats` are undefined unless they are current. */
@@ -43,7 +43,9 @@ export const RELOAD_REFUSED =
 const PAUSE_WINDOW_MS = 60_000;
 const QNETD_PORT = 5403;
 
-export function quorumFindings(facts: Facts): readonly Finding<FindingCode>[] {
+export function quorumFindings(
+  facts: QuorumFacts,
+): readonly Finding<FindingCode>[] {
   return toFindings([
     noConsensus(facts),
     nodeUnlisted(facts),
@@ -63,7 +65,7 @@ export function quorumFindings(facts: Facts): readonly Finding<FindingCode>[] {
   ]);
 }
 
-function noConsensus({ stats, config }: Facts): Detection {
+function noConsensus({ stats, config }: QuorumFacts): Detection {
   if (stats?.totem.firewallEnabledOrNicFailure !== true) return undefined;
   return {
     code: "no-consensus",
@@ -76,7 +78,7 @@ function noConsensus({ stats, config }: Facts): Detection {
   };
 }
 
-function nodeUnlisted({ state }: Facts): Detection {
+function nodeUnlisted({ state }: QuorumFacts): Detection {
   if (!state.isUnlisted) return undefined;
   return {
     code: "node-unlisted",
@@ -87,7 +89,7 @@ function nodeUnlisted({ state }: Facts): Detection {
   };
 }
 
-function reloadRefused({ config }: Facts): Detection {
+function reloadRefused({ config }: QuorumFacts): Detection {
   if (config?.isReloadFailed !== true) return undefined;
   return {
     code: "reload-refused",
@@ -96,7 +98,7 @@ function reloadRefused({ config }: Facts): Detection {
   };
 }
 
-function boundToLoopback({ config, quorum }: Facts): Detection {
+function boundToLoopback({ config, quorum }: QuorumFacts): Detection {
   // cmap can keep the first address after corosync has bound to the right one.
   if (quorum.nodes.filter(isMember).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
@@ -118,7 +120,7 @@ function neverJoined({
   state: { config },
   quorum,
   absences,
-}: Facts): Detection {
+}: QuorumFacts): Detection {
   const names = quorum.nodes
     .filter(
       ({ nodeId, votes }) =>
@@ -144,7 +146,7 @@ function neverJoined({
 function expectedVotesOverridden({
   config,
   quorum: { flags },
-}: Facts): Detection {
+}: QuorumFacts): Detection {
   if (config === undefined || config.hasQdevice) return undefined;
   const listed = listedVotes(config);
   const expected = configuredVotes(config);
@@ -167,7 +169,11 @@ function expectedVotesOverridden({
 }
 
 /** The votes of a quorum device are left out, because corosync may not expect them until they have been cast. */
-function expectedVotesLowered({ state, config, quorum }: Facts): Detection {
+function expectedVotesLowered({
+  state,
+  config,
+  quorum,
+}: QuorumFacts): Detection {
   const { expectedVotes, flags } = quorum;
   if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
   const configured = configuredVotes(config);
@@ -184,7 +190,7 @@ function expectedVotesLowered({ state, config, quorum }: Facts): Detection {
   };
 }
 
-function twoNodeMisused({ config, quorum }: Facts): Detection {
+function twoNodeMisused({ config, quorum }: QuorumFacts): Detection {
   const nodeCount = config?.nodes.length ?? 0;
   if (!hasFlag(quorum.flags, "two_node") || nodeCount <= 2) return undefined;
   return {
@@ -198,7 +204,7 @@ function twoNodeMisused({ config, quorum }: Facts): Detection {
 }
 
 /** A node that started with a longer node list raises quorum at the next membership change. */
-function quorumRaised({ quorum }: Facts): Detection {
+function quorumRaised({ quorum }: QuorumFacts): Detection {
   const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
   const usualVotes = majorityOf(expectedVotes);
   if (quorumVotes <= usualVotes) return undefined;
@@ -211,7 +217,7 @@ function quorumRaised({ quorum }: Facts): Detection {
   };
 }
 
-function corosyncPaused({ state, quorum, stats }: Facts): Detection {
+function corosyncPaused({ state, quorum, stats }: QuorumFacts): Detection {
   const { lastQuorumLossMs } = state.counters;
   const pause = stats?.pauses?.find(
     ({ realtimeMs }) =>
@@ -225,7 +231,7 @@ function corosyncPaused({ state, quorum, stats }: Facts): Detection {
   };
 }
 
-function waitingForAll({ quorum }: Facts): Detection {
+function waitingForAll({ quorum }: QuorumFacts): Detection {
   if (quorum.quorate || !hasFlag(quorum.flags, "wait_for_all"))
     return undefined;
   return {
@@ -237,7 +243,10 @@ function waitingForAll({ quorum }: Facts): Detection {
 }
 
 /** corosync-qdevice registers when it starts, and stays registered if it is killed. */
-function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Detection {
+function qdeviceNotRunning({
+  config,
+  quorum: { qdevice },
+}: QuorumFacts): Detection {
   if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
   return {
     code: "qdevice-not-running",
@@ -247,7 +256,10 @@ function qdeviceNotRunning({ config, quorum: { qdevice } }: Facts): Detection {
   };
 }
 
-function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Detection {
+function qdeviceNotVoting({
+  config,
+  quorum: { qdevice },
+}: QuorumFacts): Detection {
   if (config?.hasQdevice !== true || qdevice.castsVote) return undefined;
   const host = config.quorum["quorum.device.net.host"] ?? "its host";
   const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
@@ -265,7 +277,7 @@ function qdeviceNotVoting({ config, quorum: { qdevice } }: Facts): Detection {
 }
 
 /** During a sync, the nodes get their votes one after the other. */
-function qdeviceNotVotingForPeers({ state, quorum }: Facts): Detection {
+function qdeviceNotVotingForPeers({ state, quorum }: QuorumFacts): Detection {
   if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
   const peers = quorum.nodes.filter(lacksQdeviceVote);
   if (peers.length === 0) return undefined;
@@ -281,7 +293,10 @@ function qdeviceNotVotingForPeers({ state, quorum }: Facts): Detection {
   };
 }
 
-function qdeviceUnconfirmed({ config, quorum: { flags } }: Facts): Detection {
+function qdeviceUnconfirmed({
+  config,
+  quorum: { flags },
+}: QuorumFacts): Detection {
   if (!isQdeviceVoting(flags) || !mayHoldLastVote(flags, config))
     return undefined;
   return {
@@ -292,7 +307,7 @@ function qdeviceUnconfirmed({ config, quorum: { flags } }: Facts): Detection {
   };
 }
 
-function qdeviceNeeded({ quorum }: Facts): Detection {
+function qdeviceNeeded({ quorum }: QuorumFacts): Detection {
   const { quorate, flags, totalVotes, quorumVotes, qdevice } = quorum;
   if (!quorate || !isQdeviceVoting(flags)) return undefined;
   if (totalVotes - qdevice.votes >= quorumVotes) return undefined;

@@ -18,7 +18,7 @@ import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
 import { lateInLastHour } from "../ring/token-gaps.ts";
 
-type Found = DetectedFinding | undefined;
+type Detection = DetectedFinding | undefined;
 
 /** The same threshold as in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
 const LATE_TOKENS_TO_WARN = 3;
@@ -48,7 +48,7 @@ export function ringFindings(
   ]);
 }
 
-function tokenOverdue({ token }: CurrentQuorum): Found {
+function tokenOverdue({ token }: CurrentQuorum): Detection {
   if (token?.state !== "overdue") return undefined;
   return {
     code: "token-overdue",
@@ -57,7 +57,7 @@ function tokenOverdue({ token }: CurrentQuorum): Found {
   };
 }
 
-export function memberUnreachable(unreachable: readonly string[]): Found {
+export function memberUnreachable(unreachable: readonly string[]): Detection {
   if (unreachable.length === 0) return undefined;
   return {
     code: "member-unreachable",
@@ -66,7 +66,7 @@ export function memberUnreachable(unreachable: readonly string[]): Found {
   };
 }
 
-function ringFaulty(stats: CmapStats | undefined): Found {
+function ringFaulty(stats: CmapStats | undefined): Detection {
   const faulty = stats?.rings.filter(({ isFaulty }) => isFaulty) ?? [];
   if (faulty.length === 0) return undefined;
   return {
@@ -76,7 +76,7 @@ function ringFaulty(stats: CmapStats | undefined): Found {
   };
 }
 
-function tokenLate({ tokenGaps }: State, now: Instant): Found {
+function tokenLate({ tokenGaps }: State, now: Instant): Detection {
   const late = lateInLastHour(tokenGaps, now);
   if (late === undefined) return undefined;
   const { gapMs, timeoutMs } = late.longest;
@@ -99,7 +99,7 @@ function tokenLate({ tokenGaps }: State, now: Instant): Found {
   };
 }
 
-function linkLoss(state: State, links: readonly JudgedLink[]): Found {
+function linkLoss(state: State, links: readonly JudgedLink[]): Detection {
   if (links.length === 0) return undefined;
   const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
   return {
@@ -114,7 +114,7 @@ function linkLoss(state: State, links: readonly JudgedLink[]): Found {
   };
 }
 
-function linkSlow(state: State, links: readonly JudgedLink[]): Found {
+function linkSlow(state: State, links: readonly JudgedLink[]): Detection {
   if (links.length === 0) return undefined;
   return {
     code: "link-slow",
@@ -128,7 +128,7 @@ function linkSlow(state: State, links: readonly JudgedLink[]): Found {
   };
 }
 
-function retransmits(state: State, now: Instant): Found {
+function retransmits(state: State, now: Instant): Detection {
   const count = constantRetransmits(state, now);
   if (count === 0) return undefined;
   return {
@@ -141,7 +141,7 @@ function retransmits(state: State, now: Instant): Found {
   };
 }
 
-function retransmitStorm(state: State, now: Instant): Found {
+function retransmitStorm(state: State, now: Instant): Detection {
   if (!isRetransmitStorm(state, now)) return undefined;
   return {
     code: "retransmit-storm",
@@ -151,7 +151,7 @@ function retransmitStorm(state: State, now: Instant): Found {
   };
 }
 
-function mtuDiffers(state: State, links: readonly JudgedLink[]): Found {
+function mtuDiffers(state: State, links: readonly JudgedLink[]): Detection {
   if (links.length === 0) return undefined;
   return {
     code: "mtu-differs",

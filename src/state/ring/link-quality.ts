@@ -54,11 +54,11 @@ interface LinkReads {
   readonly at: Instant;
 }
 
-const PERIOD_MS = 30_000;
+const QUALITY_PERIOD_MS = 30_000;
 export const RECENT_MS = 60_000;
 const HISTORY_MS = 600_000;
 /** A latency that outlasts any backup is the new normal. */
-const USUAL_AFTER_MS = 6 * 3_600_000;
+const NEW_BASELINE_AFTER_MS = 6 * 3_600_000;
 /** More unanswered pings in a row are an outage, not loss. */
 const OUTAGE_PINGS = 10;
 /** knet rounds its average down to whole microseconds with each answer. */
@@ -150,7 +150,7 @@ function followUsualLatency(
   const { latencySeconds: seconds } = link;
   const seenMs = at.monotonicMs;
   if (seconds === undefined) return usual;
-  if (usual === undefined || seenMs - usual.seenMs > USUAL_AFTER_MS)
+  if (usual === undefined || seenMs - usual.seenMs > NEW_BASELINE_AFTER_MS)
     return { seconds, seenMs };
   return seconds > 2 * usual.seconds
     ? usual
@@ -215,7 +215,10 @@ function addToPeriods(
   read: QualityPeriod,
 ): readonly QualityPeriod[] {
   const newest = periods.at(-1);
-  if (newest !== undefined && read.startMs - newest.startMs < PERIOD_MS) {
+  if (
+    newest !== undefined &&
+    read.startMs - newest.startMs < QUALITY_PERIOD_MS
+  ) {
     return [...periods.slice(0, -1), merge(newest, read)];
   }
   return [

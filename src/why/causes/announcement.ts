@@ -28,12 +28,13 @@ export function announcementAtDrop(
   const wereLinksDownBefore = (atMs: number) =>
     drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
 
-  // A drop right at the exit can be chance, if the links had failed before and the timeouts ran out just then.
+  // A node that is dropped right at its exit may have been dropped for an earlier link failure, whose timeouts ran out
+  // just then.
   const wasDroppedForIt =
     delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 
-  // While the ring is broken for another reason, an announcement reaches nobody.
+  // corosync announces a clean stop, but nobody hears that while the ring is broken for another reason.
   const wasRingWhole = isOnlyOne && !wereTimeoutsRunning(departure, exitMs);
   const haveOthersWaited =
     token === "unknown"

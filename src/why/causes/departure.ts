@@ -63,7 +63,10 @@ export function departureOf(
   return { ...drop, ...match, breakup, isInUndatedPause };
 }
 
-/** @param isTimeoutLikely whether the others waited for their timeouts, in case that their journals do not show the token */
+/**
+ * Returns the nodes and times of a departure.
+ * @param isTimeoutLikely whether the others waited for their timeouts; used if their journals do not show the token
+ */
 export function departureExtent(
   { node, drops, downtime, timers, token }: Departure,
   isTimeoutLikely: boolean,
@@ -88,7 +91,7 @@ export function departureExtent(
   };
 }
 
-/** No timeout runs out faster than the token's, so a shorter wait only shows that two clocks differ. */
+/** corosync waits at least a token timeout before it drops a node. A shorter wait only shows that two clocks differ. */
 function plausibleBlock(waitedMs: number, { tokenMs }: TotemTimers): number {
   return waitedMs < tokenMs ? 0 : waitedMs;
 }

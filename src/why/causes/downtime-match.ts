@@ -66,7 +66,8 @@ export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
   const lastTokenMs =
     token === "kept" ? droppedMs : lastTokenBefore(drops, timeline);
-  // Unknown timeouts may be longer than assumed. Then the links, which fail sooner, tell how far to look back.
+  // If the timeouts are unknown, they may be longer than assumed. Links fail before any timeout, so look back to their
+  // failure.
   const [{ links }] = drops;
   const linksDownMs =
     links.kind === "down" && !timers.areKnown ? links.downMs : Infinity;
@@ -117,7 +118,7 @@ export function isPartOfShutdown(
   if (kind !== "ended") return kind === "shut-down";
   const shutdown = shutdownAfter(timeline, downtime);
   if (shutdown === undefined) return false;
-  // An exporter that runs on for longer sees a clean stop remove the PID file, and would have recorded that.
+  // A clean stop removes the PID file. An exporter that ran on for long enough after the exit would have recorded that.
   return hasCrashed === undefined
     ? shutdown.startMs < startMs + NEXT_UNIT_MS
     : !hasCrashed;
@@ -157,7 +158,10 @@ function hadExporterEndedEarlier(
   );
 }
 
-/** A clean shutdown does not cost the token. If it was lost and no other node failed, something struck this one before. */
+/**
+ * A clean shutdown does not cost the token. If the token was lost and no other node failed, this node failed before its
+ * shutdown.
+ */
 function isUnannouncedShutdown(
   downtime: Downtime,
   { token, isOnlyOne, timeline }: DropContext,
@@ -188,7 +192,10 @@ function isFreezeTooShort(
   );
 }
 
-/** A pause that begins just before the drop cannot have cost the token. A long one still counts: its clock may be off. */
+/**
+ * A short pause that begins just before the node is dropped cannot be the cause. A long one can, because the node's clock
+ * may be off.
+ */
 function isPauseTooLate(
   downtime: Downtime,
   { droppedMs, timers }: DropContext,

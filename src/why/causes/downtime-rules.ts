@@ -26,7 +26,7 @@ import type { Fault } from "./fault.ts";
 interface DowntimeEvidence {
   readonly record: DowntimeKind;
   readonly isDropped: boolean;
-  /** Whether another node went on with this one as a member, for much longer than it takes to miss one. */
+  /** Whether another node kept this one as a member for much longer than corosync takes to drop a node that is down. */
   readonly isContradicted: boolean;
   /** For an exit, whether the PID file was left behind. Undefined if the exporter could not tell. */
   readonly hasCrashed?: boolean | undefined;

@@ -12,7 +12,7 @@ import {
   type Period,
 } from "../periods.ts";
 import { dateLinkFailure } from "../timeline/links.ts";
-import { isReportedBy, type Loss } from "../timeline/losses.ts";
+import { isReportedBy, type LossPeriod } from "../timeline/losses.ts";
 import type { Downtime, Separation, Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 
@@ -60,7 +60,7 @@ export function extentOf(periods: readonly Period[]): Extent {
  * count.
  */
 export function flappingExtent(
-  losses: readonly (Period & Pick<Loss, "reports">)[],
+  losses: readonly (Period & Pick<LossPeriod, "reports">)[],
 ): Extent {
   return {
     ...extentOf(losses),
@@ -98,7 +98,7 @@ export function timedOutExtent(
     links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
   );
   const linkFailure = dateLinkFailure(linksUpMs, timers);
-  // If all these links still worked after the last token, the token had stopped because of an earlier fault.
+  // Links that still worked after the token was last seen cannot have stopped it. An earlier fault did that.
   const failedMs =
     linkFailure && linkFailure.earliestMs > lastTokenMs
       ? linkFailure.likelyMs

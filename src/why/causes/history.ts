@@ -28,7 +28,10 @@ import { isReset, resetFaults } from "./reset-rules.ts";
 /** A corosync that starts, or cannot send, often reports a pause of up to this length. */
 const USUAL_PAUSE_MS = 3_000;
 
-/** Resets come last: one that follows another fault of its node is fencing, and no evidence of a common power failure. */
+/**
+ * Resets are matched last. A reset that follows another fault of its node is fencing, and must not count as a common
+ * power failure.
+ */
 export function withDowntimes(
   known: readonly Fault[],
   departures: readonly Departure[],
@@ -101,7 +104,7 @@ function droppedCases(
   );
 }
 
-/** Exits come before boots, because an exit can claim the shutdown that follows it. */
+/** Exits of corosync are matched before boots, because an exit and the shutdown that follows it are one fault. */
 function undroppedCases(
   dropped: readonly Extent[],
   timeline: Timeline,

@@ -232,7 +232,10 @@ function unexplained<Item extends Period>(
   return groupByTime(remaining, () => SAME_FAULT_MS);
 }
 
-/** What failed together with a node becomes a fault of its own if the node is back without it for `recoveryMs`. */
+/**
+ * A link or vote that failed together with a node becomes a fault of its own if it is still missing `recoveryMs` after
+ * the node is back.
+ */
 function outlastingItsFault<Item extends Period>(
   loss: Item,
   recoveryMs: number,
@@ -326,7 +329,10 @@ function linkExtent(failures: readonly LinkFailure[]): Extent {
   return { ...flappingExtent(failures), nodes: smallerSide(failures), links };
 }
 
-/** The nodes that lost the link to most of the others, if each failure concerns one of them. Otherwise all. */
+/**
+ * Blames the nodes that lost the link to most of the others, if that explains every failure. Otherwise it returns all
+ * nodes.
+ */
 function smallerSide(failures: readonly LinkFailure[]): readonly NodeId[] {
   const all = nodesOf(failures);
   const side = all.filter((node) => {

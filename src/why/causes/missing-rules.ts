@@ -2,7 +2,7 @@
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { runStateOf } from "../timeline/lookups.ts";
-import type { Loss } from "../timeline/losses.ts";
+import type { LossPeriod } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { KnownFaults } from "./consequences.ts";
 import { conclude } from "./decide.ts";
@@ -12,7 +12,7 @@ import type { Fault } from "./fault.ts";
 interface MissingNode {
   readonly node: NodeId;
   /** The latest loss of contact in which another node found this one missing. */
-  readonly loss: Loss;
+  readonly loss: LossPeriod;
 }
 
 export function missingNow(known: KnownFaults): readonly Fault[] {
@@ -68,7 +68,7 @@ function asMissing(
 /** Whether the node has been apart from all others since the latest of these losses began. */
 function hasStayedAlone(
   node: NodeId,
-  losses: readonly Loss[],
+  losses: readonly LossPeriod[],
   { nodeIds, contactLosses }: Timeline,
 ): boolean {
   if (losses.length === 0) return false;

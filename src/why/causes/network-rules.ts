@@ -75,7 +75,7 @@ const networkRules: RuleTable<NetworkEvidence> = {
   otherwise: sideRules.otherwise,
 };
 
-/** A quorum device that chooses a side withdraws its vote no earlier than this before the other side notices the split. */
+/** When a quorum device chooses a side, it withdraws its vote at most this long before the other side notices the split. */
 const QDEVICE_CHOICE_MS = 2_000;
 
 /** One fault for each side that was cut off, or one in all if there are no sides. */
@@ -171,7 +171,10 @@ function findSuspects(
       };
 }
 
-/** Of two nodes, the one that lost the quorum device too, and before the device can have chosen a side. */
+/**
+ * Returns which of two separated nodes was cut off: the one that also lost the quorum device, before the device can have
+ * chosen a side.
+ */
 function cutOffFromQdevice(
   separations: readonly Separation[],
   timeline: Timeline,

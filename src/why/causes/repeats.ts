@@ -30,7 +30,10 @@ export function joinSimultaneous(faults: readonly Fault[]): readonly Fault[] {
   ).map(join);
 }
 
-/** Groups items with the same key if they concern different nodes and each two are simultaneous. Sorted by start. */
+/**
+ * Groups items that have the same key, concern different nodes, and all happened at the same time. The groups are sorted
+ * by start.
+ */
 export function groupSimultaneous<Item extends Period>(
   items: readonly Item[],
   keyOf: (item: Item) => string,
@@ -100,7 +103,7 @@ function repeats(group: Group<Fault>, next: Fault): boolean {
   return areAlike(last, next);
 }
 
-/** A node that is out, and then also loses those that were out with it, has left only once. */
+/** Counts how often nodes left. If a partition that is already cut off splits further, that does not count again. */
 function countTimes(group: Group<Fault>): number {
   const alike = group.filter((each) => areAlike(group[0], each));
   const isStillOut = (fault: Fault, index: number) =>

@@ -46,8 +46,8 @@ export function resetFaults(
 }
 
 /**
- * The last signs of life of hosts that fail together are up to one interval apart. But if one of them recorded that it
- * dropped the other in between, it has outlived it.
+ * Hosts that fail together saved their last signs of life at most one save interval apart. But a host that recorded
+ * dropping the other failed later.
  */
 function wentDownTogether(
   a: Downtime,
@@ -72,7 +72,7 @@ function commonFault(group: Group<DowntimeCase>, { stalls }: Timeline): Fault {
       .of(node, startMs - RECORDING_LAG_MS, startMs)
       .some(({ isTokenLost }) => isTokenLost),
   );
-  // Hosts that went down together did so after the last sign of life of each.
+  // Hosts that went down together did so after the latest of their signs of life.
   const startMs = Math.max(
     extent.startMs,
     maxOf(extent.downtimes, (each) => each.startMs),

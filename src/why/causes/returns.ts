@@ -2,7 +2,7 @@
 import { concerns, lastEnd, maxOf, minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { contactLossesOf, quorateFrom } from "../timeline/lookups.ts";
-import type { Loss } from "../timeline/losses.ts";
+import type { LossPeriod } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
@@ -51,9 +51,9 @@ function isShutOut(node: NodeId, atMs: number, timeline: Timeline): boolean {
   );
 }
 
-/** When two nodes had quorum after they met again. Infinity if they had parted again by then. */
+/** Returns the time from which two nodes had quorum after they met again, or Infinity if they parted before that. */
 function quorateTogetherFrom(
-  { nodes, endMs }: Loss,
+  { nodes, endMs }: LossPeriod,
   node: NodeId,
   timeline: Timeline,
 ): number {

@@ -46,7 +46,7 @@ export function sidesByLinks(
   const areLinked = (a: NodeId, b: NodeId) =>
     a === b ||
     timeline.linksOf(a < b ? [a, b] : [b, a]).beforeDrop(atMs).kind === "up";
-  // A link that nobody has read counts as up, so it takes a membership to show that two nodes reached each other.
+  // A link without any record counts as up, so only a common membership proves that two nodes reached each other.
   const joinedMs = atMs + rejoinMs(timeline.timersAt(atMs));
   const haveJoined = (a: NodeId, b: NodeId) =>
     contactLossesOf(timeline, [a, b], atMs).every(

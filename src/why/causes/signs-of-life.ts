@@ -57,7 +57,8 @@ function sawLinksFail(departure: Departure, timeline: Timeline): boolean {
  */
 function sawTokenLoss(departure: Departure, timeline: Timeline): boolean {
   const { node, downtime, isOnlyOne, droppedMs } = departure;
-  // A freeze costs the token by itself. And if other nodes were separated too, it may have been lost for them.
+  // A lost token is no sign of life if the node was frozen, or if other nodes were separated too: either would explain
+  // the loss.
   if (downtime && (isFreeze(downtime) || !isOnlyOne)) return false;
   const atMs = failureMs(departure);
   const hasOtherNodeFailed = (lostMs: number) =>

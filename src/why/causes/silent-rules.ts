@@ -170,7 +170,7 @@ function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
   const haveLinksStayedUp =
     states.includes("up") && timeline.nodeIds.includes(departure.node);
   if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
-  // Without a record of the token, a clean stop shows in that the node was dropped before its links went down.
+  // If the token was not recorded, a clean stop is recognized by the order: the node is dropped before its links go down.
   if (
     departure.token === "unknown" &&
     states.every((state) => state === "down-later")

@@ -19,7 +19,7 @@ import {
   undatedPausesIn,
   wereApart,
 } from "../timeline/lookups.ts";
-import { isReportedBy, type Loss } from "../timeline/losses.ts";
+import { isReportedBy, type LossPeriod } from "../timeline/losses.ts";
 import { isBoot, type Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import type { KnownFaults } from "./consequences.ts";
@@ -63,7 +63,10 @@ export function stayedApart(known: KnownFaults): readonly Fault[] {
 }
 
 /** Each attempt to join restarts the timeouts, so two nodes can drop each other long after their links have failed. */
-function sinceLinksFailed(loss: Loss, { linksOf, timersAt }: Timeline): Loss {
+function sinceLinksFailed(
+  loss: LossPeriod,
+  { linksOf, timersAt }: Timeline,
+): LossPeriod {
   const { nodes, startMs } = loss;
   const links = linksOf(nodes).beforeDrop(startMs);
   const failure =
@@ -77,7 +80,7 @@ function sinceLinksFailed(loss: Loss, { linksOf, timersAt }: Timeline): Loss {
 
 /** The first part of a loss of contact in which both nodes ran, and should have found each other. */
 function firstUnexplainedPart(
-  loss: Loss,
+  loss: LossPeriod,
   known: KnownFaults,
 ): Period | undefined {
   const { timeline } = known;
@@ -97,7 +100,11 @@ function firstUnexplainedPart(
 }
 
 /** Whether a node has recorded the loss, and its journal shows when corosync ran. */
-function isWitness(node: NodeId, loss: Loss, timeline: Timeline): boolean {
+function isWitness(
+  node: NodeId,
+  loss: LossPeriod,
+  timeline: Timeline,
+): boolean {
   const { startMs, endMs, foundBy = [] } = loss;
   if (!isReportedBy(loss, node) && !foundBy.includes(node)) return false;
   if (timeline.recordingStarts.has(node)) return true;
@@ -112,7 +119,7 @@ function isWitness(node: NodeId, loss: Loss, timeline: Timeline): boolean {
 
 /** The times in which one of the two nodes may not have run, or a known fault kept them apart. */
 function explainedParts(
-  loss: Loss,
+  loss: LossPeriod,
   { faults, timeline }: KnownFaults,
 ): readonly Period[] {
   const { nodes, startMs, endMs } = loss;
@@ -149,7 +156,11 @@ function isStillOutAfterPause({ uncertainty, endMs }: Fault): boolean {
  * Whether a fault can keep these two nodes apart. Any network failure can, but one between two nodes does not explain why
  * a third reaches neither.
  */
-function keepsApart(fault: Fault, loss: Loss, timeline: Timeline): boolean {
+function keepsApart(
+  fault: Fault,
+  loss: LossPeriod,
+  timeline: Timeline,
+): boolean {
   if (fault.cause !== "apart") return canBeNetwork[fault.cause];
   const third = loss.nodes.find((node) => !fault.nodes.includes(node));
   if (third === undefined) return true;

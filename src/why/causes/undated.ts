@@ -63,7 +63,10 @@ function recordedAs({ kind, hasCrashed }: Downtime): Cause | undefined {
   return hasCrashed ? "crashed" : "stopped";
 }
 
-/** The exit with which a shutdown begins is left out, because the shutdown stands for it. */
+/**
+ * Returns the downtimes without a known time. corosync's exit during a shutdown is left out, because the shutdown is
+ * reported.
+ */
 function undatedDowntimes(
   faults: readonly Fault[],
   timeline: Timeline,

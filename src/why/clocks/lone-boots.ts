@@ -76,7 +76,7 @@ function troublesIn({ entries, endMs }: Stretch): readonly Trouble[] {
     : [...troubles, { startMs: endMs }];
 }
 
-/** The guesses come in the order of their likelihood, so take the first one that is not clearly worse than the best. */
+/** The guesses are sorted by likelihood, so take the first one that fits almost as well as the best fit. */
 function bestGuess(
   guesses: readonly number[],
   own: readonly Trouble[],
@@ -107,7 +107,7 @@ function keepBeforeLaterBoots(
   let next: Stretch | undefined;
   for (const stretch of [...stretches].reverse()) {
     const { first, isPlaced, endMs } = stretch;
-    // If the next stretch is no new boot, the clock was set back within this one: it was ahead until then.
+    // If the next stretch is not a new boot, the clock was set back at that point, so it was ahead until then.
     if (next && isBootEntry(first) && !isBootEntry(next.first))
       limitMs = Math.min(limitMs, next.first.atMs);
     if (next && !isPlaced && endMs >= limitMs) {

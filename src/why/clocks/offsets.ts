@@ -9,7 +9,10 @@ interface MeasuredClock {
 /** Smaller offsets are left alone, so that synchronized clocks give the same times in every call. */
 const NEGLIGIBLE_MS = 250;
 
-/** The median clock, so that one wrong clock shifts nothing. Of two in the middle, the one closer to the caller's. */
+/**
+ * Returns the median of the nodes' clocks, so that one wrong clock shifts nothing. A tie goes to the clock that is closer
+ * to the caller's.
+ */
 export function clusterClock(clocks: readonly MeasuredClock[]): MeasuredClock {
   const [median = { offsetMs: 0, uncertaintyMs: 0 }] = [...clocks]
     .sort((a, b) => a.offsetMs - b.offsetMs)

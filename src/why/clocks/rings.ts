@@ -9,14 +9,20 @@ import {
   type Stretch,
 } from "./stretches.ts";
 
-/** Between two comparisons, a clock lost time. All of `entries` are dated by the later one. */
+/**
+ * Time that a node's clock lost between two comparisons with other clocks. All of `entries` are dated by the later
+ * comparison.
+ */
 export interface ClockSlip {
   /** The entries from the earlier comparison until before the later one. */
   readonly entries: readonly DraftEntry[];
   readonly untilMs: number;
   /** The time that the clock lost; negative if it gained time. */
   readonly lostMs: number;
-  /** Whether one of the comparisons only assumes that the wall clock was right, at that end of the stretch. */
+  /**
+   * The end of the stretch at which there was no other clock to compare with, so that the wall clock was assumed to be
+   * right.
+   */
   readonly assumes: "nothing" | "beginning" | "end";
   readonly stretch: Stretch;
   /** The node's previous stretch. */
@@ -44,7 +50,10 @@ interface RingEntry {
   readonly entry: DraftEntry;
 }
 
-/** Moves the entries so that each ring has one time. Where in a slip the time was lost is left to the caller. */
+/**
+ * Shifts each node's entries so that all members record a new ring at the same time. If a clock lost time between two
+ * rings, the caller decides when.
+ */
 export function alignByRings(
   journals: readonly (readonly Stretch[])[],
   nowMs: number,
@@ -70,7 +79,7 @@ export function alignByRings(
       if (slip) slips.push(slip);
     }
   }
-  // Before its first ring, a stretch can only be compared with its own wall clock.
+  // Before a node first shares a ring with another, only its own wall clock can date its events.
   for (const cursor of cursors) {
     const entries = advance(cursor, 0);
     const { first, isPlaced } = cursor.stretch;
@@ -178,7 +187,10 @@ function agreeingStretches(
   return stretches;
 }
 
-/** The time that most clocks support, as they were read then or counted back from now. */
+/**
+ * Returns the time of a ring on which most nodes agree, by their wall clocks then or by their monotonic clocks counted
+ * back from now.
+ */
 function agreedTime(
   members: readonly RingEntry[],
   onceRight: ReadonlySet<Stretch>,

@@ -11,8 +11,8 @@ import type { JournalEntry, Stretch } from "./stretches.ts";
 import { pingTimeoutMs, type TimersAt } from "./timers.ts";
 
 /**
- * A pause of the node has ended by `startMs`, or begins after `endMs`. The two are in reverse order if the node is only
- * known to have run at some moment between them.
+ * A time in which the node was seen running, so that any pause ended by `startMs` or began after `endMs`. The two are in
+ * reverse order if the node is only known to have run at some moment between them.
  */
 type SeenRunning = Period;
 
@@ -144,7 +144,10 @@ function timesInRing(
   return sightings;
 }
 
-/** For each link to another node that came up and went down again: from its last reading as down until the next one. */
+/**
+ * Returns the times in which a link to another node may have been up: between two readings as down, with one as up
+ * between them.
+ */
 export function timesLinked({ entries, isPlaced }: Stretch): readonly Period[] {
   if (!isPlaced) return [];
   const times: Period[] = [];

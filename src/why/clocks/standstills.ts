@@ -41,7 +41,10 @@ type StandstillEstimate = Omit<ClockPause, "lostMs" | "assumedAtMs">;
 /** A clock without NTP drifts by less than this share of the time. */
 const MAX_DRIFT = 0.0005;
 
-/** What a node records this shortly before the ring that shows its pause, it has recorded after the pause. */
+/**
+ * A node rejoins just after a pause. Events that it records at most this long before the new ring are dated after the
+ * pause.
+ */
 const RESUME_MS = 500;
 
 /** Finds the pauses that explain the slips, and moves the entries from before each pause to their true times. */
@@ -125,7 +128,8 @@ function findStandstill(
     const startMs = Math.min(only.startMs, latestMs);
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
   }
-  // Without proof, only a clock that was right and was then stepped forward counts: something made it lose that time.
+  // If no other journal proves a pause, assume one only if the clock was right at first and later had to be stepped
+  // forward.
   if (longEnough.length === 0 || (!isProven && assumes !== "end"))
     return undefined;
   const possible = fitting.length > 0 ? fitting : longEnough;
@@ -209,8 +213,8 @@ function isFilledBy(
   timers: TotemTimers,
 ): boolean {
   const restMs = lengthOf(time) - slip.lostMs;
-  // After the pause, the node stays unseen until it has rejoined. But if it recorded failures in that rest, it ran and was
-  // cut off, so allow only the time that its links need.
+  // After a pause, the node stays unseen until it has rejoined. If it recorded failures meanwhile, it was running but cut
+  // off, so allow only the time that links need to come up.
   const limitMs = isSilent(slip, time.endMs - restMs, time.endMs)
     ? rejoinMs(timers)
     : pingTimeoutMs(timers) + SKEW_MS;

@@ -19,7 +19,11 @@ import {
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { hadQuorum, undatedPausesIn } from "../timeline/lookups.ts";
-import { isReported, isReportedBy, type Loss } from "../timeline/losses.ts";
+import {
+  isReported,
+  isReportedBy,
+  type LossPeriod,
+} from "../timeline/losses.ts";
 import {
   type Downtime,
   isDated,
@@ -51,7 +55,10 @@ interface QuorumMove extends Period {
 /** An exporter reconnects up to this long after corosync has started, so the end of an exit is recorded that late. */
 const RECONNECT_MS = 3_000;
 
-/** Gives each effect to the one fault behind it. The result looks up the effects of some faults. */
+/**
+ * Assigns each effect, such as a quorum loss, to the fault that caused it. Returns a function that lists the effects of
+ * given faults.
+ */
 export function indexEffects(
   known: KnownFaults,
 ): (faults: readonly Fault[]) => Effects {
@@ -84,7 +91,8 @@ export function indexEffects(
 }
 
 function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
-  // With two_node both sides keep quorum by design. Otherwise one of them may just not have been told yet.
+  // With two_node both sides keep quorum by design. Otherwise a short overlap only means that one side had not noticed
+  // the split yet.
   const isLongEnough = ({ startMs, endMs }: Period) =>
     timeline.isTwoNode ||
     Math.min(endMs, timeline.nowMs) - startMs >= timeline.qdeviceWaitMs;
@@ -109,7 +117,7 @@ function outlastsPauses(period: Period, timeline: Timeline): boolean {
 }
 
 function whileBothQuorate(
-  { nodes, reports, endMs }: Loss,
+  { nodes, reports, endMs }: LossPeriod,
   timeline: Timeline,
 ): readonly SplitBrain[] {
   const apartMs = maxOf(reports, ({ atMs }) => atMs);
@@ -162,7 +170,7 @@ function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
 }
 
 function endedWithDeviceVote(
-  { nodes, endMs }: Loss,
+  { nodes, endMs }: LossPeriod,
   { qdeviceLosses }: Timeline,
 ): boolean {
   return nodes

@@ -18,7 +18,7 @@ import { beginsInUndatedPause } from "./lookups.ts";
 import {
   allLosses,
   isReported,
-  type Loss,
+  type LossPeriod,
   type LossHistory,
 } from "./losses.ts";
 import { observe } from "./observations.ts";
@@ -121,8 +121,13 @@ function findSeparations(
   });
 }
 
-function indexReunions(losses: PeriodIndex<Loss>): Timeline["reunionsOf"] {
-  const byNode = new Map<NodeId, readonly { startMs: number; loss: Loss }[]>();
+function indexReunions(
+  losses: PeriodIndex<LossPeriod>,
+): Timeline["reunionsOf"] {
+  const byNode = new Map<
+    NodeId,
+    readonly { startMs: number; loss: LossPeriod }[]
+  >();
   return function* (node, afterMs) {
     const reunions = getOrAdd(byNode, node, () =>
       sortByStart(

@@ -6,7 +6,7 @@ import { contactLossesOf } from "./lookups.ts";
 import {
   isReported,
   isReportedBy,
-  type Loss,
+  type LossPeriod,
   type LossHistory,
 } from "./losses.ts";
 import type { LinkFailure, Timeline } from "./timeline.ts";
@@ -36,14 +36,15 @@ export function findLinkFailures(
 }
 
 /**
- * A link that goes down with its node, and one that fails by itself, do not repeat each other.
+ * Groups the failures of a link that follow each other closely. A link that goes down with its node is not grouped with
+ * one that fails by itself.
  * @param losses of one pair of nodes, oldest first
  */
 function groupFlaps(
-  losses: readonly Loss[],
+  losses: readonly LossPeriod[],
   contacts: Contacts,
-): readonly Group<Loss>[] {
-  const groups: [Loss, ...Loss[]][] = [];
+): readonly Group<LossPeriod>[] {
+  const groups: [LossPeriod, ...LossPeriod[]][] = [];
   for (const loss of losses.filter(isReported)) {
     const group = groups.at(-1);
     const isRepeat =
@@ -56,8 +57,11 @@ function groupFlaps(
   return groups;
 }
 
-/** If the other end reports the next loss, as in a rolling restart, it is the same one only if that end just noticed late. */
-function followsSoon(episodes: Group<Loss>, next: Loss): boolean {
+/**
+ * In a rolling restart, each end of a link reports a failure in turn. Treat the two as one only if the second end can
+ * just have noticed the first failure late.
+ */
+function followsSoon(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
   const [report] = next.reports;
   const isFromSameEnd =
     report && episodes.some((each) => isReportedBy(each, report.by));
@@ -67,7 +71,7 @@ function followsSoon(episodes: Group<Loss>, next: Loss): boolean {
 
 /** A node that stops cleanly is dropped at once. So a link that failed before such a drop has failed by itself. */
 function isOfMissingNode(
-  { nodes, startMs, endMs }: Loss,
+  { nodes, startMs, endMs }: LossPeriod,
   contacts: Contacts,
 ): boolean {
   const untilMs = Math.min(

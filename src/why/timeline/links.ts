@@ -17,7 +17,7 @@ import type { NodeId } from "../records.ts";
 import { SKEW_MS } from "../tolerances.ts";
 import {
   isReported,
-  type Loss,
+  type LossPeriod,
   type LossHistory,
   type TokenBefore,
 } from "./losses.ts";
@@ -25,7 +25,10 @@ import {
 export interface PairLinks {
   /** Did the two nodes have a working link at that moment? */
   readonly at: (atMs: number) => LinkState;
-  /** Can failed links be why they were dropped at that moment? Such links may be up again by then. */
+  /**
+   * Returns the state of the links when the nodes were dropped, counting failed links that caused the drop but are up
+   * again.
+   */
   readonly beforeDrop: (dropMs: number, token?: TokenBefore) => LinkState;
 }
 
@@ -48,7 +51,7 @@ interface LinksDown {
   readonly downMs: number;
   /** When either end last read that link as up. -Infinity if that is not recorded. */
   readonly lastUpMs: number;
-  readonly lastFailure: Loss;
+  readonly lastFailure: LossPeriod;
 }
 
 interface FailureTime {
@@ -60,7 +63,7 @@ interface FailureTime {
 export const LINK_READ_MS = 700;
 
 /** The losses of one pair, by link number. */
-type LossesByLink = ReadonlyMap<number, PeriodIndex<Loss>>;
+type LossesByLink = ReadonlyMap<number, PeriodIndex<LossPeriod>>;
 
 /**
  * @param histories by link number
@@ -71,13 +74,13 @@ export function indexLinks(
   evictedUntil: ReadonlyMap<NodeId, number>,
   timersAt: TimersAt,
 ): (pair: readonly NodeId[]) => PairLinks {
-  const byPair = new Map<string, Map<number, PeriodIndex<Loss>>>();
+  const byPair = new Map<string, Map<number, PeriodIndex<LossPeriod>>>();
   for (const [link, ofLink] of histories) {
     for (const { nodes, losses } of ofLink) {
       const byLink = getOrAdd(
         byPair,
         nodes.join(),
-        () => new Map<number, PeriodIndex<Loss>>(),
+        () => new Map<number, PeriodIndex<LossPeriod>>(),
       );
       byLink.set(link, indexPeriods(losses));
     }
@@ -164,7 +167,7 @@ function stateDuringConsensus(
 ): LinkState {
   const { areKnown, detectionMs, tokenMs } = timers;
   const consensusMs = areKnown ? detectionMs - tokenMs : 0;
-  const counts = (loss: Loss) =>
+  const counts = (loss: LossPeriod) =>
     loss.endMs >= dropMs ||
     (isReported(loss) && loss.startMs > dropMs - detectionMs);
   return stateOf(dropMs, timers, (link) =>
@@ -178,7 +181,7 @@ function stateDuringConsensus(
 function stateOf(
   atMs: number,
   { links }: TotemTimers,
-  failureOf: (link: number) => Loss | undefined,
+  failureOf: (link: number) => LossPeriod | undefined,
 ): LinkState {
   const failures = links.flatMap((link) => failureOf(link) ?? []);
   if (failures.length < links.length) return { kind: "up" };

@@ -3,7 +3,7 @@ import type { ClockPause } from "../clocks/standstills.ts";
 import { concernsAll, lastEnd, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { QUORUM_LAG_MS } from "../tolerances.ts";
-import type { Loss } from "./losses.ts";
+import type { LossPeriod } from "./losses.ts";
 import type { Downtime, Timeline } from "./timeline.ts";
 
 type RunState =
@@ -90,7 +90,7 @@ export function contactLossesOf(
   pair: readonly NodeId[],
   fromMs: number,
   untilMs = fromMs,
-): readonly Loss[] {
+): readonly LossPeriod[] {
   return contactLosses
     .of(pair[0] ?? 0, fromMs, untilMs)
     .filter(concernsAll(pair));

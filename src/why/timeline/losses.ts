@@ -11,10 +11,13 @@ export interface LossReport {
   readonly sinceMs: number | undefined;
 }
 
-/** corosync announces a clean stop, so the others keep the token. A node that fails takes it along. */
+/**
+ * What happened to the token before a node left. A clean stop is announced, so the token is kept; in a failure it is
+ * lost.
+ */
 export type TokenBefore = "lost" | "kept" | "unknown";
 
-export interface Loss extends Period {
+export interface LossPeriod extends Period {
   /** The reports of its beginning. Empty if the loss already existed when the node started. */
   readonly reports: readonly LossReport[];
   /** For a loss of contact, what the nodes that reported it saw of the token. */
@@ -29,7 +32,7 @@ export interface Loss extends Period {
 export interface LossHistory {
   readonly nodes: readonly NodeId[];
   /** The losses, oldest first. */
-  readonly losses: readonly Loss[];
+  readonly losses: readonly LossPeriod[];
 }
 
 /** Takes events in the order of their time. `peer` is the other node of a loss between two. */
@@ -53,7 +56,7 @@ export interface LossTracker {
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
 }
 
-interface OpenLoss extends Loss {
+interface OpenLoss extends LossPeriod {
   endMs: number;
   readonly reports: LossReport[];
   token: TokenBefore;
@@ -85,12 +88,12 @@ export function trackLosses(
     }));
   }
 
-  function hasWatched({ reports }: Loss, node: NodeId): boolean {
+  function hasWatched({ reports }: LossPeriod, node: NodeId): boolean {
     return reports.some(({ by, atMs }) => by === node && atMs >= lastStart(by));
   }
 
   /** A node that restarts has no earlier state to compare with, and records no end. Then the restart counts as the end. */
-  function hiddenEnd({ nodes, startMs }: Loss): number | undefined {
+  function hiddenEnd({ nodes, startMs }: LossPeriod): number | undefined {
     const endMs = maxOf(nodes, (node) => {
       const starts = startsOf(node);
       return starts[starts.findLastIndex((ms) => ms <= startMs) + 1] ?? 0;
@@ -116,7 +119,8 @@ export function trackLosses(
       const { nodes, losses } = historyOf(report.by, peer);
       const last = losses.at(-1);
       if (last?.endMs === Infinity) {
-        // The second node of a pair reports the same loss, unless a restart since the first report may have hidden its end.
+        // Both nodes of a pair report the same loss. But if the first reporter has restarted since, it may have missed
+        // the end, and this may be a new loss.
         const isWatched = last.reports.some(
           ({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by),
         );
@@ -179,19 +183,21 @@ export function trackLosses(
   };
 }
 
-export function isReported({ reports }: Loss): boolean {
+export function isReported({ reports }: LossPeriod): boolean {
   return reports.length > 0;
 }
 
-export function isReportedBy({ reports }: Loss, node: NodeId): boolean {
+export function isReportedBy({ reports }: LossPeriod, node: NodeId): boolean {
   return reports.some(({ by }) => by === node);
 }
 
-export function allLosses(histories: readonly LossHistory[]): readonly Loss[] {
+export function allLosses(
+  histories: readonly LossHistory[],
+): readonly LossPeriod[] {
   return histories.flatMap(({ losses }) => losses);
 }
 
-export function tokenBefore(drops: readonly Loss[]): TokenBefore {
+export function tokenBefore(drops: readonly LossPeriod[]): TokenBefore {
   return drops.map(({ token }) => token).reduce(combine, "unknown");
 }
 

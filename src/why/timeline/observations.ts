@@ -77,7 +77,7 @@ interface Pause extends Period {
 
 /** corosync reports a pause a moment after it has resumed, so other events can be dated this long before the pause's end. */
 const PAUSE_ORDER_MS = 500;
-/** A corosync that resumes first works through what was queued, which takes no longer than the freeze or than this. */
+/** After a freeze, corosync first works through its queue. That takes at most this long, and no longer than the freeze. */
 const CATCH_UP_MS = 2 * SKEW_MS;
 /** A corosync that is exiting can leave the exporter's poll unanswered for this long. That is no hang. */
 const EXITING_MS = 3_000;
@@ -106,7 +106,7 @@ export function observe(
     isBeforeExit: indexExits(entries),
     timersAt,
   };
-  // A pause is read just before its end, so that it is known for whatever the node records when it runs again.
+  // Pauses are sorted in just before their end, so that they are known when the node's next events are read.
   const pauses = [
     ...standstills
       .filter(({ isDated }) => isDated)

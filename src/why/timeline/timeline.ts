@@ -7,7 +7,7 @@ import type { TimersAt } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import type { LinkState, PairLinks } from "./links.ts";
-import type { Loss } from "./losses.ts";
+import type { LossPeriod } from "./losses.ts";
 
 /** 32 full journals have 320,000 events, so everything is indexed by node and time. See lookups.ts for common questions. */
 export interface Timeline {
@@ -27,23 +27,23 @@ export interface Timeline {
   readonly downtimes: PeriodIndex<Downtime>;
   /** Times about which a node's journal says nothing. */
   readonly gaps: PeriodIndex<Period>;
-  /** Times in some unknown part of which a node was paused together with its clock. */
+  /** Periods during which a node was paused together with its clock, at a time that is not known more exactly. */
   readonly undatedPauses: PeriodIndex<ClockPause>;
 
   /** Times in which two nodes were not in one partition. */
-  readonly contactLosses: PeriodIndex<Loss>;
+  readonly contactLosses: PeriodIndex<LossPeriod>;
   /** The losses of contact that a node saw begin. */
   readonly separations: PeriodIndex<Separation>;
   /** A node's losses of contact that ended after a time, in the order of their ends. */
-  readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<Loss>;
+  readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<LossPeriod>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
   /** @param pair in ascending order */
   readonly linksOf: (pair: readonly NodeId[]) => PairLinks;
   readonly stalls: PeriodIndex<Stall>;
   readonly degradations: PeriodIndex<Degradation>;
 
-  readonly quorumLosses: PeriodIndex<Loss>;
-  readonly qdeviceLosses: PeriodIndex<Loss>;
+  readonly quorumLosses: PeriodIndex<LossPeriod>;
+  readonly qdeviceLosses: PeriodIndex<LossPeriod>;
   readonly expectedVotes: PeriodIndex<VotesChange>;
 }
 
@@ -72,9 +72,9 @@ export type DowntimeKind =
   | "paused";
 
 /** One node dropped another from its membership, or each dropped the other. */
-export interface Separation extends Loss {
+export interface Separation extends LossPeriod {
   /** Its counterpart in `contactLosses`. */
-  readonly loss: Loss;
+  readonly loss: LossPeriod;
   /** The state of the links when the separation began. */
   readonly links: LinkState;
   /** When the previous separation of the two ended; 0 without one. */
@@ -82,9 +82,9 @@ export interface Separation extends Loss {
 }
 
 /** One link between two nodes failed, or flapped. */
-export interface LinkFailure extends Period, Pick<Loss, "reports"> {
+export interface LinkFailure extends Period, Pick<LossPeriod, "reports"> {
   readonly link: number;
-  readonly episodes: Group<Loss>;
+  readonly episodes: Group<LossPeriod>;
 }
 
 /** A time in which a node saw no token. */

@@ -70,7 +70,7 @@ test("the receivers of two files add up, and a login may lack a user name", asyn
   assert.deepEqual(config.warnings, []);
 });
 
-test("entries of one file with one URL and different keys both count, and replace the flag", async (t) => {
+test("two entries with the same URL and different API keys are two receivers, and replace a flag with that URL", async (t) => {
   const entry = (key: string) =>
     `- { url: "gotify+http://push", http_headers: { X-Gotify-Key: { secrets: [${key}] } } }`;
   const folder = folderOf(t, {
