@@ -311,3 +311,23 @@ test("the exporter reports its own faults and version, and its process in second
   ])
     assert.ok(valueOf(name) > 2 ** 20, name);
 });
+
+test("without a node list, the votes of nodes that were never seen count as missing voters", async () => {
+  const events = [
+    { ...cmap(1100), config: config([]) },
+    poll(1200, [1, 2], { expectedVotes: 5 }),
+  ];
+  assertValues(await scrapeAfter(events), { votequorum_missing_voters: 3 });
+});
+
+test("counters have the type counter, and the time of a reset is in seconds", async () => {
+  const state = {
+    ...healthy,
+    counters: { ...healthy.counters, lastResetMs: 5_000 },
+  };
+  const text = await metricsOf(() => state, 1000).render();
+  assert.match(text, /^# TYPE votequorum_quorum_changes_total counter$/m);
+  assertValues(parseSamples(text), {
+    votequorum_last_reset_timestamp_seconds: 5,
+  });
+});

@@ -153,3 +153,37 @@ function subsets(
     subsets(votes.slice(index + 1), size - 1).map((rest) => [first, ...rest]),
   );
 }
+
+test("a device with three votes carries one node of four only with lms, and not at all if that has wait_for_all", () => {
+  function toleratedWith(algorithm: string, { flag = 0, setting = 0 } = {}) {
+    const flags =
+      flagBits.qdevice_registered | flagBits.qdevice_cast_vote | flag;
+    const [own] = poll(0, [1], {
+      flags,
+      qdeviceVotes: 3,
+      totalVotes: 7,
+      quorum: 4,
+    }).nodes;
+    const quorum = {
+      "quorum.device.net.algorithm": algorithm,
+      "quorum.wait_for_all": setting,
+    };
+    return nodeFailuresTolerated(
+      [own, ...[2, 3, 4].map((nodeId) => ({ ...own, nodeId }))],
+      true,
+      { ...config([1, 2, 3, 4]), quorum },
+    );
+  }
+  assert.equal(toleratedWith("lms"), 3);
+  assert.equal(toleratedWith("ffsplit", { setting: 1 }), 2);
+  assert.equal(toleratedWith("lms", { setting: 1 }), 0);
+  assert.equal(toleratedWith("lms", { flag: flagBits.wait_for_all }), 0);
+});
+
+test("the votes of a node that is already dead do not lower the margin again", () => {
+  const [own, second, dead] = poll(0, [1, 2], { quorum: 1 }).nodes;
+  assert.equal(
+    nodeFailuresTolerated([own, second, { ...dead, votes: 2 }], true),
+    1,
+  );
+});
