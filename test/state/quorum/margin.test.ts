@@ -182,6 +182,7 @@ test("a device with three votes carries one node of four only with lms, and not 
 
 test("the votes of a node that is already dead do not lower the margin again", () => {
   const [own, second, dead] = poll(0, [1, 2], { quorum: 1 }).nodes;
+  assert.ok(second && dead);
   assert.equal(
     nodeFailuresTolerated([own, second, { ...dead, votes: 2 }], true),
     1,
