@@ -1,0 +1,123 @@
+// What reaches the file and the subscribers, on a clock that the test sets.
+import assert from "node:assert/strict";
+import {
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { type FileHandle, open } from "node:fs/promises";
+import { dirname } from "node:path";
+import { test, type TestContext } from "node:test";
+import { openJournal } from "../../src/journal/journal.ts";
+import { tmpdir } from "node:os";
+import { at } from "../state/quorum/events.ts";
+
+const lost = { kind: "quorum-lost", at: at(0) } as const;
+const ignore = () => undefined;
+const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+
+/** The path of an empty file, as `touch` leaves it. */
+function emptyFile(t: TestContext): string {
+  const folder = mkdtempSync(`${tmpdir()}/journal-`);
+  t.after(() => rmSync(folder, { recursive: true }));
+  writeFileSync(`${folder}/journal`, "");
+  return `${folder}/journal`;
+}
+
+async function opened(t: TestContext, path: string, nowMs = () => 0) {
+  const journal = openJournal(
+    { path },
+    { log, now: () => at(nowMs()), lock: () => true },
+  );
+  t.after(journal.close);
+  await journal.flushed();
+  return journal;
+}
+
+test("an empty file becomes a journal, and is not taken for a damaged one", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  assert.deepEqual(
+    [journal.wasStale(), journal.isUnreadable()],
+    [false, false],
+  );
+  assert.deepEqual(readdirSync(dirname(path)), ["journal"]);
+});
+
+test("an event is written even if the state is unchanged and a sign of life follows at once", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  const { ino } = statSync(path);
+  for (const second of [1, 1, 2]) {
+    journal.write([lost], { second: 1 });
+    journal.refresh({ second });
+    await journal.flushed();
+    assert.equal(statSync(path).ino, ino, "the file is only appended to");
+  }
+  assert.equal((await opened(t, path)).events().length, 3);
+});
+
+test("IDs of events rise even if the clock is set back or the journal is lost", async (t) => {
+  let nowMs = 5_000;
+  const journal = await opened(t, emptyFile(t), () => nowMs);
+  for (nowMs of [5_000, 5_000, 1_000, 0]) journal.write([lost], 1);
+  const next = await opened(t, emptyFile(t), () => 6_000);
+  next.write([lost], 1);
+  await Promise.all([journal.flushed(), next.flushed()]);
+  const ids = [...journal.events(), ...next.events()].map(({ id }) => id);
+  assert.deepEqual(
+    ids,
+    [...new Set(ids)].sort((a, b) => a - b),
+  );
+});
+
+test("a subscriber gets each new event until it unsubscribes, and is not called for a state alone", async (t) => {
+  const journal = await opened(t, emptyFile(t));
+  const counts: number[] = [];
+  const unsubscribe = journal.subscribe(({ length }) => counts.push(length));
+  journal.write([lost, lost], 1);
+  journal.write([], 2);
+  unsubscribe();
+  journal.write([lost], 3);
+  await journal.flushed();
+  assert.deepEqual(counts, [2]);
+});
+
+test("a write that is not synced after 5 s is reported, until the disk answers", async (t) => {
+  let nowMs = 0;
+  const journal = await opened(t, emptyFile(t), () => nowMs);
+  for (nowMs of [10_000, 14_000]) journal.write([lost], 1);
+  assert.equal(journal.problems().length, 0);
+  nowMs = 16_000;
+  journal.write([lost], 1);
+  assert.match(journal.problems().join(), /the disk does not answer/);
+  await journal.flushed();
+  assert.deepEqual(journal.problems(), []);
+});
+
+test("after a failed sync, the next start knows that the saved state is stale", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  const handle = await open(path);
+  await handle.close();
+  t.mock.method(Object.getPrototypeOf(handle) as FileHandle, "datasync", () =>
+    Promise.reject(new Error("I/O error")),
+  );
+  journal.write([lost], 1);
+  await journal.flushed();
+  assert.match(journal.problems().join(), /I\/O error/);
+  assert.ok((await opened(t, path)).wasStale());
+});
+
+test("a journal that is deleted while the exporter runs is written anew, with all events", async (t) => {
+  const path = emptyFile(t);
+  const journal = await opened(t, path);
+  rmSync(path);
+  for (const state of [1, 2]) {
+    journal.write([lost], state);
+    await journal.flushed();
+  }
+  assert.equal((await opened(t, path)).events().length, 2);
+});
