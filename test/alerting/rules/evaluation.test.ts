@@ -280,3 +280,34 @@ test("alerts and routes stay the same objects while nothing changes, so that not
   assert.equal(node.evaluation().alerts, alerts);
   assert.equal(node.evaluation().routes, routes);
 });
+
+test("after hours without any alert, when the rules are mostly skipped, a hang still pages", () => {
+  const node = scriptedNode();
+  node.wait(8_000);
+  node.wait(10);
+  node.setCorosync("frozen");
+  node.wait(120);
+  assert.deepEqual(node.open(), [LOSS]);
+});
+
+test("Alertmanager's acceptance of one alert does not count for another", () => {
+  const node = scriptedNode();
+  node.cutTo([1, 2]);
+  node.cutTo([1]);
+  node.accept(VANISHED);
+  assert.deepEqual(
+    [LOSS, VANISHED].map(
+      (key) => node.alert(key).acceptedLabels?.["alertname"],
+    ),
+    [undefined, "CorosyncPeerVanished"],
+  );
+});
+
+test("what an earlier process may have left open is not resolved before the node works", () => {
+  const node = scriptedNode();
+  node.bootAfter("shutdown");
+  node.startCorosync([1]);
+  assert.equal(node.alert(LOSS).text, undefined);
+  node.form(ALL);
+  assert.equal(node.phase(LOSS), "resolved");
+});
