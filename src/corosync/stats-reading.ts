@@ -25,7 +25,7 @@ export interface StatsReading {
   readonly checksLeft: number;
 }
 
-/** Up to this many links, every read is complete. */
+/** A node with at most this many links reads all their statistics every time. */
 const LINKS_PER_READ = 16;
 const MAX_CHECKS_IN_A_ROW = 3;
 

@@ -8,7 +8,7 @@ import { inBackground } from "../runtime/background.ts";
 export interface SecureContexts {
   /** Waits for the disk only until the system's authorities have been read once. */
   readonly get: (tls: SecureContextOptions) => Promise<SecureContext>;
-  /** Reads them again, because a CA may have been installed. Runs in the background, because a disk can be stuck. */
+  /** Reads the authorities again, because one may have been installed. Runs in the background, because a disk can be stuck. */
   readonly refresh: () => void;
 }
 

@@ -184,7 +184,7 @@ const kinds: Readonly<Record<FailureCode, Kind>> = {
   damaged: { stage: "content", reason: "invalid response", fix: checkLog },
 };
 
-/** A reason can quote names from the response. */
+/** The reason for a failure is cut off here, because it can quote the peer's response. */
 const MAX_REASON_LENGTH = 200;
 
 export function failureOf(

@@ -102,7 +102,7 @@ export function dueMessages(
   return [...firing, ...ends];
 }
 
-/** An end that could not be sent at once must not arrive when the same thing, or this node, has failed again. */
+/** A delayed "resolved" message must not be sent if its subject, or this node, has failed again meanwhile. */
 function isStillOver(key: string, alerts: readonly Alert[]): boolean {
   const [name, ...peerIds] = key.split("/");
   if (name === "test") return true;

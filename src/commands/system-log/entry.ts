@@ -77,7 +77,7 @@ export function findAll(
   });
 }
 
-/** "12:00:00 sbd: …", in UTC. */
+/** Formats a log entry as "12:00:00 sbd: …", in UTC. */
 export function quote({ timeMs, identifier, message }: LogEntry): string {
   const time = dateText(timeMs).slice("YYYY-MM-DD ".length);
   return `${time} ${identifier}: ${message}`;

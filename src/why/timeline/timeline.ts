@@ -73,7 +73,7 @@ export type DowntimeKind =
 
 /** One node dropped another from its membership, or each dropped the other. */
 export interface Separation extends LossPeriod {
-  /** Its counterpart in `contactLosses`. */
+  /** The entry of `contactLosses` from which this separation was derived. */
   readonly loss: LossPeriod;
   /** The state of the links when the separation began. */
   readonly links: LinkState;
