@@ -45,9 +45,11 @@ test("the SBOM lists what npm finds in the package, and the headers in the addon
 });
 
 test("the .deb depends on the package of each library that an addon links", async () => {
+  // A cross compiler brings libraries with the same names for another architecture.
   const owners = await linesOf(`
     objdump --private-headers ${root}/usr/lib/votequorum-exporter/native/build/Release/*.node |
-      awk '$1 == "NEEDED" { print "*/" $2 }' | xargs dpkg-query --search | cut -d : -f 1`);
+      awk -v arch="$(g++ -print-multiarch)" '$1 == "NEEDED" { print "*/lib/" arch "/" $2 }' |
+      xargs dpkg-query --search | cut -d : -f 1`);
   const depends = await run("dpkg-deb --field build/packages/*.deb Depends");
   assert.ok(owners.includes("libvotequorum8"));
   const undeclared = owners.filter((name) => !depends.includes(`${name} (>= `));
