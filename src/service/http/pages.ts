@@ -80,10 +80,7 @@ function createStatusPage(deps: PageDeps): Render {
   };
 }
 
-function eventsPage(
-  request: Request,
-  { status, events }: PageDeps,
-): string {
+function eventsPage(request: Request, { status, events }: PageDeps): string {
   const beforeId =
     readEventId("before", queryOf(request).get("before")) ?? Infinity;
   return renderEventsPage(

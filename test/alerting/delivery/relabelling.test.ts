@@ -193,7 +193,11 @@ for (const [cluster, newRule, nextSeverities] of [
     await before.post(alert);
 
     const api = await connect(t, [newRule]);
-    api.restore(JSON.parse(JSON.stringify(before.saved())));
+    api.restore(
+      JSON.parse(JSON.stringify(before.saved())) as ReturnType<
+        typeof api.saved
+      >,
+    );
     await api.post(alert);
     assert.deepEqual(await severities(), ["page"]);
     await api.post(resolved(alert));
