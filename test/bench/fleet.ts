@@ -52,13 +52,14 @@ export async function measureFleet(): Promise<Section> {
   const targets = Array.from({ length: CLUSTERS }, (_, index) =>
     cluster.nodes.map(({ name }) => `${name}.c${index}:10064`),
   ).flat();
+  using proxy = await serveFleet(cluster, clusterName);
   const prometheus = await startPrometheus(cluster, {
     global: { scrape_interval: `${INTERVAL_SECONDS}s` },
     rule_files: [resolve(RULES)],
     scrape_configs: [
       {
         job_name: "corosync",
-        proxy_url: await serveFleet(cluster, clusterName),
+        proxy_url: proxy.url,
         static_configs: [{ targets }],
       },
       {
@@ -97,11 +98,11 @@ export async function measureFleet(): Promise<Section> {
   };
 }
 
-/** Serves the metrics of node2 for node2.c17, with c17 as cluster name. Resolves with the URL of the proxy. */
+/** A proxy that serves the metrics of node2 for node2.c17, with c17 as cluster name. */
 async function serveFleet(
   cluster: Cluster,
   clusterName: string,
-): Promise<string> {
+): Promise<Disposable & { readonly url: string }> {
   const exporters = await startExporters(cluster);
   const pages = new Map<string, string>();
   const read = async () => {
@@ -110,7 +111,7 @@ async function serveFleet(
     }
   };
   await read();
-  setInterval(() => void read(), 5_000).unref();
+  const timer = setInterval(() => void read(), 5_000).unref();
   const server = createServer((request, response) => {
     const { hostname } = new URL(request.url ?? "");
     const [node = "", name = ""] = hostname.split(".");
@@ -126,7 +127,11 @@ async function serveFleet(
   server.keepAliveTimeout = 4 * INTERVAL_SECONDS * 1000;
   server.unref();
   const { port } = server.address() as AddressInfo;
-  return `http://${cluster.hostAddress}:${port}`;
+  return {
+    url: `http://${cluster.hostAddress}:${port}`,
+    // The next part of the benchmark may give the addresses of these nodes to others.
+    [Symbol.dispose]: () => clearInterval(timer),
+  };
 }
 
 /** Adds history for range selectors. Without it, the rules would seem cheaper than they are. */
