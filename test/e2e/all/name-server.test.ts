@@ -49,7 +49,9 @@ async function setUp(t: TestContext) {
   await until("the address is in the journal", () =>
     readFileSync(journal, "utf8").includes(`"${cluster.hostAddress}"`),
   );
-  const testAlert = async () => (await runCommand(node, ["test-alert"])).stdout;
+  // The command wraps its lines, and where depends on the length of the addresses.
+  const testAlert = async () =>
+    (await runCommand(node, ["test-alert"])).stdout.replace(/\s+/g, " ");
   return { cluster, node, nameServer, exporter, titles, testAlert };
 }
 
