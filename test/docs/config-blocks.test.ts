@@ -18,13 +18,16 @@ const blocks = readPages()
       yaml,
     })),
   )
-  .filter(
-    ({ yaml }) =>
-      yaml.includes(FILE) ||
-      /- url(_file)?:|^ *external_labels:/m.test(
-        yaml.replace(/^global:.*/ms, ""),
-      ),
+  .filter(({ yaml }) => isForConfigFile(yaml));
+
+/** A block that forgets to name the file is recognized by its keys. Labels under `global` belong to prometheus.yml. */
+function isForConfigFile(yaml: string): boolean {
+  const withoutGlobal = yaml.replace(/^global:.*/ms, "");
+  return (
+    yaml.includes(FILE) ||
+    /- url(_file)?:|^ *external_labels:/m.test(withoutGlobal)
   );
+}
 
 function paste(file: string, block: string): string {
   if (block.startsWith(`# At the top of ${FILE}\n`)) return block + file;

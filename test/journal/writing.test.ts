@@ -1,17 +1,11 @@
 // What reaches the file and the subscribers, on a clock that the test sets.
 import assert from "node:assert/strict";
-import {
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { readdirSync, rmSync, statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { test, type TestContext } from "node:test";
 import { openJournal } from "../../src/journal/journal.ts";
-import { tmpdir } from "node:os";
+import { folderOf } from "../service/http/serve.ts";
 import { at } from "../state/quorum/events.ts";
 
 const lost = { kind: "quorum-lost", at: at(0) } as const;
@@ -20,9 +14,7 @@ const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 /** The path of an empty file, as `touch` leaves it. */
 function emptyFile(t: TestContext): string {
-  const folder = mkdtempSync(`${tmpdir()}/journal-`);
-  t.after(() => rmSync(folder, { recursive: true }));
-  writeFileSync(`${folder}/journal`, "");
+  const folder = folderOf(t, { journal: "" });
   return `${folder}/journal`;
 }
 

@@ -14,8 +14,8 @@ export interface DueRequest {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
   readonly key: string;
   /**
-   * Identifies the content of the request, by deep comparison. A new version does not inherit the backoff of the previous
-   * one.
+   * Identifies the content of the request, by deep comparison. A new version does not wait for the next retry of the
+   * previous one.
    */
   readonly version?: unknown;
   /** A firing alert does not wait for a request with its key that is not one, such as the previous "resolved". */
