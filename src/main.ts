@@ -76,7 +76,8 @@ async function run(argv: readonly string[]): Promise<number> {
     return 0;
   }
   const isExporter = first === undefined || first.startsWith("-");
-  // Loading a service takes a while, and by default SIGHUP would end it. It has not read its files yet.
+  // Ignore SIGHUP while a service is loading, because by default it would end the process. No reload is needed, since the
+  // files have not been read yet.
   if (isExporter || first === "qnetd") process.on("SIGHUP", () => undefined);
   if (isExporter) {
     refuseMisplacedCommand(argv);
@@ -86,7 +87,10 @@ async function run(argv: readonly string[]): Promise<number> {
   return runCommand(commandCalled(first), rest);
 }
 
-/** After a flag without "=", the same word can be the value of that flag. */
+/**
+ * Refuses a command that comes after flags. After a flag without "=", the same word is allowed, because it can be that
+ * flag's value.
+ */
 function refuseMisplacedCommand(argv: readonly string[]): void {
   const name = commandNames.find((each) =>
     argv[argv.indexOf(each) - 1]?.includes("="),

@@ -1,4 +1,4 @@
-// Sets of nodes.
+// Derives sets of nodes, such as members or stopped nodes, from status documents.
 import type { StatusDocument, StatusQuorum } from "./status.ts";
 
 export function memberIds({ nodes }: StatusQuorum): readonly number[] {

@@ -9,7 +9,10 @@ export const MAX_SUBJECTS = 256;
 export const topics = ["outage", "fault", "all-clear", "warning"] as const;
 export type Topic = (typeof topics)[number];
 
-/** If nodes saw the same problem differently, or it has changed over time, the earlier kind describes it. */
+/**
+ * If nodes saw the same problem differently, or it has changed over time, the kind that comes first in this list
+ * describes it.
+ */
 export const problemKinds = [
   "vanished",
   "absent",

@@ -22,7 +22,7 @@ export const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 /** A measurement. The upper limit keeps times that are calculated from it within the range of `Date`. */
 export const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(1e10));
 
-/** RFC 3339. valibot also accepts time zones that `Date` cannot read. */
+/** A time in RFC 3339. The extra check is needed because valibot accepts time zones that `Date` cannot read. */
 export const timestamp = v.pipe(
   v.string(),
   v.isoTimestamp(),

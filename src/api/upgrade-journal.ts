@@ -5,7 +5,10 @@ import type { KnownEvent } from "../state/quorum/change.ts";
 /** A new membership is reported at most this long after the token is back. */
 const MEMBERSHIP_DELAY_MS = 1_000;
 
-/** The result takes the events of one journal, in the order in which they were recorded, by any mix of versions. */
+/**
+ * Returns a function that upgrades the events of one journal. Call it in the order in which they were recorded, by any
+ * mix of versions.
+ */
 export function journalUpgrade(): (change: KnownEvent) => KnownEvent {
   // Version 0.1.0 records neither the timeouts nor the token.
   let isTokenWatched = false;

@@ -4,7 +4,10 @@ import { codeOf } from "../text.ts";
 
 export interface Output {
   readonly print: (line: string) => void;
-  /** Waits until everything is written, and resolves with the first error. A reader that left early, like `head`, is none. */
+  /**
+   * Waits until everything is written, and resolves with the first error. A reader that exits early, like `head`, is not
+   * an error.
+   */
   readonly flush: () => Promise<Error | undefined>;
 }
 

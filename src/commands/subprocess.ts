@@ -3,7 +3,10 @@ import { execFile, type ExecFileException } from "node:child_process";
 
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
 
-/** "failed": its exit code says so. "aborted": it could not be started, or a signal ended it. */
+/**
+ * "failed" means an exit code that reports failure, and "aborted" that the program could not be started or was ended by a
+ * signal.
+ */
 export type ToolFailure =
   "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
 

@@ -10,7 +10,7 @@ import { paragraph } from "./help/layout.ts";
 import type { Severity } from "../state/health/finding.ts";
 import type { Command } from "../runtime/command.ts";
 
-/** Longer than the exporter waits for a mail server. */
+/** The command waits longer than the exporter waits for a mail server. */
 const TIMEOUT_MS = 30_000;
 
 interface TestVerdict {

@@ -60,7 +60,7 @@ export async function readExporterFlags(
   return readWithMainFile(argv, env, main, options);
 }
 
-/** @param main stands for the file of `--config.file` */
+/** @param main the receivers to use in place of those in `--config.file` */
 export async function readWithMainFile(
   argv: readonly string[],
   env: Environment,
@@ -97,7 +97,7 @@ async function unlessUnused(
   flags: FlagsOf<"exporter">,
 ): Promise<string | undefined> {
   if (path === undefined || (await isDeleted(path))) return undefined;
-  // An installation from before there was a default can have a file of that name, even as its web configuration.
+  // An older installation can use a file at the default path for something else, even as its web configuration.
   const named = [
     flags["web.config.file"] ?? [],
     flags["alertmanager.config.file"],
@@ -105,7 +105,10 @@ async function unlessUnused(
   return (await isAmong(path, named)) ? undefined : path;
 }
 
-/** A dangling link on its path may lead into a file system that is mounted later, so such a file is not deleted. */
+/**
+ * A file behind a dangling link does not count as deleted, because the link may lead into a file system that is mounted
+ * later.
+ */
 async function isDeleted(path: string): Promise<boolean> {
   if (!(await isMissing(path, lstat))) return false;
   const folder = dirname(path);

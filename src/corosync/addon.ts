@@ -14,7 +14,9 @@ export interface NativeThread<Event> {
   /** Asks the thread to end without waiting for it. A frozen corosync can block it for ever. */
   readonly stop: () => void;
   readonly isRunning: () => boolean;
-  /** Whether its queue was full, because this process hung. It has then stopped, and reports nothing further. */
+  /**
+   * Whether the queue has overflowed because this process hung. The thread has then stopped, and reports nothing further.
+   */
   readonly hasOverflowed: () => boolean;
 }
 
@@ -31,7 +33,7 @@ interface RepeatedPoll {
 export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   /** Reads keys, and answers with one event. Only one read may run at a time. */
   readonly read: (map: CmapName, names: readonly string[]) => void;
-  /** Samples a map that was just read, until its connection ends. The next sample is reported in any case. */
+  /** Starts sampling keys of a map that was just read, until its connection ends. The first sample is always reported. */
   readonly sample: (sampling: Sampling) => void;
   /** While paused, it sends no request: reads and samples wait. */
   readonly setPaused: (isPaused: boolean) => void;

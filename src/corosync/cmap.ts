@@ -60,7 +60,7 @@ export function createCmapReader(
   /** The configuration for which the token is sampled. */
   let sampled: CmapValues = {};
   let config: ConfigReading | undefined;
-  /** `config`, decoded. */
+  /** The decoded values of `config`. */
   let decoded = clusterConfig({});
   let stats: StatsReading | undefined;
   let sync: Sync = { kind: "unknown" };
@@ -163,7 +163,7 @@ export function createCmapReader(
   }
 
   function openThread(): CmapThread {
-    // Pump in a microtask, because Node.js 20 only warns about errors in functions that an addon calls.
+    // Process the events in a microtask, because Node.js 20 only warns about errors in functions that an addon calls.
     const notify = () => queueMicrotask(pump);
     const opened = loadAddon(options.addonDirectory, "cmap").open(notify);
     opened.setPaused(sync.kind === "running");
@@ -176,7 +176,7 @@ export function createCmapReader(
       else answer(event);
     }
     if (thread?.hasOverflowed() !== true) return;
-    // The answer to a read may be among what was lost. The next read starts a new thread.
+    // The overflow may have dropped the answer to a read. The next read starts a new thread.
     thread = undefined;
     const failure = { call: "cmap_get", code: "CS_ERR_QUEUE_FULL" };
     answer({ kind: "failed", at: now(), ...failure });

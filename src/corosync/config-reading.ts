@@ -39,7 +39,10 @@ export interface ConfigReading extends CmapReply {
 /** Everything is read again this often, to notice keys that are set by hand and that corosync ignores. */
 const COMPLETE_READ_INTERVAL_MS = 600_000;
 const MAX_ATTEMPTS = 5;
-/** The node list ends with so many positions without a node ID. corosync 2 lets nodes be deleted from its middle. */
+/**
+ * The node list is taken to end after this many positions without a node ID, because corosync 2 lets nodes be deleted
+ * from its middle.
+ */
 const POSITIONS_PER_STEP = 8;
 /** corosync supports 384 nodes. */
 const MAX_POSITIONS = 1_024;
@@ -60,7 +63,7 @@ export async function readConfig(
   for (let attempt = 0; before && attempt < MAX_ATTEMPTS; attempt += 1) {
     const values = await readValues(ask, withStats, seenNodeIds);
     if (values === undefined) return undefined;
-    // corosync reloads in one step, between two requests.
+    // A reload can come between any two requests, so check that the configuration has not changed during this read.
     const after = await ask("icmap", changeNames);
     if (after && isDeepStrictEqual(after.values, before.values))
       return {

@@ -21,7 +21,7 @@ export interface StatsReading {
   readonly stats: CmapStats;
   /** The values of `pauseNames`. */
   readonly pauses: CmapValues;
-  /** How many quick checks may follow. */
+  /** How many quick checks may follow before the links are read in full again. */
   readonly checksLeft: number;
 }
 

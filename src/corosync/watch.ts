@@ -59,7 +59,7 @@ export function watchCorosync(
   function start(): void {
     try {
       const { watch } = loadAddon(addonDirectory, "votequorum");
-      // Pump as a microtask, because Node.js 20 only warns about errors in functions called by an addon.
+      // Process the events in a microtask, because Node.js 20 only warns about errors in functions that an addon calls.
       const notify = () => queueMicrotask(pump);
       thread = watch({ pollIntervalMs, bootId }, notify);
       awaitPoll();
@@ -126,7 +126,7 @@ export function watchCorosync(
     clearTimeout(pollTimer);
     const deadlineMs = now().monotonicMs + dueMs + timeoutMs;
     pollTimer = setTimeout(() => {
-      // While this process was stopped, corosync may have been too.
+      // Wait longer if this process was stopped, because corosync may have been stopped too.
       const stoppedMs = now().monotonicMs - deadlineMs;
       const graceMs = Math.max(LATE_ANSWER_MS, Math.min(stoppedMs, timeoutMs));
       pollTimer = setTimeout(reportTimeout, graceMs);

@@ -14,7 +14,7 @@ import {
   parsedBytes,
 } from "./size.ts";
 
-/** One line: changes and the state after them. In one line, so that a crash cannot separate them. */
+/** One line of the journal: events and the state after them. They share a line so that a crash cannot separate them. */
 export interface Entry {
   readonly events: readonly RecordedEvent[];
   /** The saved state, or undefined if there is none yet. Whoever saved it also parses it. */
@@ -72,7 +72,7 @@ export async function parseContent(
 async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   let line = "";
   for await (const chunk of chunks) {
-    // Without splitting `line` again, which takes seconds for several MiB.
+    // Split only the new chunk, because splitting `line` again takes seconds for several MiB.
     const [end = "", ...starts] = chunk.split("\n");
     if (line.length < MAX_LINE_LENGTH) line += end;
     for (const start of starts) {
@@ -90,7 +90,8 @@ function parseLine(
   if (parsedBytes(line) >= MAX_BYTES) return undefined;
   try {
     const entry = v.parse(entrySchema, JSON.parse(line));
-    // It will be written again, which fails for values that are nested thousands of levels deep.
+    // Check that the state can be written again: `JSON.stringify` fails for values that are nested thousands of levels
+    // deep.
     JSON.stringify(entry.patch ?? entry.saved);
     if (entry.patch === undefined || whole === undefined) return entry;
     return { ...entry, saved: applyPatch(whole, entry.patch) };

@@ -31,7 +31,10 @@ const FIRST_LINE = '{"journal":"votequorum-exporter"';
 const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
 const STALE_TIME = new Date(0);
-/** No version writes a journal of much more than half this size. Disk images also start with zeroes. */
+/**
+ * A larger file that starts with zeroes is not taken for a damaged journal, because it may be a disk image. No version
+ * writes much more than half this size.
+ */
 const MAX_DAMAGED_BYTES = 32 * 1024 * 1024;
 
 interface JournalFile extends Content {
@@ -125,7 +128,7 @@ export async function replaceJournal(
   }
 }
 
-/** Without this, a power failure can undo a rename, and with it all that was appended to the new file. */
+/** Without a sync of its folder, a power failure can undo a rename, and with it all that was appended to the new file. */
 async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, "r");
   try {
@@ -167,7 +170,7 @@ async function keepAside(path: string): Promise<string> {
   return keptAs;
 }
 
-/** Zeroes are what a power failure or a bad sector leaves. */
+/** Reads the start of the file, which a power failure or a bad sector can have filled with zeroes. */
 async function readStart(
   file: FileHandle,
   path: string,

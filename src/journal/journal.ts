@@ -41,7 +41,7 @@ export interface Journal {
   readonly isUnreadable: () => boolean;
   /** Whether the previous exporter had a newer state than the restored one, which is lost. */
   readonly wasStale: () => boolean;
-  /** Returns immediately. */
+  /** Queues the changes and the state for writing, and returns immediately. */
   readonly write: (changes: readonly Change[], saved: unknown) => void;
   /** Like `write`, for the changes that replace the provisional ones. Subscribers have had those, and are not called. */
   readonly revise: (changes: readonly Change[], saved: unknown) => void;
@@ -98,7 +98,7 @@ export function openJournal(
   let compactBytes = 0;
   /** The JSON of the last whole state that this process has written. */
   let wholeJson: string | undefined;
-  /** The same, including patches. */
+  /** The JSON of the last state that this process has written, whole or as a patch. */
   let lastJson: string | undefined;
   let unwritten: Unwritten | undefined;
 
@@ -238,7 +238,10 @@ export function openJournal(
     await syncing.ended();
   }
 
-  /** Separate from writing, because a busy disk syncs slowly. Written data survives a crash of the exporter, synced data a power failure. */
+  /**
+   * Syncing is separate from writing, because a busy disk syncs slowly. Written data survives a crash of the exporter,
+   * and synced data also a power failure.
+   */
   async function sync(): Promise<void> {
     try {
       await file?.datasync();
@@ -297,7 +300,7 @@ export function openJournal(
   };
 }
 
-/** In steps, so that time in which this process gets no CPU is not blamed on the disk. */
+/** Waits in short steps, so that time in which this process gets no CPU is not blamed on the disk. */
 async function diskTimeout(): Promise<never> {
   const stepMs = 20;
   for (let waitedMs = 0; waitedMs < DISK_TIMEOUT_MS; waitedMs += stepMs) {

@@ -1,4 +1,5 @@
-// While nothing happens, only a few times in the state change. A patch has just those, in the shape of the state.
+// While nothing happens, only a few timestamps and durations in the state change. A patch holds just those, in the shape
+// of the state.
 import { isDeepStrictEqual } from "node:util";
 
 type JsonObject = Readonly<Record<string, unknown>>;

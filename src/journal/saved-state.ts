@@ -4,7 +4,7 @@ import { amount, count } from "../api/schema.ts";
 import type { SavedState } from "../state/quorum/state.ts";
 import { MAX_STATE_BYTES, parsedBytes } from "./size.ts";
 
-/** Each part is parsed by its owner. */
+/** Each part of the saved state is parsed by the module that wrote it. */
 export interface SavedParts {
   readonly state?: unknown;
   readonly alert?: unknown;

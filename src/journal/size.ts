@@ -3,7 +3,7 @@
 
 const MIB = 1024 * 1024;
 
-/** Events that are kept, on disk and in memory. The manual names this number. */
+/** At most this many events are kept, on disk and in memory. The manual names this number. */
 export const MAX_EVENTS = 10_000;
 /** The newest events stay whatever their kind. This is enough for a few incidents of 32 nodes. */
 export const NEWEST_KEPT = 1_000;
@@ -13,7 +13,7 @@ export const MAX_GROWTH_BYTES = 0.75 * MIB;
 export const MAX_EVENT_LENGTH = 4_000;
 /** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */
 export const MAX_LINE_LENGTH = 4.5 * MIB;
-/** The memory limit for a parsed line, and for all events together. That longest line takes 6.5 MiB. */
+/** The memory limit for a parsed line, and for all events together. The longest line of 0.1.0 takes 6.5 MiB. */
 export const MAX_BYTES = 8 * MIB;
 /**
  * The memory limit for a node's state, and for its alerts. 32 nodes, or all that a webhook can be owed, take less than a

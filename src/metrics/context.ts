@@ -156,7 +156,10 @@ function configHash({ config, quorum }: Scrape): number | undefined {
   return createHash("sha256").update(text).digest().readUIntBE(0, 6);
 }
 
-/** Where corosync adapts them to the nodes that are left, those of corosync.conf, which are the same everywhere. */
+/**
+ * Where corosync lowers expected votes to the nodes that are left, this returns those of corosync.conf, which are the
+ * same on all nodes.
+ */
 function expectedVotes(config: ClusterConfig, quorum: CurrentQuorum): number {
   const { flags, expectedVotes } = quorum;
   return adaptsExpectedVotes(flags) ? configuredVotes(config) : expectedVotes;

@@ -48,7 +48,7 @@ export const ring: Section = {
   },
 };
 
-/** Counters that lag behind hide short gaps. */
+/** Token gaps are exported only if corosync's counters do not lag behind, because that would hide short ones. */
 function measuredGaps({ state, stats }: Scrape): TokenGaps | undefined {
   const isMeasured = stats !== undefined && state.token.sample?.lagMs === 0;
   return isMeasured ? state.tokenGaps : undefined;

@@ -28,7 +28,10 @@ export interface HttpRequest {
   readonly maxBytes?: number | undefined;
   /** The status is enough: a body that is late or breaks off is read as "". */
   readonly isBodyOptional?: boolean | undefined;
-  /** For requests to many hosts: their name lookups queue up, so that a page finds a free thread for its own. */
+  /**
+   * Set this for requests to many hosts. Their name lookups then queue up, so that a thread stays free for the lookup of
+   * a page.
+   */
   readonly givesWay?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */

@@ -18,7 +18,7 @@ export async function withDeadline<Result>(
   try {
     return await work(stop.signal);
   } catch (error) {
-    // The work may know better what it was waiting for, such as a name server.
+    // Keep the error of the work itself if it says what it was waiting for, such as a name server.
     const isExplained =
       error instanceof RequestError && error.code !== "aborted";
     if (!isExplained) stop.signal.throwIfAborted();
@@ -29,7 +29,7 @@ export async function withDeadline<Result>(
   }
 }
 
-/** For work that cannot be cancelled: stops waiting for it, and rejects with the reason of the signal. */
+/** Waits for work that cannot be cancelled, but rejects with the reason of the signal as soon as that is aborted. */
 export async function unlessAborted<Result>(
   work: Promise<Result>,
   signal: AbortSignal,

@@ -14,8 +14,8 @@ export const systemLookup = sharedLookup(Infinity);
 export const lookupGivingWay = sharedLookup(MAX_LOOKUPS_GIVING_WAY);
 
 /**
- * Creating it reads /etc/resolv.conf on the main thread, which must not happen while a page is due. If the servers of the
- * start have been retired since, the addresses of a deleted name are kept until they expire.
+ * The resolver is created at the start, because that reads /etc/resolv.conf on the main thread, which must not delay a
+ * page. If those name servers are retired later, the addresses of a deleted name are kept until they expire.
  */
 const resolver = new dns.promises.Resolver({ tries: 1 });
 

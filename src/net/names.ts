@@ -10,9 +10,9 @@ import { codeOf } from "../text.ts";
 import { alternateFamilies } from "./connection.ts";
 import type { Lookup } from "./lookup.ts";
 
-/** A lookup that takes longer goes on, and its answer serves the next request. */
+/** After this time the last known addresses are used. The lookup goes on, and its answer serves the next request. */
 const ANSWER_WITHIN_MS = 200;
-/** The manual names this age. It covers a cluster that was off over the holidays. */
+/** Known addresses expire at this age, which the manual names. It covers a cluster that was off over the holidays. */
 const MAX_AGE_MS = 7 * 86_400_000;
 const MAX_NAMES = 64;
 const MAX_ADDRESSES = 8;

@@ -1,4 +1,4 @@
-// What the outgoing connections of a process share, and can have ready before they are needed.
+// The addresses and TLS settings that all outgoing connections share, and that can be loaded before they are needed.
 import { isIP } from "node:net";
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import type { HttpClient } from "../config/client/http-client.ts";

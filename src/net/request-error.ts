@@ -60,7 +60,7 @@ const codes: Readonly<Record<string, RequestErrorCode>> = {
   CERT_NOT_YET_VALID: "expired",
 };
 
-/** What OpenSSL makes of a response in plain HTTP. */
+/** OpenSSL reports one of these errors if the server answers in plain HTTP. */
 const NOT_TLS = ["wrong version number", "packet length too long"];
 
 /** The original is not kept as `cause`, because its properties can hold the URL. */

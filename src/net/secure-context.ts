@@ -12,7 +12,7 @@ export interface SecureContexts {
   readonly refresh: () => void;
 }
 
-/** Each renewal of a client certificate leaves a context behind. */
+/** The cache is limited, because each renewal of a client certificate adds a context. */
 const MAX_CONTEXTS = 8;
 
 export function cacheSecureContexts(

@@ -39,7 +39,7 @@ export function socketTarget(path: string): SocketTarget {
   return { kind: "socket", name: path };
 }
 
-/** The exporter of this host, for root. */
+/** The control socket of this host's exporter, which root can open. */
 export function controlTarget(env: Environment): SocketTarget {
   return socketTarget(controlSocketPath(env));
 }

@@ -64,7 +64,7 @@ export async function findExporter(
   return { failures };
 }
 
-/** The usual advice is about `peers`, which does not apply to `--url`, nor help if the local service is down. */
+/** Replaces the usual advice to check `peers`, which neither applies to `--url` nor helps if the local service is down. */
 function withFirstFix(failure: QueryFailure, isLocal: boolean): QueryFailure {
   const ifSilent = isLocal
     ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
@@ -96,7 +96,7 @@ async function readAccess(
     env,
     send: createClient(file),
     urlLogin,
-    // Whoever types http://USER:PASSWORD@ means it, and may be asking another cluster.
+    // A login in --url is sent even without TLS, because the user has typed it there, and may be asking another cluster.
     usesTls: urlLogin ? never : () => (isHostSecured ??= hostUsesTls(access)),
   };
   return access;

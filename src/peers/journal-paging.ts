@@ -82,7 +82,7 @@ export async function readJournal(
   const all = [...events.values()].sort((a, b) => a.id - b.id);
   if (isDamaged && all.length === 0)
     return { failure: failureAt(target, "foreign") };
-  // The newest events come first, and are better than none.
+  // If only a later page fails, keep the newest events, which have been read.
   if (failure && all.length === 0) return { failure };
   const isTruncated =
     failure !== undefined || all.length >= MAX_EVENTS || hasLostBeginning(all);
@@ -119,8 +119,8 @@ function restById(page: readonly RecordedEvent[]): readonly PageRange[] {
 }
 
 /**
- * Version 0.1.0 selects by time only. If its clock was set back, older events hide among the times of a full page. So
- * most of these times are asked for again, which leaves room on the page for such events.
+ * Version 0.1.0 pages by time only. If its clock was set back, older events can have times within those of a full page.
+ * So most of that time range is requested again, which leaves room on the page for such events.
  */
 function restByTime(
   page: readonly RecordedEvent[],

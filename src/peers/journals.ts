@@ -29,7 +29,7 @@ interface UnreadJournal {
   readonly failure: QueryFailure;
 }
 
-/** A clock that seems further off is measured again. */
+/** A clock that seems to be off by more than this is measured again. */
 const SUSPECT_OFFSET_MS = 250;
 
 /** Reads the journals of all nodes, and never rejects. */
@@ -97,7 +97,7 @@ export async function readJournals(
   return { cluster, sinceMs, unread, damaged };
 }
 
-/** The first answer was slowed down by connecting and logging in. */
+/** Measures the exporter's clock again if needed, because connecting and logging in slowed down its first answer. */
 async function withBestClock(first: Exporter): Promise<Exporter> {
   if (Math.abs(first.clock.offsetMs) < SUSPECT_OFFSET_MS) return first;
   const { value: second = first } = await askStatus(first.target);

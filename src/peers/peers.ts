@@ -87,7 +87,7 @@ export async function askNodes(
   }));
 }
 
-/** That a node which was shut down does not answer is no reason to check the firewall. */
+/** Removes the advice to check the firewall, for a node that is known to have been shut down. */
 function withoutNetworkAdvice(answer: NodeAnswer): NodeAnswer {
   if (answer.failure === null || !isSilence(answer.failure)) return answer;
   return { ...answer, failure: { ...answer.failure, fix: "" } };
@@ -206,7 +206,7 @@ function checkIdentity(
     const reason = `belongs to another cluster (${clusterName ?? "no name"})`;
     return failureAt(target, "other-cluster", reason);
   }
-  // Many clusters keep a default name.
+  // The name of the cluster is not enough, because many clusters keep a default one.
   if (!node.addresses.includes(host) && haveSeparateRings(own, status)) {
     return failureAt(target, "other-cluster");
   }

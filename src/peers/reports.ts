@@ -48,7 +48,7 @@ export interface PeerReports {
   readonly askStatus: (nodeId: number) => Promise<StatusDocument>;
   /** The last valid client file. */
   readonly clientFile: () => ClientFile | undefined;
-  /** Does ahead of an incident what would make the first question, or the first answer, slow. */
+  /** Does in advance the slow work of the first question and the first answer, so that it does not delay a page. */
   readonly prepare: () => void;
 }
 
@@ -110,7 +110,10 @@ export function peerReports({
     }
   }
 
-  /** Loading the TLS settings, and the first check of a password, would take much of the time that peers wait. */
+  /**
+   * Queries this exporter once, because loading the TLS settings and checking a password for the first time would take
+   * much of the time that peers wait.
+   */
   function askItself(): void {
     const { nodeId } = status();
     if (nodeId !== null) void askOrLog(nodeId);

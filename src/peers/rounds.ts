@@ -4,8 +4,8 @@
 const GATHER_MS = 25;
 
 /**
- * Returns a function whose calls for one node are answered together if they come within a moment. A call never joins a
- * question that has already left: taking turns relies on an answer being newer than the caller's claim.
+ * Returns a function that merges the calls for one node into one request if they come within a moment. A call never joins
+ * a request that has been sent, because a node that claims the turn to send needs an answer from after its claim.
  * @param beginRound returns how to ask in a new round
  */
 export function inRounds<Answer>(

@@ -3,7 +3,7 @@ interface BackgroundTask {
   readonly ended: () => Promise<void>;
 }
 
-/** Never runs the task twice at the same time, and runs it again if it was started meanwhile. */
+/** Wraps a task so that it never runs twice at the same time. If it is started while it runs, it runs again afterwards. */
 export function inBackground(task: () => Promise<void>): BackgroundTask {
   let isDue = false;
   let running: Promise<void> | undefined;
@@ -24,9 +24,9 @@ export function inBackground(task: () => Promise<void>): BackgroundTask {
 }
 
 /**
- * Wraps a call for a task that can hang, such as a read from a disk. The function starts it unless it is running, and
- * resolves when it has ended, but at most `limitMs` after it began. So while it hangs, no further one starts and nobody
- * waits again.
+ * Wraps a task that can hang, such as a read from a disk. The returned function starts the task unless it is running, and
+ * resolves when it has ended, but at most `limitMs` after it began. So while the task hangs, later calls neither start
+ * another nor wait.
  */
 export function withoutStalling(
   limitMs: number,

@@ -13,9 +13,12 @@ export interface Command<Name extends CommandName> {
     line: CommandLine<FlagsOf<Name>>,
     deps: CommandDeps,
   ) => Promise<number>;
-  /** Whether it runs as a service with these flags: then its log has the warnings about the command line. */
+  /** Whether the command runs as a service with these flags. Warnings about the command line then go to its log. */
   readonly hasLog?: (flags: FlagsOf<Name>) => boolean;
-  /** Whether Nagios and Icinga run it: then a usage error is UNKNOWN, because exit code 2 would mean CRITICAL. */
+  /**
+   * Whether the command is a plugin for Nagios and Icinga. A usage error is then UNKNOWN, because exit code 2 would mean
+   * CRITICAL.
+   */
   readonly isPlugin?: boolean;
 }
 

@@ -9,7 +9,7 @@ export const priorityPrefix = {
   DEBUG: "<7>",
 } as const;
 
-/** A process also inherits the variable if its output is redirected, so the descriptor has to match it. */
+/** A process also inherits JOURNAL_STREAM if its output is redirected, so the descriptor has to match that variable. */
 export function isSystemLog(
   fd: number,
   { JOURNAL_STREAM }: Environment,

@@ -12,7 +12,7 @@ import {
 } from "../config/flags/environment-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 
-/** Passes the unit's settings to the process with its user, which cannot ask systemd on a host without D-Bus. */
+/** This variable passes the unit's sandbox settings to the check, whose user cannot ask systemd on a host without D-Bus. */
 const SANDBOX_VARIABLE = "VOTEQUORUM_EXPORTER_SANDBOX";
 const TOOL_TIMEOUT_MS = 5_000;
 
@@ -55,7 +55,7 @@ function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
   }
 }
 
-/** Without the package, the service has a user of another name. */
+/** The unit's user may not exist on a host where the exporter was installed without the package. */
 function canBecome({ user }: Unit): boolean {
   return process.geteuid?.() === 0 && outputOf("id", user) !== "";
 }

@@ -1,4 +1,4 @@
-// From when until when the certificates in use are valid.
+// Tracks the validity periods of the certificates in use.
 import { X509Certificate } from "node:crypto";
 import type { SecureContextOptions } from "node:tls";
 import type { Certificate } from "../state/health/exporter-findings.ts";
@@ -15,7 +15,7 @@ interface TlsSettings {
   }[];
 }
 
-/** The function is called for every scrape, so it parses a text only when that is new. */
+/** The returned function is called for every scrape, so it parses a certificate only when that has changed. */
 export function trackCertificates(
   settings: () => TlsSettings,
 ): () => readonly Certificate[] {
@@ -30,7 +30,8 @@ export function trackCertificates(
       inUse.set(pem, validities);
       return validities.map((each) => ({ name, ...each }));
     }
-    // The rest of a chain can have an expired cross-signature that nobody needs.
+    // Only the first certificate of a chain counts, because the rest can have an expired cross-signature that nobody
+    // needs.
     const own = (name: string, pem: TlsFiles["cert"]) =>
       all(name, pem).slice(0, 1);
     // While an authority is being replaced, its file has the old and the new one.
@@ -49,7 +50,8 @@ export function trackCertificates(
       ]),
     ];
     parsed = inUse;
-    // Receivers of different kinds can have one name, and a name is a label. The earliest end counts.
+    // Receivers of different kinds can share a name, which is a label and must be unique. Keep the certificate that
+    // expires first.
     const latestFirst = found.sort((a, b) => b.notAfterMs - a.notAfterMs);
     return [...new Map(latestFirst.map((each) => [each.name, each])).values()];
   };

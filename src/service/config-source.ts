@@ -1,5 +1,5 @@
-// Where the running service gets its configuration. A mistake in the default file can lie there until the next reboot, when
-// nobody watches, so it must neither keep the service from starting nor cost it its receivers.
+// Reads the configuration of the running service. A mistake in the default file can go unnoticed until the next reboot,
+// when nobody watches, so the service has to start all the same, with its last valid receivers.
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Config,
@@ -76,7 +76,7 @@ export function createConfigSource(
     return readCopy(copyPath, path, env).catch(() => undefined);
   }
 
-  /** If the mistake is not in the main file, this rejects with it. */
+  /** Uses the last valid copy of the main file, or else its valid parts. Rejects if the mistake is somewhere else. */
   async function fallBack(
     reason: string,
     copy: ReceiversFile | undefined,

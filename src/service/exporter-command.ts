@@ -38,7 +38,8 @@ async function runExporter(
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
-    // The unit repeats a start that fails, and such a start must not send or record anything.
+    // Check the web config before anything starts: systemd repeats a failed start, which therefore must not send or
+    // record anything.
     if (config.webConfigFile !== undefined)
       await readWebConfig(config.webConfigFile);
     const journal = openJournal(

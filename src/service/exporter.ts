@@ -164,7 +164,7 @@ export async function startExporter(
   store.subscribe((changes, state) => {
     pager.update(changes, state);
     if (changes.length === 0) return;
-    // Formatting the first lines takes longer than sending the alert.
+    // Log later, because formatting the first lines takes longer than sending the alert.
     setTimeout(() => {
       for (const change of changes) logChange(log, change);
     }, LOG_DELAY_MS);

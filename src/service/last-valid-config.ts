@@ -21,7 +21,7 @@ export function copyPathOf(journalPath: string): string {
   return join(dirname(journalPath), "last-valid-config.json");
 }
 
-/** Without a file, or with an empty one, this removes the copy. */
+/** Saves the copy, or removes it if the configuration file is missing or empty. */
 export async function saveCopy(
   copyPath: string,
   file: ReceiversFile | undefined,
@@ -57,7 +57,8 @@ export async function readCopy(
   let isLoaded = false;
   const file = await readReceiversFile(path, env, {
     read(name) {
-      // From then on, receivers look for renewed secrets on the disk, and keep those of the copy if they find none.
+      // Once the copy is loaded, receivers look for renewed secrets on the disk, and keep those of the copy if they find
+      // none.
       if (isLoaded) return readBytes(name);
       const content = files[name];
       return content === undefined
@@ -77,7 +78,7 @@ export function isEmpty(file: ReceiversFile): boolean {
   );
 }
 
-/** If the journal lies in a shared folder, another user must not be able to choose the receivers. */
+/** Checks who owns the file, because in a shared folder another user could otherwise choose the receivers. */
 async function readOwn(path: string): Promise<string> {
   const { uid } = await stat(path);
   if (uid !== process.geteuid?.()) throw new Error("it has another owner");

@@ -24,7 +24,9 @@ export interface Persistence {
   readonly save: () => void;
   /** Records a sign of life, which dates a power failure. Call it every `SAVE_INTERVAL_MS`. */
   readonly refresh: () => void;
-  /** False while a slow disk may still deliver them: Prometheus would take their jump from 0 for new losses. */
+  /**
+   * False while a slow disk may still deliver the saved counters. Prometheus would take their jump from 0 for new losses.
+   */
   readonly areCountersKnown: () => boolean;
 }
 

@@ -3,7 +3,7 @@
 import type { ReceiverTarget } from "../config/receivers/endpoint-config.ts";
 import { type Network, prepareConnection } from "../net/network.ts";
 
-/** The manual names this interval. */
+/** How often secrets and addresses are renewed. The manual names this interval. */
 const INTERVAL_MS = 5 * 60_000;
 /** One lookup can fail because the network is not up yet. */
 const FAILURES_IN_A_ROW = 2;

@@ -15,18 +15,21 @@ import type {
 import { isEmpty } from "./last-valid-config.ts";
 
 const RETRY_MS = 15_000;
-/** Secrets are renewed without a reload, and the copy for the next start has to follow them. */
+/** Secrets are renewed without a reload, so the copy of the last valid configuration is refreshed this often. */
 const RENEW_COPY_MS = 3_600_000;
 const CLOSE_TIMEOUT_MS = 500;
 
 export interface Reloader {
-  /** Call once the service runs, so that a second instance, which cannot listen, leaves the copy of the first alone. */
+  /**
+   * Call once the service listens, so that a second instance, which cannot, does not overwrite the first one's copy of
+   * the configuration.
+   */
   readonly start: () => void;
   /** Reads the files and applies them, and never rejects. */
   readonly reload: () => Promise<ConfigReport>;
   /** Reads the files without applying them. Never rejects. */
   readonly check: () => Promise<ConfigReport>;
-  /** Whether the last attempt succeeded, be it the start. */
+  /** Whether the last attempt to load the configuration succeeded, at the start or in a reload. */
   readonly isLoaded: () => boolean;
   /** Messages for operators. They lack the reason, because the status may be readable without a login. */
   readonly problems: () => readonly string[];
@@ -158,7 +161,10 @@ export function createReloader(
   };
 }
 
-/** Whoever repairs a file may move it away or empty it first, so only a reload that somebody asks for applies that. */
+/**
+ * Whoever repairs a file may move it away or empty it first, so an automatic retry refuses that. Only a requested reload
+ * applies it.
+ */
 function assertNoFileEmptied(before: Config, after: Config): void {
   const filled = ({ receiverFiles }: Config) =>
     receiverFiles.filter((file) => !isEmpty(file)).map(({ path }) => path);

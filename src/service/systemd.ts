@@ -27,7 +27,7 @@ export function notifySystemd(
     }
     lastError = error;
   }
-  // READY=1 every time, because a busy systemd may drop a datagram.
+  // Send READY=1 every time, because a busy systemd may drop a datagram.
   const sayAlive = () => {
     const status = summary().replace(/\s+/g, " ");
     send(`READY=1\nWATCHDOG=1\nSTATUS=${status}`);

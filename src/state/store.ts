@@ -36,16 +36,19 @@ export type Listener = (
 
 /** What has happened before the journal was read. */
 interface Backlog {
-  /** These are applied again to the restored state. */
+  /** These events are applied again once the state has been restored. */
   readonly firstEvents: CorosyncEvent[];
-  /** What they have led to without it. */
+  /** The result of applying `firstEvents` without the restored state. */
   first: Transition;
   laterChanges: readonly Change[];
 }
 
-/** This is some minutes. Only corosync's first answers are compared with the saved state, so later changes stay valid. */
+/**
+ * This many events cover some minutes. Only corosync's first answers are compared with the saved state, so later changes
+ * stay valid.
+ */
 const MAX_REPLAYED_EVENTS = 500;
-/** A journal holds no more either. */
+/** A journal cannot hold more events than this either. */
 const MAX_LATER_CHANGES = 10_000;
 
 export function createStore(initial: State): Store {
@@ -140,7 +143,10 @@ function remember(
   }
 }
 
-/** The saved state can add details to a change, such as the name of a node, which do not make it another one. */
+/**
+ * Returns the changes that have not been reported yet. Details that the saved state adds, such as the name of a node, do
+ * not make a change new.
+ */
 function newAmong(
   changes: readonly Change[],
   reported: readonly Change[],

@@ -31,7 +31,7 @@ import { buildTimeline } from "./timeline/build.ts";
 const MAX_EVENTS_FOR_ALERTS = 300;
 export const MAX_EVENTS_FOR_PAGE = 500;
 
-/** One node cannot conclude more than this about another. */
+/** From its own journal alone, a node can find only these causes for the absence of another. */
 const causesSeenFromOutside: readonly Cause[] = [
   "vanished",
   "seems-stopped",
@@ -111,7 +111,7 @@ function areLinksRead({ statsAt }: State, events: NodeJournal): boolean {
   return (
     left !== undefined &&
     statsAt !== undefined &&
-    // Either clock can be behind: one after a step, the other after a boot.
+    // Compare by both clocks, because the wall clock can be behind after a step, and the monotonic one after a boot.
     (Date.parse(left.time) <= statsAt.realtimeMs ||
       (left.monotonicSeconds ?? Infinity) * 1000 < statsAt.monotonicMs - 1)
   );

@@ -157,7 +157,7 @@ for (const { name, series, fires, remains = [] } of scenarios) {
   });
 }
 
-test("a link is slow by its round trip of 6 hours ago, or by its lowest of half an hour if that is unknown", () => {
+test("a link counts as slow compared with its round trip of 6 hours ago, or with its lowest of half an hour if that is unknown", () => {
   const path = (link: string, average: string) =>
     Object.entries({ latency: average, recent_latency: "0.02x72" }).map(
       ([name, values]) => ({

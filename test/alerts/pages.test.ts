@@ -187,7 +187,7 @@ test(
   },
 );
 
-test("scrapes every 90 s or more rarely are a ticket", withPrometheus, () => {
+test("a scrape interval of 90 s or more raises a ticket", withPrometheus, () => {
   for (const scrapeInterval of ["90s", "2m", "5m"])
     play(
       [{ cluster: "c" }, { cluster: "c", name: "n2" }],

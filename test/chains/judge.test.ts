@@ -69,7 +69,7 @@ const withCut = (changes: Partial<FaultDocument>) => ({
   faults: [{ ...cut, ...changes }, crash],
 });
 
-test("the judge calls the injected cause right, and a list of possible causes open", () => {
+test("the judge rates an answer as right if it names the injected cause, and as open if it lists possible causes", () => {
   assert.equal(verdictOf({}), "right");
   assert.equal(verdictOf(withCut({ cause: "vanished" })), "open");
 });
@@ -98,7 +98,7 @@ for (const [lie, changes] of Object.entries(lies)) {
   test(`wrong: ${lie}`, () => assert.equal(verdictOf(changes), "wrong"));
 }
 
-test("a power failure may be dated to a pause only if the node has not run in between", () => {
+test("the judge lets `why` date a power failure to an earlier pause only if the node has not run in between", () => {
   function verdictAfterPauseUntil(untilMs: number): string {
     const injections: Truth["injections"] = [
       { action: "pause", nodeId: 3, fromMs: 0, doneMs: 0, untilMs },
@@ -119,7 +119,7 @@ test("a power failure may be dated to a pause only if the node has not run in be
   assert.equal(verdictAfterPauseUntil(29_000), "wrong");
 });
 
-test("the judge counts an undated event once, and only under a fault with a definite cause", () => {
+test("the judge accepts an event that `why` reports without a time only once, and only as part of a fault with a definite cause", () => {
   const pause = (fromMs: number): Injection => ({
     action: "pause",
     nodeId: 3,
@@ -142,7 +142,7 @@ test("the judge counts an undated event once, and only under a fault with a defi
   assert.equal(openOf("vanished", pause(20_000)), 2);
 });
 
-test("only a hang that is too short for the exporter may be called a pause", () => {
+test("the judge lets `why` call a hang a pause only if it was too short for the exporter to notice", () => {
   function verdictAfter(untilMs: number): string {
     const injections: Injection[] = [
       { action: "freeze corosync", nodeId: 3, fromMs: 0, doneMs: 0, untilMs },
@@ -159,7 +159,7 @@ test("only a hang that is too short for the exporter may be called a pause", () 
   assert.equal(verdictAfter(5000), "wrong");
 });
 
-test("a split may name either side, but no other nodes", () => {
+test("the judge lets `why` name either side of a split, but no other nodes", () => {
   const split: Truth = {
     ...truth,
     nodes: 4,

@@ -67,7 +67,7 @@ test("--config.file replaces the default file, and other flags and files add to 
   assert.match(misspelt.warnings.join(), /chsoen does not exist/);
 });
 
-test("a file of the default name that a flag names keeps its meaning, and is read once", async (t) => {
+test("a file at the default path that another flag names is used only for that flag, and is read once", async (t) => {
   const web = folderOf(t, { "config.yml": "basic_auth_users: {}" });
   symlinkSync("config.yml", join(web, "link"));
   const secured = await read(web, `--web.config.file=${web}/link`);

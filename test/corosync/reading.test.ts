@@ -147,7 +147,7 @@ test("a corosync that encrypts by default needs an authkey", async () => {
   }
 });
 
-test("up to 16 links every read is complete, and with more at least every fourth", async () => {
+test("link statistics are read in full every time with up to 16 links, and at least every fourth time with more", async () => {
   async function checksInARow(nodes: number): Promise<number> {
     const values = cmapOf(nodes);
     let last = await statsOf(values);
@@ -162,7 +162,7 @@ test("up to 16 links every read is complete, and with more at least every fourth
   );
 });
 
-test("a quick check renews the counters of totem and the pauses", async () => {
+test("a read that skips the link statistics still renews totem's counters and the pauses", async () => {
   const values = cmapOf(32);
   const first = await statsOf(values);
   Object.assign(values, {

@@ -181,7 +181,7 @@ test("the first quorum callback is provisional if a member has not reported in y
   assert.equal((await corosync.next("quorum")).isProvisional, false);
 });
 
-test("the end of corosync is reported before the cleanup", async () => {
+test("the exit of corosync is reported before the connection is cleaned up", async () => {
   await using standin = await startStandin();
   const corosync = watch(standin);
   await corosync.next("poll");
@@ -246,7 +246,7 @@ test("other nodes are only queried after a change, because each query is recorde
   assert.equal(asked(), 3);
 });
 
-test("a full queue keeps its oldest 1,000 events, of which only the first poll has the answers", async () => {
+test("a full event queue keeps its oldest 1,000 events, and stores identical answers to polls only once", async () => {
   await using standin = await startStandin();
   const child = standin.start([
     "--input-type=module",

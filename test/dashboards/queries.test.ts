@@ -231,7 +231,7 @@ test("the nodes of a cluster whose exporters are all down count as not monitored
   );
 });
 
-test("a node's leaves are counted although every node was once cut off, without those that a node saw when it was cut off itself", () => {
+test("the dashboard counts how often each node left, without the departures that a node saw while it was cut off itself", () => {
   const cuts = { n1: 1, n2: 1, n3: 2 };
   const input: Record<string, string> = {};
   const risesBy = (count: number) => `0x9 ${count}x10`;

@@ -60,7 +60,7 @@ test("a whole cluster that was off is shown, whether it is scraped or pushes", (
   }
 });
 
-test("an outage across a point is shown in the steps on both sides of it", () => {
+test("an outage that spans the boundary between two steps is shown in both", () => {
   const history: History = (_, minute) => (minute === 30 ? "stale" : {});
   assertPoints(QUORUM, history, (query, points) => [
     [`group(count_over_time(((${query}) != 1)${points}) >= 2)`, { "{}": 1 }],

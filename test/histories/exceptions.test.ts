@@ -41,7 +41,7 @@ function pageOf(sender: number, seconds: number): Word {
   };
 }
 
-test("unanswered attempts excuse only that page, and only until the next attempt is due", async () => {
+test("the judge excuses a late page after unanswered attempts only for that page, and only until the next attempt is due", async () => {
   const { recording, webhook, alertmanager } = await record(
     5,
     ["hangs", WEBHOOK, 5, 250],
@@ -58,7 +58,7 @@ test("unanswered attempts excuse only that page, and only until the next attempt
   assert.ok(!isPageRepeatedSlowly(recording, twice, 3, 100_000));
 });
 
-test("Retry-After excuses only the node that got it, for 2 minutes", async () => {
+test("the judge excuses a delay by Retry-After only on the node that got it, and for 2 minutes", async () => {
   const { recording, webhook, alertmanager } = await record(
     5,
     ["answers 429", WEBHOOK, 5, 30],
@@ -70,7 +70,7 @@ test("Retry-After excuses only the node that got it, for 2 minutes", async () =>
   assert.ok(!isWaitingForReceiver(recording, webhook, 3, 140_000));
 });
 
-test("an alert may expire only in Alertmanager, after 4 hours, and if its sender cannot renew it", async () => {
+test("the judge lets an alert expire only in Alertmanager, after 4 hours, and if its sender cannot renew it", async () => {
   const { recording, webhook, alertmanager } = await record(
     3,
     ["cut", [2, 3], 10, 15_000],
@@ -94,7 +94,7 @@ test("a wrong clock excuses a false page only in Alertmanager, and only of a nod
   assert.ok(!isFiredByClock(recording, webhook, pageOf(3, 200)));
 });
 
-test("a third member may be late for a webhook only while the first two cannot report", async () => {
+test("the judge lets a third member be late for a webhook only while the first two cannot report", async () => {
   const { recording, webhook, alertmanager } = await record(
     7,
     ["stop exporter", [5, 6], 5, 400],
@@ -112,7 +112,7 @@ test("a third member may be late for a webhook only while the first two cannot r
   assert.ok(!isTakingOver(recording, webhook, 7, 300_000));
 });
 
-test("Prometheus is left only a loss that the exporter has not watched", async () => {
+test("the judge leaves a quorum loss to Prometheus' rule only if the exporter did not see it happen", async () => {
   const { recording, webhook, alertmanager } = await record(
     5,
     ["stop exporter", [3], 5, 60],
@@ -125,7 +125,7 @@ test("Prometheus is left only a loss that the exporter has not watched", async (
   assert.ok(!isLeftToPrometheus(recording, alertmanager, 3, 650_000));
 });
 
-test("an exporter may forget only what it sent while its disk was full", async () => {
+test("the judge lets an exporter forget only the messages that it sent while its disk was full", async () => {
   const { recording, webhook, alertmanager } = await record(
     3,
     ["disk full", [3], 50, 200],
@@ -137,7 +137,7 @@ test("an exporter may forget only what it sent while its disk was full", async (
   assert.ok(!isForgotten(recording, alertmanager, pageOf(3, 100)));
 });
 
-test("only the reboot after an exporter was killed may be taken for a reset", async () => {
+test("the judge lets a reboot be reported as a reset only if the exporter was killed before it", async () => {
   const { recording } = await record(
     5,
     ["kill exporter", [1, 3], 10, 60],
@@ -150,7 +150,7 @@ test("only the reboot after an exporter was killed may be taken for a reset", as
   assert.ok(!isMistakenForReset(recording, 3, 1_070_000));
 });
 
-test("only the reset after an exporter was stopped may be taken for a shutdown", async () => {
+test("the judge lets a reset be reported as a shutdown only if the exporter was stopped before it", async () => {
   const { recording } = await record(
     5,
     ["stop exporter", [1, 3], 10, 60],
@@ -163,7 +163,7 @@ test("only the reset after an exporter was stopped may be taken for a shutdown",
   assert.ok(!isMistakenForShutdown(recording, 3, 1_070_000));
 });
 
-test("two absences may count as one only for an exporter that missed the return", async () => {
+test("the judge lets two absences count as one only if the exporter was down when the node returned", async () => {
   const { recording } = await record(
     3,
     ["reboot", [3], 10, 300],

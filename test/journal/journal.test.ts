@@ -431,7 +431,7 @@ test("a sign of life after a damaged state is not applied to an older one", asyn
   await journal.close();
 });
 
-test("the idle lines that an earlier version left are compacted", async (context) => {
+test("lines that an earlier version wrote while nothing happened are compacted", async (context) => {
   const path = join(folder(context), "journal");
   writeFileSync(
     path,

@@ -61,7 +61,7 @@ test("three receivers that ask together cause one request, for the short answer"
   );
 });
 
-test("a receiver does not get the answer to a question that left before it asked", async (t) => {
+test("a receiver never gets a peer's answer to a request that was sent before it asked", async (t) => {
   const waiting: ServerResponse[] = [];
   const { ask } = await start(t, (_, response) => waiting.push(response));
   const first = ask(2);

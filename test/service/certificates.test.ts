@@ -16,7 +16,7 @@ function certificateFor(days: number): string {
 }
 
 test(
-  "the first certificate of a chain counts, the longest of several authorities, and a renewed one at once",
+  "the expiry is that of a chain's first certificate or of the longest-lived authority, and follows a renewal at once",
   needs("openssl"),
   () => {
     const [short = "", long = ""] = [10, 400].map(certificateFor);

@@ -78,7 +78,7 @@ test("a start does not wait for a file system that hangs", async (t) => {
   assert.deepEqual(urlsOf(started), [URL]);
 });
 
-test("a receiver from the copy picks up a renewed secret", async (t) => {
+test("a receiver that was loaded from the last valid configuration picks up a renewed secret", async (t) => {
   const host = hostWith(t, VALID);
   await host.start();
   writeFileSync(host.path(), "{");
@@ -90,7 +90,7 @@ test("a receiver from the copy picks up a renewed secret", async (t) => {
   );
 });
 
-test("only its owner can read the copy, and emptying or deleting the file removes it", async (t) => {
+test("only its owner can read the copy of the last valid configuration, and emptying or deleting the file removes that copy", async (t) => {
   for (const remove of [rmSync, (path: string) => writeFileSync(path, "")]) {
     const host = hostWith(t, VALID);
     await host.start();
@@ -101,7 +101,7 @@ test("only its owner can read the copy, and emptying or deleting the file remove
   }
 });
 
-test("without an intact copy, a mistake costs only the part that has it", async (t) => {
+test("without a copy of the last valid configuration, only the invalid part of the file is skipped", async (t) => {
   for (const mistake of [
     "  - url: nonsense",
     "  - url_file: missing",

@@ -89,7 +89,7 @@ test("a valid edit is reported, but neither applied nor copied before a reload",
   assert.deepEqual([applied, kept.at(-1)], [[], "http://old"]);
 });
 
-test("a renewed secret needs no reload, and is in the copy within an hour", async (t) => {
+test("a renewed secret needs no reload, and reaches the copy of the last valid configuration within an hour", async (t) => {
   const { reloader, kept, write, pass } = await start(
     t,
     "webhooks: [{ url_file: secret }]",

@@ -268,7 +268,7 @@ test("an exit is given no time if it can have come before or after a pause, unle
   );
 });
 
-test("a pause that covers only a part of an absence leaves the cause of the absence open", () => {
+test("if a pause covers only a part of a node's absence, no definite cause is given for the absence", () => {
   const n1 = merged(begins("n2"), misses("n2", 100, 400));
   const n2 = merged(begins("n1"), misses("n1", 158, 400));
   assert.deepEqual(told(n1, n2, { wall: stopping, monotonic: stopping }), [
@@ -276,7 +276,7 @@ test("a pause that covers only a part of an absence leaves the cause of the abse
   ]);
 });
 
-test("a loss of quorum that a pause may have prolonged is given both lengths", () => {
+test("a quorum loss that a pause may have prolonged is reported with its shortest and its longest possible duration", () => {
   function lengths(lostAt: number) {
     const n1 = merged(begins("n2"), misses("n2", 100, 400));
     const n2 = merged(begins("n1"), misses("n1", 158, 400), [

@@ -197,7 +197,7 @@ test("a link that does not come back with its node is a fault of its own", () =>
   );
 });
 
-test("links that fail between a few nodes and the rest name the few", () => {
+test("if links fail between a few nodes and the rest, the few are named", () => {
   function toldOf(ids: readonly number[], few: readonly number[]) {
     const linesOf = (id: number): Lines =>
       ids
@@ -273,7 +273,7 @@ function briefLinkLoss(...peers: readonly string[]): Lines {
   ]);
 }
 
-test("a cut that heals while corosync decides names the node without links, whoever was alone", () => {
+test("if a cut heals while corosync forms a membership, the node without links is named, even if another ended up alone", () => {
   const cut = merged(stall(92, 100), briefLinkLoss("n1", "n2"));
   for (const seconds of [0.1, 5])
     assert.deepEqual(toldIfAlone(seconds, briefLinkLoss("n3"), cut), [
@@ -640,7 +640,7 @@ function toldWhileJoining(
     .map(({ cause, startMs }) => `${cause} at ${(startMs - START_MS) / 1000}`);
 }
 
-test("links that never come up after a boot are dated to the middle of the three pings in which they would have", () => {
+test("a link that never comes up after a boot is dated to the middle of the time that knet needs to bring it up", () => {
   assert.deepEqual(toldWhileJoining([]), [
     "reset at 100",
     `apart at ${171 + (3 * 7.5) / 2}`,
@@ -731,7 +731,7 @@ test("a spare that has been off for days does not hide a later reboot", () => {
   assert.deepEqual(faultLines(main ? [main] : []), ["shut-down: n3"]);
 });
 
-test("a spare that is first missed after a reboot does not keep that reboot open", () => {
+test("a spare that is first found missing after a reboot does not make that reboot an ongoing incident", () => {
   const n3 = merged(boot(101, 130), [
     [131, "observation-started", { quorate: true, members: [1, 2, 3] }],
   ]);

@@ -250,7 +250,7 @@ test("a node that fails just after another was cut off had no network failure", 
   ]);
 });
 
-test("no node reached any other: nobody is blamed alone", () => {
+test("if no node reached any other, no single node is blamed", () => {
   const lost = (...peers: readonly string[]) =>
     peers.flatMap((peer) => absence(100, peer));
   assert.deepEqual(
@@ -342,7 +342,7 @@ test("expected votes that were raised before or after a node left are a cause of
   }
 });
 
-test("without links to read, as with udpu, nodes that lost each other had no packet loss", () => {
+test("without link states, as with udpu, packet loss is not blamed when nodes lose each other", () => {
   const lost = (...names: readonly string[]): Lines =>
     names.map((nodeName) => [100, "node-left", { nodeName }] as const);
   const journals = { n1: lost("n3"), n2: lost("n3"), n3: lost("n1", "n2") };
@@ -413,7 +413,7 @@ test("corosync that is stopped while another node still joins has not crashed", 
   assert.deepEqual(causes({ n1: null, n2, n3 }).slice(-1), ["ended: n3"]);
 });
 
-test("nodes that are shut down one after the other have no packet loss", () => {
+test("packet loss is not blamed when nodes are shut down one after the other", () => {
   const off = (since: number): Lines => [
     [since - 1, "corosync-lost", ended],
     [150, "host-booted", boot(since, true)],

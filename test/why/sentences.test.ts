@@ -106,7 +106,7 @@ test('"again" is said only of what has been told of the same node', () => {
   assert.doesNotMatch(after({ isUndated: false, hasCrashed: true }), /again/);
 });
 
-test("a later boot says no more than is known about it", () => {
+test("a boot after a fault is described as fencing, a reset or a clean shutdown only if the evidence shows that", () => {
   const after = (cause: Cause, kind: Downtime["kind"]) =>
     message(cause, { boots: [{ ...period, node: 3, kind }] });
   assert.match(

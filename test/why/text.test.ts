@@ -131,7 +131,7 @@ test("a node that came back while the observer restarted is not missing for ever
   );
 });
 
-test("the minute before tells congestion and a wrong MTU from a cut cable", () => {
+test("measurements from the minute before a fault tell congestion and a wrong MTU from a cut cable", () => {
   const links = [
     {
       nodeId: 1,

@@ -9,7 +9,10 @@ import type { Endpoint } from "./endpoint.ts";
 import type { ReceiverDeps } from "./receiver.ts";
 import { createRelabelling, type Relabelling } from "./relabelling.ts";
 
-/** Alertmanager resolves an alert at its `endsAt`. A node that is fenced cannot renew it, so it lies far ahead. */
+/**
+ * Alertmanager resolves an alert at its `endsAt`. A fenced node cannot renew its alerts, so `endsAt` is set this far
+ * ahead.
+ */
 const FIRES_FOR_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
 const CHECK_URL =
@@ -26,7 +29,10 @@ export interface AlertmanagerApi extends Pick<
   readonly post: (notification: Notification) => Promise<void>;
   /** Whether an alert with these labels is firing. @param ignored a label that may have any value */
   readonly hasAlert: (labels: Labels, ignored?: string) => Promise<boolean>;
-  /** Its random name in its cluster, which changes with each restart. undefined if it has none or does not answer. */
+  /**
+   * The random name of this Alertmanager process, which changes with each restart. Resolves with undefined if
+   * Alertmanager runs without clustering or does not answer.
+   */
   readonly processName: () => Promise<string | undefined>;
   /** How far Alertmanager's clock is ahead of this node's; negative if it is behind, and null below one minute. */
   readonly clockSkewSeconds: () => number | null;

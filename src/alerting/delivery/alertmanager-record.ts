@@ -1,5 +1,5 @@
-// What one Alertmanager has accepted, and what it is owed. Pure functions. Alertmanager deduplicates by itself but forgets
-// its alerts in a restart, so each alert is due again and again.
+// Tracks which alerts one Alertmanager has accepted, and which are due to be sent, in pure functions. Alertmanager
+// deduplicates alerts but forgets them in a restart, so each alert is resent at intervals.
 import { isDeepStrictEqual } from "node:util";
 import { type Alert, keyOf, type Notification } from "../rules/alert.ts";
 import { routeOf, type AlertRoutes } from "../rules/routes.ts";
@@ -75,8 +75,8 @@ export function followAlerts(
 }
 
 /**
- * An end moves back when the clock is corrected. The one that Alertmanager has accepted may have been in its future,
- * so that the alert still fires there.
+ * Correcting the clock can move the end of a resolved alert back. The end that Alertmanager accepted earlier may lie in
+ * its future, which keeps the alert firing there, so it has to be sent again.
  */
 function stillAccepted(
   known: RecordedAlert | undefined,
@@ -121,7 +121,7 @@ export function recordAttempt(
 ): AlertmanagerRecord {
   const known = recorded.get(key);
   if (known === undefined) return recorded;
-  // A request that was overtaken may have arrived last, so the newer version is sent again.
+  // If the alert changed during this request, the old version may have arrived last, so the new one is sent again.
   const outcome =
     known.version === version
       ? {
@@ -147,7 +147,7 @@ export function isPending(recorded: AlertmanagerRecord): boolean {
   );
 }
 
-/** A query that succeeds must not hide that a page is refused. */
+/** Prefers the error of a firing alert, so that a successful query cannot hide that a page is being refused. */
 export function worstError(recorded: AlertmanagerRecord): string | null {
   const failing = sendable(recorded).filter(({ error }) => error !== undefined);
   const worst = failing.find(({ version }) => version.isFiring) ?? failing[0];

@@ -1,4 +1,4 @@
-// Keeps one Alertmanager up to date: the requests for what alertmanager-record.ts finds due.
+// Keeps one Alertmanager up to date, by sending the alerts that alertmanager-record.ts finds due.
 import type { Alert, Labels, Notification } from "../rules/alert.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
 import type { AlertmanagerStatus } from "../../api/status.ts";
@@ -113,7 +113,7 @@ export function startAlertmanager(
       )
         return false;
     }
-    // While other nodes have this alert open, the end would make Alertmanager repeat their notification.
+    // While other nodes have this alert open, sending "resolved" would make Alertmanager repeat their notification.
     return !(await api.hasAlert(labels, "node_name"));
   }
 

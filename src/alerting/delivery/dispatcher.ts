@@ -1,4 +1,4 @@
-// The chain that serves every kind of receiver: it asks what is due, waits, sends, has the outcome recorded, and retries.
+// The send loop of every kind of receiver: it asks what is due, waits, sends, has the outcome recorded, and retries.
 // Nothing is queued. What is due is derived anew from the alerts and the receiver's record, so a retry never reports what
 // is no longer true, and what the record shows as delivered is not sent again.
 import { isDeepStrictEqual } from "node:util";
@@ -7,7 +7,10 @@ import type { Endpoint, DeliveryOutcome } from "./endpoint.ts";
 const FIRST_RETRY_MS = 250;
 /** The longest pause between retries is long enough to stay below the rate limits of public services. */
 const LONGEST_RETRY_MS = 30_000;
-/** A proxy can answer 404 or 401 for a moment. ntfy allows one failed login a minute. */
+/**
+ * Even a rejected request is retried, because a proxy can answer 404 or 401 for a moment. ntfy allows one failed login a
+ * minute.
+ */
 const RETRY_REJECTED_MS = 60_000;
 
 export interface DueRequest {
@@ -18,7 +21,7 @@ export interface DueRequest {
    * previous one.
    */
   readonly version?: unknown;
-  /** A firing alert does not wait for a request with its key that is not one, such as the previous "resolved". */
+  /** A firing alert may overtake a non-firing request with the same key, such as the previous "resolved". */
   readonly isFiring?: boolean;
   /** How long to wait before the first attempt, as Alertmanager's `group_wait`. */
   readonly groupWaitMs?: number;
@@ -26,7 +29,7 @@ export interface DueRequest {
   readonly notBeforeMs?: number;
 }
 
-/** What distinguishes one kind of receiver. */
+/** The functions that each kind of receiver gives to the dispatcher. */
 interface Integration<Item extends DueRequest, Result extends DeliveryOutcome> {
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
@@ -35,8 +38,8 @@ interface Integration<Item extends DueRequest, Result extends DeliveryOutcome> {
   readonly record: (item: Item, result: Result) => void;
   readonly longestRetryMs?: number;
   /**
-   * Whether the cluster works on this node. For receivers that get no requests between incidents, where an error from
-   * the node's own outage would otherwise be shown until the next one.
+   * Whether the cluster works on this node. Receivers that get no requests between incidents provide this, because an
+   * error that the node's own outage caused would otherwise be shown until the next incident.
    */
   readonly isWorking?: () => boolean;
 }
@@ -116,7 +119,7 @@ export function startDispatcher<
     };
   }
 
-  /** Whether no request in flight has to end first. */
+  /** Whether the request can start now, without waiting for one that is in flight. */
   function canStart({ key, isFiring = false }: Item): boolean {
     return [...inFlight.values()].every(
       (other) => other.key !== key || (isFiring && other.isFiring !== true),

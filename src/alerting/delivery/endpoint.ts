@@ -1,4 +1,4 @@
-// The way to one receiver of any kind: its current secrets, its requests, Retry-After, and its health.
+// The connection to one receiver of any kind. It reloads secrets, sends requests, follows Retry-After and tracks errors.
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverStatus } from "../../api/status.ts";
@@ -23,7 +23,7 @@ import {
 import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
 
-/** A proxy that asks for an hour must not hold back a page once the receiver is back. */
+/** `Retry-After` is capped, because a proxy that asks for an hour must not hold back a page once the receiver is back. */
 const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
   alertmanager: 30_000,
   webhook: 120_000,
@@ -38,7 +38,7 @@ export type Caveat = string | undefined;
 
 export type DeliveryOutcome =
   | { readonly kind: "accepted"; readonly reason?: Caveat }
-  /** "rejected" stands for a `Rejection`, and "unconfirmed" for an `Unconfirmed`. */
+  /** The kind is "rejected" if the attempt threw a `Rejection`, and "unconfirmed" if it threw an `Unconfirmed`. */
   | {
       readonly kind: "failed" | "rejected" | "unconfirmed";
       readonly reason: string;
@@ -62,7 +62,7 @@ export interface Endpoint<To extends ReceiverTarget = ReceiverTarget> {
   ) => Promise<HttpResponse>;
   /** Counts an attempt to deliver as sent or failed. */
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
-  /** Logs and shows what is wrong, or that nothing is. */
+  /** Logs an error and shows it in the status. null reports that the receiver works. */
   readonly report: (error: string | null) => void;
   /** Stops showing an error that no longer says anything about the receiver. */
   readonly forgetError: () => void;
@@ -104,7 +104,7 @@ export function connectEndpoint<To extends ReceiverTarget>(
     target = next;
   }
 
-  /** Receivers that share a URL differ in their headers, whereas their order can change with any reload. */
+  /** Receivers that share a URL are told apart by their headers, because their order can change with any reload. */
   function id(): string {
     const { url, client } = target;
     return config.copy === undefined

@@ -49,7 +49,7 @@ export type SendOutcome = DeliveryOutcome & {
 
 interface WebFormat {
   readonly post: (message: Message, url: string) => Post;
-  /** Advice for a refusal, or undefined if the answer says no more than its status. */
+  /** Returns advice for a refused request, or undefined if the response says no more than its HTTP status. */
   readonly remedy: (refusal: Refusal) => string | undefined;
 }
 

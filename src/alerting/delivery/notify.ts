@@ -115,7 +115,8 @@ export function startNotifyReceiver(
   );
 
   function messageOf(topic: Topic): DueMessage | undefined {
-    // Taking turns takes longer than a stop may. What is not urgent is left to the peers, or to the next process.
+    // A shutdown leaves no time to agree with the peers on who sends. Messages that are not urgent are left to them, or
+    // to the next process.
     if (view === undefined || (isClosed && topic !== "outage"))
       return undefined;
     const recent = [...answers.values()].filter(
@@ -176,7 +177,8 @@ export function startNotifyReceiver(
   }
 
   async function ask(nodeId: number): Promise<readonly string[]> {
-    // The times of an answer count from the question, so that an entry does not get younger as it is passed on.
+    // A peer's answer has relative times. Count them from when it was asked, so that an entry does not get younger each
+    // time it is passed on.
     const askedAtMs = nowMs();
     const reports = await askPeer?.(nodeId);
     const report = reports?.find(({ receiver }) => receiver === endpoint.id());
@@ -191,7 +193,10 @@ export function startNotifyReceiver(
     return sending;
   }
 
-  /** Records before the turn ends, so that a peer always finds either the claim or the entry. */
+  /**
+   * Records the delivery before this node's turn ends, so that a peer always sees either that it is sending or that it
+   * has sent.
+   */
   async function sendDue(
     topic: Topic,
     onSent: () => void,

@@ -39,7 +39,7 @@ const resolvedSchema = v.object({
   }),
 });
 
-/** Damaged content can repeat or lose a message, but not invent one. */
+/** The fallbacks ensure that a damaged outbox can repeat or lose a message, but not invent one. */
 export const outboxSchema = v.object({
   /** Open alerts that have been sent. */
   announced: v.fallback(v.array(announcedSchema), []),
@@ -165,7 +165,7 @@ export function markDone(
   return {
     announced: [...without(key, announced), { key, startsAtMs, labels }],
     attempted,
-    // The end of an earlier incident would now be taken for the end of this one.
+    // Drop the queued "resolved" of an earlier incident, which the receiver would take for the end of this one.
     resolved: without(key, resolved),
   };
 }

@@ -55,7 +55,10 @@ export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
 export interface Pager {
   /** Call after each batch of events. Requests to Alertmanagers start in the same tick. */
   readonly update: (changes: readonly Change[], state: State) => void;
-  /** A receiver that stays keeps its record and its requests in flight. A new one is told what is open. */
+  /**
+   * Applies a new configuration. A receiver that stays keeps its record and its requests in flight, and a new one is sent
+   * the open alerts.
+   */
   readonly reconfigure: (config: ReceiversConfig) => void;
   /** Reads the files of all receivers again. Neither rejects, nor waits for a stuck disk. */
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
@@ -64,7 +67,7 @@ export interface Pager {
   /** Call once, with whatever the journal holds. After an `update`, it adds to what has happened since the start. */
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
-  /** For peers: what each `--notify.url` has been told. */
+  /** What each `--notify.url` has been told, in the form in which peers read it. */
   readonly reports: () => readonly Report[];
   /** The status of the receivers of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
@@ -208,7 +211,10 @@ export function createPager(
     return [...own.map((finding) => ({ finding })), ...peerWatch.concerns()];
   }
 
-  /** An error is current only while something is pending, because otherwise nothing is tried. */
+  /**
+   * Whether all receivers keep failing. An error counts only while a message is waiting, because otherwise no request
+   * renews it.
+   */
   function isMute(): boolean {
     const paging = statuses().filter(({ kind }) => kind !== "heartbeat");
     const isFailing = paging.every(({ error }) => error !== null);

@@ -1,5 +1,6 @@
-// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the members that follow it in the
-// order of their IDs, up to the first one that watches those after it. So it usually watches one, in a cluster of any size.
+// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the member with the next
+// higher ID, and also the following ones until it finds one that watches in turn. So it usually watches one member, in a
+// cluster of any size.
 import type { StatusDocument } from "../../api/status.ts";
 import { exporterSilent } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
@@ -14,7 +15,10 @@ import type { Concern } from "../messages/warnings.ts";
 /** The first question waits this long, so that exporters that were started together are listening. */
 const FIRST_QUESTION_MS = 5_000;
 const INTERVAL_MS = 120_000;
-/** A peer's silence is reported for this long after the last question, which covers a peer that gets every other one. */
+/**
+ * A silent peer stays reported for this long after it was last asked. That covers a peer that is asked only every second
+ * time.
+ */
 const CURRENT_FOR_MS = 270_000;
 const SILENT_FOR_MS = 900_000;
 /** An exporter that nobody has started again after a week of messages was removed on purpose. */
@@ -31,7 +35,7 @@ export type PeerStatus = Pick<
 export type AskStatus = (nodeId: number) => Promise<PeerStatus>;
 
 interface PeerWatch {
-  /** Call after each batch of events. It asks one peer if the time has come. */
+  /** Call after each batch of events. It asks one peer for its status if the next question is due. */
   readonly update: (
     ownId: number | undefined,
     quorum: CurrentQuorum | undefined,

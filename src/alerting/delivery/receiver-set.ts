@@ -1,4 +1,4 @@
-// The running receivers of all kinds, through reloads and restarts.
+// Starts, updates and removes the receivers of all kinds when the configuration changes, and restores their records.
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
 import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
@@ -55,7 +55,10 @@ export function receiversOf({
   return [...alertmanagers, ...webhooks, ...notifiers, ...heartbeats];
 }
 
-/** A receiver that stays keeps its record and its requests in flight. One that returns gets its record back. */
+/**
+ * A receiver that stays in the configuration keeps its record and its requests in flight. One that is added again gets
+ * its record back.
+ */
 export function configureReceivers(
   before: ReceiverSet,
   config: ReceiversConfig,
@@ -87,7 +90,7 @@ export function configureReceivers(
   return { ...after, unlisted };
 }
 
-/** Hands each receiver its record, and keeps the others. */
+/** Hands each receiver its record from the journal, and keeps the records of receivers that are not configured now. */
 export function restoreReceivers(
   set: ReceiverSet,
   records: ReceiverRecords,
@@ -162,7 +165,8 @@ function reconcile<
     return found;
   }
 
-  // Entries with one URL differ in their logins. Only an entry whose login no receiver has can be a corrected one.
+  // Several entries can share a URL. Match those with an unchanged login first, so that only the rest count as having a
+  // corrected login.
   const unchanged = configs.map((config) =>
     take(config, ({ client }) =>
       isDeepStrictEqual(client.headers, config.client.headers),

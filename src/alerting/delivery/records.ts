@@ -78,7 +78,10 @@ function others<Value>(
   return Object.fromEntries(kept.slice(-MAX_UNLISTED));
 }
 
-/** Notes the ends of the alerts that a webhook was told about. The other kinds derive an end from their record later. */
+/**
+ * Queues "resolved" messages for webhooks that are not configured now. The other kinds of receivers can derive them from
+ * their records later.
+ */
 export function addEnds(
   records: ReceiverRecords,
   resolved: readonly Alert[],

@@ -22,7 +22,7 @@ export interface Relabelling {
   readonly restore: (saved: OpenLabels) => void;
 }
 
-/** @param rules those in force, which a reload can replace */
+/** @param rules returns the current rules, which a reload can replace */
 export function createRelabelling(
   rules: () => readonly RelabelRule[],
 ): Relabelling {

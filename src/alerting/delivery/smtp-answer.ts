@@ -34,7 +34,7 @@ const replySchema = v.object({
 
 type Reply = v.InferOutput<typeof replySchema>;
 
-/** nodemailer replaces the code of an error of Node.js by its own. */
+/** nodemailer overwrites the `code` of a Node.js error with its own. */
 const socketErrorSchema = v.object({ originalCode: v.string() });
 
 /** @param refusals nodemailer's errors for the recipients that were refused */

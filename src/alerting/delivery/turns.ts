@@ -11,7 +11,7 @@ interface Timing {
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
-  /** How long to wait for a node with a higher ID that was about to send, and is asked whether it has given way. */
+  /** How long to wait for the answer when a node with a higher ID is asked whether it has withdrawn its claim. */
   readonly followUpAnswerMs: number;
   /** For how long to give way to a node that is sending. */
   readonly giveWayMs: number;
@@ -43,7 +43,10 @@ const unhurried: Timing = {
 
 const ASK_HIGHER_ID_AGAIN_MS = 200;
 const ASK_LOWER_ID_AGAIN_MS = 1_000;
-/** The route to the receiver may be dead on this node only, so a claim lapses unless the receiver has been reached. */
+/**
+ * Only this node may have lost its route to the receiver, so its claim to send expires unless it connects within this
+ * time.
+ */
 const CONNECT_MS = 5_000;
 
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
@@ -94,7 +97,8 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     async function isSending(peer: ViewedNode, timeoutMs: number) {
       const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
       if (answer?.includes(topic) !== true) return false;
-      // That node waits for this claim to end, and must not have to wait for the slowest peer of this one as well.
+      // The peer that is ahead waits until this node withdraws its claim, so withdraw it without waiting for slower
+      // peers.
       if (isAhead(peer)) claims.delete(topic);
       return true;
     }

@@ -221,7 +221,7 @@ export function startWebhook(
       const outcome = await endpoint.deliver(async ({ url }) => {
         await post(url, notification);
         if (sendResolved) endTestLater(notification);
-        // Only a test reports a service that expects another format, because a workflow may convert it, and must not
+        // Warn only in a test that the service expects another format. A workflow may convert it, and would otherwise
         // count as failing for good.
         return webhookFormatWarning(url);
       });

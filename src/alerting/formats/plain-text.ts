@@ -1,4 +1,4 @@
-// Keeps names as text, and messages within the limits of a service.
+// Makes text safe to send: removes control characters, defuses mentions, and shortens it to the limit of a service.
 import { printable } from "../../text.ts";
 import type { Message } from "../messages/message.ts";
 

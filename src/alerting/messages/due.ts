@@ -1,4 +1,4 @@
-// Which message a receiver is owed. None is queued: each is written from what is true when it is sent.
+// Decides which messages are due for a receiver. None is queued: each is written from what is true when it is sent.
 import type {
   MessageLog,
   Problem,
@@ -80,7 +80,8 @@ export function isStillTrue({ entries }: DueMessage, log: MessageLog): boolean {
 
 function outageMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems } = input;
-  // Each node speaks for itself first, so that nodes without quorum that find each other again send nothing.
+  // A node sends an outage message only if its own outage is unannounced, so that nodes without quorum send nothing when
+  // they find each other again.
   const own = unannounced("outage", log).find(
     ({ kind, subject }) => kind === "stuck" || subject === view.self.subject,
   );
@@ -88,7 +89,7 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   const alike = [...log.problems, ...peerProblems].filter(
     ({ kind, phase }) => kind === own.kind && phase === "firing",
   );
-  // A message that went out before this node was down cannot be about the same outage, and holds nothing back.
+  // A message that was sent before this node went down is about another outage, so it does not delay this one.
   const groupEndsMs = log.sent
     .filter(({ topic }) => topic === "outage")
     .filter(({ atMs }) => atMs >= (view.downSinceMs ?? Infinity))
@@ -173,7 +174,8 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
   if (warnings.length === 0 || !view.isWorking) return undefined;
   if ((faultMessage(input) ?? allClearMessage(input)) !== undefined)
     return undefined;
-  // Late tokens, dead links and failed requests come with most incidents, so their time counts from the last news of an incident.
+  // Most incidents bring late tokens, dead links and failed requests. So the wait before a warning starts again with the
+  // last news of an incident.
   const lastNewsMs = Math.max(
     ...log.problems.map(({ phaseSinceMs }) => phaseSinceMs),
     ...log.sent.flatMap(({ topic, atMs }) => (topic === "warning" ? [] : atMs)),
@@ -203,7 +205,7 @@ function unannounced(topic: Topic, log: MessageLog): readonly Problem[] {
 
 type Subjects = readonly { readonly subject: string }[];
 
-/** A message waits only if the receiver may already have all its news from an unconfirmed attempt. */
+/** A message is delayed only if an unconfirmed attempt may already have delivered everything that it says. */
 function repeatMs(topic: Topic, news: Subjects, log: MessageLog): number {
   return Math.min(
     ...news.map(({ subject }) =>

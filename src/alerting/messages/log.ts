@@ -25,7 +25,8 @@ export function updateLog(
   onsets: Onsets,
   nowMs: number,
 ): MessageLog {
-  // Prune first, or a new failure would keep alive the announcement of one that may have had its all-clear.
+  // Prune old entries first. Otherwise a new failure would keep the announcement of an earlier one, whose all-clear may
+  // have been sent.
   const log = view.isClone === true ? emptyLog : prune(before, nowMs);
   return {
     ...log,
@@ -213,7 +214,7 @@ function prune(log: MessageLog, nowMs: number): MessageLog {
  */
 function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
-  // An all-clear is kept for good, for a node that returns with the problem in its journal.
+  // An all-clear never expires, because a node can return much later with the problem still open in its journal.
   if (topic === "all-clear") return true;
   if (topic === "warning") return nowMs - atMs < REPEAT_WARNING_MS;
   if (isFollowedByAllClear(entry, log)) return false;

@@ -1,5 +1,5 @@
-// Since when each subject has been out of order. An alert can begin minutes after that, and stays open through several
-// failures, so its time does not say how long one of them lasted.
+// Tracks when each subject (a node or the quorum device) failed. An alert can begin minutes later, and stays open through
+// several failures, so its start does not say how long one of them lasted.
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
@@ -41,7 +41,7 @@ export function sightOf(
     const isChanging = quorum.isSyncing || quorum.blockedSince !== undefined;
     return isChanging ? "out of order" : "in order";
   }
-  // What a node without quorum misses may be working on the other side of the partition.
+  // A node without quorum cannot tell whether the nodes that it misses are working on the other side of the partition.
   if (isAbsent(subject, view))
     return quorum.quorate ? "out of order" : "unknown";
   return quorum.quorate || subject === "qdevice" ? "in order" : "out of order";

@@ -24,7 +24,7 @@ export function followProblems(
   );
 }
 
-/** What remains known after a time in which nothing was observed. */
+/** Reduces a problem to what is still certain after a time in which the exporter observed nothing. */
 export function afterGap(problem: Problem, nowMs: number): Problem {
   if (problem.phase === "over") return problem;
   const lastedMs = problem.beganMs === null ? problem.lastedMs : null;
@@ -55,7 +55,7 @@ function withSymptom(
 ): Problem {
   const isPast = firingSinceMs === undefined;
   const onset = onsets.get(subject);
-  // An alert that stays open through several failures can keep the time of the first, so later ones count from now.
+  // An alert that stays open through several failures can keep the start of the first, so later failures are dated now.
   const noticedMs = known.count === 0 ? (firingSinceMs ?? nowMs) : nowMs;
   const beganMs = typeof onset === "number" ? onset : noticedMs;
   const kinds = [known.overallKind, known.kind, kind];

@@ -105,7 +105,7 @@ export function flappingText(
   ]);
 }
 
-/** @param lasting what is not over */
+/** @param lasting the problems that are not over yet */
 export function allClearText(
   over: readonly Problem[],
   lasting: readonly Problem[],
@@ -271,7 +271,7 @@ function allClearTitle(
   return headline(isWhole ? view.nodes : nodes, again, view);
 }
 
-/** One sentence for the subjects to which the same happened. */
+/** Writes one sentence for each group of subjects to which the same thing happened. */
 function historySentences(
   problems: readonly Problem[],
   view: ClusterView,

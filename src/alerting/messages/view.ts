@@ -43,8 +43,8 @@ export interface ClusterView {
   /** Whether the cluster works on this node. */
   readonly isWorking: boolean;
   /**
-   * Whether there is not even a first sign of the next failure, and no node has joined just now. Such a node may be
-   * recovering from an outage of which this one knows nothing.
+   * Whether there is no sign of another failure, and no node has joined just now. A node that joins may be recovering
+   * from an outage of which this one knows nothing.
    */
   readonly isSteady: boolean;
   /** Whether corosync has hung until just now. It then shows its old members and quorum until it has formed a new membership. */
@@ -53,7 +53,10 @@ export interface ClusterView {
   readonly downSinceMs: number | undefined;
   /** The subjects of the nodes that are no members, and of a quorum device that does not vote, with or without an alert. */
   readonly absent: readonly string[];
-  /** The subjects of the nodes that are away after a clean stop, and of this node if it has just found that it had one. */
+  /**
+   * The subjects of the nodes that are away after a clean stop. This node is included just after it has found that it was
+   * stopped cleanly itself.
+   */
   readonly stopped: readonly string[];
   /** How often corosync has crashed or hung in a row. */
   readonly corosyncFailures?: number;
@@ -197,7 +200,10 @@ function symptomsOf(
   }
 }
 
-/** One alert stays open while an outage changes its form, and a message has to name the present one. */
+/**
+ * CorosyncQuorumLost stays open while an outage changes its form, as from no quorum to a crash. A message names the
+ * present form.
+ */
 function outageOf(
   alert: Alert,
   { self, nodes, quorum, hasJustResumed = false }: ViewWithoutSymptoms,

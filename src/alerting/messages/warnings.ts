@@ -1,4 +1,4 @@
-// How long each finding has lasted that is worth a quiet message: early warnings, and those about exporters.
+// Tracks how long the findings have lasted that are sent as quiet messages: early warnings, and problems of exporters.
 import { findings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { meaningOf, worstFirst } from "../../state/health/table.ts";

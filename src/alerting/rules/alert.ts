@@ -56,7 +56,7 @@ export interface AlertSubject {
 }
 
 export type Phase =
-  /** Nothing is known to be open. A previous process may have been killed before it could record an alert. */
+  /** The alert is not known to be open, although a previous process may have been killed before it could record it. */
   | { readonly kind: "idle" }
   /** The condition holds, but not yet for long enough. */
   | { readonly kind: "pending"; readonly since: Instant }
@@ -90,7 +90,7 @@ export interface Alert extends AlertSubject {
   readonly returnedIds?: readonly number[] | undefined;
   /** Those of `peers` that have come back, and were then stopped cleanly. */
   readonly stoppedIds?: readonly number[] | undefined;
-  /** Set once an Alertmanager has accepted it. It resolves with these labels even if cluster or node are renamed. */
+  /** The labels with which an Alertmanager accepted the alert. It resolves with them even if cluster or node are renamed. */
   readonly acceptedLabels?: Labels | undefined;
 }
 

@@ -1,5 +1,5 @@
-// Whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts and messages both end
-// by it.
+// Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
+// all-clears are sent only while it works.
 import { mayBeFailing, outages } from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
@@ -13,7 +13,10 @@ import {
   noFailures,
 } from "./corosync-failures.ts";
 
-/** Every node starts without quorum, and after a power failure some boot later than others. */
+/**
+ * An outage counts as lasting after this time. Every node starts without quorum, and after a power failure some boot
+ * later than others.
+ */
 const LASTING_MS = 120_000;
 
 export interface Availability {

@@ -4,7 +4,7 @@ import type { Instant } from "../../instant.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
-/** While corosync exits cleanly, it looks as if it had crashed. */
+/** A corosync that is exiting cleanly looks as if it had crashed, so a failure counts only after this time. */
 export const EXIT_MS = 10_000;
 
 /** Times are on the monotonic clock. */

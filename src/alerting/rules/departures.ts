@@ -1,4 +1,4 @@
-// How nodes have left, and when one last returned. A node that fails takes the token with it, and one that is
+// Tracks how nodes have left, and when one last returned. When a node fails, the token is lost, whereas a node that is
 // stopped announces that it leaves.
 import type { Change } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";

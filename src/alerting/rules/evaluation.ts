@@ -83,7 +83,8 @@ export function evaluate(
     quorum,
     now,
   );
-  // A clone keeps only what it has seen of its own corosync. cmap can reveal it before votequorum is connected.
+  // On a cloned host, drop the original's alerts and keep only those about this corosync process. cmap can reveal the
+  // clone before votequorum is connected.
   const known = changes.some(revealsClone)
     ? before.alerts.filter(
         ({ life }) => life !== undefined && life === state.life,

@@ -1,4 +1,4 @@
-// The causes that alerts name. They come from heuristics, which alerting is handed and does not rely on.
+// The interface through which alerts get their causes. These come from heuristics, so alerting works without them.
 import type { State } from "../../state/quorum/state.ts";
 
 /** Each function returns whole sentences, and none if the cause is unknown. */

@@ -1,4 +1,4 @@
-// When failures count as one incident that comes and goes. Alerts and messages both decide by it.
+// Decides when repeated failures count as one flapping incident, for both alerts and messages.
 
 /**
  * Failures with less than this in between are in a row. It covers pauses of 90 s, and the token timeout that corosync

@@ -6,7 +6,7 @@ const DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
 /** With the default timeout of 9 s, an attempt starts every 10 minutes. */
 const LONGEST_URGENT_DELAY_MS = 591_000;
 
-/** An urgent message is never given up, because it is due only for as long as it is true. */
+/** An urgent message is repeated without a limit, because it stops being due as soon as it is no longer true. */
 export interface Urgency {
   readonly isUrgent: boolean;
 }

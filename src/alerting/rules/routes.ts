@@ -1,5 +1,5 @@
-// To which kinds of receivers this node sends each alert. Whoever was told that an alert fires has to be told that it is
-// resolved, so a route only widens during an incident.
+// Decides to which kinds of receivers this node sends each alert. Whoever was told that an alert fires has to be told
+// that it is resolved, so receivers are added during an incident, but never removed.
 import { hasFlag } from "../../state/quorum/flags.ts";
 import {
   type Alert,
@@ -18,7 +18,10 @@ export interface AlertRoute {
   readonly toAlertmanagers: boolean;
   /** Whether this node is one of those that report the incident to webhooks. */
   readonly toWebhooks: boolean;
-  /** What else reports this incident, so that it need not be reported afterwards if it could not be sent in time. */
+  /**
+   * Set if a reset alert or the other nodes report this incident too. If it could not be sent in time, it then needs no
+   * message afterwards.
+   */
   readonly coveredBy?: "reset" | "peers" | undefined;
 }
 

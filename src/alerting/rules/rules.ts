@@ -23,7 +23,7 @@ import { type Availability } from "./availability.ts";
 import { hasPeerWithQdevice, anyMemberLacksQdevice } from "./qdevice.ts";
 import { describeReset, type AlertFacts } from "./text.ts";
 
-/** Longer than a reboot. The same as in the Prometheus rules of these alerts. */
+/** An absence is reported after this time, which is longer than a reboot and the same as in Prometheus' rules. */
 export const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
 /** The clone of a running VM seems to have been reset. So that alert waits this long for corosync to say which node this is. */
@@ -51,7 +51,7 @@ export interface RuleInput extends AlertFacts {
 
 export interface Observation extends AlertSubject {
   readonly condition: Condition;
-  /** Set if the condition has just begun. Only this opens an alert. */
+  /** Set if the condition has just begun. An alert opens only when this is set. */
   readonly beganAt: Instant | undefined;
   /** How long the condition must hold before the alert fires. */
   readonly forMs?: number;
@@ -90,7 +90,8 @@ function quorumLost(input: RuleInput): Observation {
   const wasOpen = isAlertOpen(LOSS, input);
   const isUntold =
     availability.isLasting && !wasOpen && !isAlertOpen(STUCK, input);
-  // While this alert is open, CorosyncMembershipStuck does not fire, so this one has to stand for it.
+  // While CorosyncQuorumLost is open, CorosyncMembershipStuck does not fire, so CorosyncQuorumLost also covers stuck
+  // membership.
   const isStuck = wasOpen && quorum?.blockedSince !== undefined;
   return {
     name: LOSS.name,
@@ -240,7 +241,7 @@ function followReturns(
   return { condition, returnedIds: [...(alert.returnedIds ?? []), ...back] };
 }
 
-/** A node that stays away, unless it has been reported as vanished. */
+/** Observes the nodes that stay away, except those that have been reported as vanished. */
 function nodeLost(input: RuleInput): readonly Observation[] {
   const { quorum, alerts } = input;
   const name = "CorosyncNodeLost";
@@ -267,7 +268,10 @@ function nodeLost(input: RuleInput): readonly Observation[] {
   );
 }
 
-/** A node that was removed from the configuration is not absent. A node without quorum cannot tell who is the one that is away. */
+/**
+ * A node that was removed from the configuration is not absent. Without quorum the result is unclear, because this node
+ * may be the one that is cut off.
+ */
 function absenceOf(
   peers: readonly Peer[],
   quorum: CurrentQuorum | undefined,

@@ -181,7 +181,8 @@ function restoreAlert(
   const { startsAtMs, endsAtMs, acceptedLabels, life, details } = saved;
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
-  // Idle rather than resolved: the previous process may have been killed just after it sent the alert again.
+  // Restore a resolved alert as idle, because the previous process may have been killed just after it sent the alert
+  // again.
   if (endsAtMs !== undefined)
     return now.realtimeMs - endsAtMs < RECENT_MS ? accepted : idle;
   // Version 0.1.0 also saved alerts that never began, and only a damaged `endsAtMs` makes them look open.

@@ -29,7 +29,7 @@ type ClusterCode =
 export interface ClusterState {
   readonly health: Health;
   readonly headline: string;
-  /** What only the comparison shows. One of them may be the headline. */
+  /** What is found only by comparing the nodes. One of these conclusions may be the headline. */
   readonly conclusions: readonly Conclusion<ClusterCode>[];
   /** What single nodes have noticed. */
   readonly findings: readonly NodeFinding[];
@@ -63,7 +63,8 @@ export function compareViews(
   const aboutSettings = compareSettings(nodes);
   const conclusions = bySeverity([split, ...aboutMembers, ...aboutSettings]);
   const found = worstFound(findings);
-  // Where services are down matters more than why. While they work, the comparison says more than a single node.
+  // An outage on a node makes a better headline than its cause. Without an outage, prefer what the comparison of the
+  // nodes shows.
   const [worst] = bySeverity<Conclusion>(
     found?.severity === "critical"
       ? [split, found]

@@ -55,7 +55,7 @@ export function findingsOfViews(
 }
 
 /**
- * Many nodes see the same fault, so each message and each step is said once.
+ * Many nodes see the same fault, so each message and each piece of advice is printed once.
  * @param above the notes that precede these
  */
 export function findingNotes(

@@ -1,4 +1,4 @@
-// May these nodes be stopped? YES needs proof: whatever no exporter can confirm counts against it.
+// Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
 import { findNodes, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";

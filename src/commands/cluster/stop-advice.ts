@@ -1,4 +1,5 @@
-// What to do if too few votes would remain. Each remedy is counted through, so that none is named that leaves a NO.
+// Advice for when too few votes would remain. The votes are counted for each remedy, so that none is suggested after
+// which the answer would still be NO.
 import { listNames, listText } from "../../text.ts";
 import {
   countRemainingVotes,

@@ -12,7 +12,10 @@ export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly isMember: boolean;
   /** Whether it left with a clean stop, and is not known to run again. */
   readonly isStopped: boolean;
-  /** As its own exporter reports it, or else as the other members see it. undefined if they are too old to say. */
+  /**
+   * Whether the node lacks the quorum device's vote, according to its own exporter or else to the other members. It is
+   * undefined if their versions do not report that.
+   */
   readonly lacksDeviceVote: boolean | undefined;
 }
 
@@ -50,7 +53,7 @@ export interface VoteCount {
   readonly unconfirmed: readonly Voter[];
 }
 
-/** Values of runtime.votequorum.atb_type */
+/** These are values of the cmap key runtime.votequorum.atb_type. */
 const ATB_NONE = 0;
 const ATB_LOWEST = 1;
 const ATB_HIGHEST = 2;
@@ -106,7 +109,10 @@ export function mayHoldLastVote(partition: Partition): boolean {
   return algorithmOf(partition) === "lms" && waitsForAll;
 }
 
-/** Whether these nodes and those of unknown votes could have quorum without any other, unless expected votes were lowered by hand. */
+/**
+ * Whether these nodes, plus the votes that belong to no known node, could have quorum on their own. It assumes that
+ * nobody has lowered expected votes by hand.
+ */
 export function couldBeQuorate(
   { quorum }: Partition,
   nodes: readonly Voter[],
@@ -149,7 +155,7 @@ function winsDevice(
     : size > rivalSize;
 }
 
-/** Without a node list, any unknown vote can be a node. */
+/** Without a node list, each vote that belongs to no known node may be one more node. */
 function nodeCount({ nodes, quorum }: Partition): number {
   return nodes.length + (quorum.unknownVotes ?? 0);
 }
@@ -186,7 +192,7 @@ function countNeededVotes(
 
 type TieBreaker = Voter | "none" | "unknown";
 
-/** With auto_tie_breaker, half of the votes is enough for the side of this member. */
+/** Returns the tie breaker node of auto_tie_breaker. Its partition needs only half of the votes. */
 function tieBreakerOf(
   { status, quorum }: VoterView,
   members: readonly Voter[],
@@ -200,10 +206,11 @@ function tieBreakerOf(
     case ATB_HIGHEST:
       return members.at(-1) ?? "none";
     case ATB_LIST: {
-      // corosync reads the list only when it starts, but a reload replaces it in cmap.
+      // corosync reads the list of tie breaker nodes only when it starts, so after a reload cmap may show one that is not
+      // in force.
       if (status.config?.reloaded !== false) return "unknown";
       const listed = String(settings["quorum.auto_tie_breaker_node"]);
-      // Like strtol(3), it stops at anything but digits and spaces.
+      // corosync parses the list with strtol(3), which stops at anything but digits and spaces.
       const ids = listed
         .replace(/[^\d\s].*/, "")
         .split(/\s+/)

@@ -1,5 +1,6 @@
-// Bonds under the ring. If a port stops sending while its link stays up, a bond that balances its traffic loses the
-// packets to some nodes only. corosync then forms no stable membership, and watchdogs can reset every node.
+// Checks the bonded interfaces that carry a ring. If a port stops sending while its link stays up, a bond that balances
+// its traffic loses the packets to some nodes only. corosync then forms no stable membership, and watchdogs can reset
+// every node.
 import * as v from "valibot";
 import type { StatusDocument } from "../../api/status.ts";
 import { type Check, warning } from "./check.ts";
@@ -10,7 +11,7 @@ const deviceSchema = v.object({
   ifname: v.string(),
   /** The device under a VLAN, or the other end of a veth pair. */
   link: v.nullish(v.string()),
-  /** The bridge or bond that it is a port of. */
+  /** The bridge or bond to which this device belongs. */
   master: v.optional(v.string()),
   addr_info: v.optional(
     v.array(v.object({ local: v.optional(v.string()) })),

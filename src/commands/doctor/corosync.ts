@@ -29,7 +29,10 @@ export async function checkCorosyncStart(
   ];
 }
 
-/** A node that was off during an edit exits at its first contact with the others, and that looks like a clean stop. */
+/**
+ * A node that was off while config_version was raised exits at its first contact with the others, which looks like a
+ * clean stop.
+ */
 export async function checkConfigVersion(
   host: Host,
   nodes: readonly NodeStatus[],
@@ -74,7 +77,10 @@ async function testConfiguration(host: Host): Promise<readonly Check[]> {
   }
 }
 
-/** Whether corosync runs with the nodes in its file. Nodes that have removed this one do not make it reload. */
+/**
+ * Checks that corosync runs with the node list of corosync.conf. When other nodes remove this one, they do not make it
+ * reload.
+ */
 export async function checkNodeList(
   host: Host,
   { clusterName, config }: StatusDocument,
@@ -95,7 +101,10 @@ export async function checkNodeList(
   ];
 }
 
-/** Clients that are already connected keep working, so the exporter does not notice this until it reconnects. */
+/**
+ * Checks the free space in /dev/shm. Connected clients keep working when it is full, so the exporter would notice only
+ * when it reconnects.
+ */
 export async function checkSharedMemory(host: Host): Promise<readonly Check[]> {
   const freeBytes = await host.freeBytes("/dev/shm");
   if (freeBytes === undefined || freeBytes >= CONNECTION_BYTES) return [];

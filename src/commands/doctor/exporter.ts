@@ -105,7 +105,7 @@ export function checkExporter({
   return checks;
 }
 
-/** A certificate that is due for renewal is a finding instead. */
+/** Lists the certificates that are fine. One that is due for renewal is reported as a finding instead. */
 export function checkCertificates({
   certificates = [],
   time,

@@ -31,11 +31,14 @@ export interface FileContent {
 
 type ProgramResult =
   | { readonly state: "succeeded"; readonly output: string }
-  /** "not-run": it is not installed, or did not finish. */
+  /** "not-run" means that the program is not installed, or did not finish. */
   | { readonly state: "failed" | "not-run"; readonly error: string };
 
 const TIMEOUT_MS = 3_000;
-/** One of the programs is this one, and Node.js takes seconds to start on a busy host. */
+/**
+ * The limit is generous, because `doctor` also runs votequorum-exporter itself, and Node.js takes seconds to start on a
+ * busy host.
+ */
 const RUN_TIMEOUT_MS = 10_000;
 
 export function thisHost(env: Environment): Host {

@@ -29,7 +29,10 @@ export async function checkOtherNetwork(
   ];
 }
 
-/** A bridge for guests is an interface as well, so a ring that has the default route counts as the only network. */
+/**
+ * Whether the ring has a network of its own. If its interface has the default route, assume that it has not: the other
+ * interfaces may be bridges for guests.
+ */
 async function isRingDedicated(
   host: Host,
   ringAddresses: readonly string[],

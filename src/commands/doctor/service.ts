@@ -23,7 +23,10 @@ export async function checkServiceStart(
   ];
 }
 
-/** What a running exporter does not notice. @param report what the running service says about its files */
+/**
+ * Checks the service's files for mistakes that a running exporter does not notice.
+ * @param report what the running service says about its files
+ */
 export async function checkServiceFiles(
   host: Host,
   unit = nodeUnit,
@@ -75,7 +78,7 @@ export async function checkUnit(
   const advice = unitAdvice(unit, state, property("ExecMainStatus"));
   const log = await host.run("journalctl", [
     `_SYSTEMD_UNIT=${unit.name}.service`,
-    // While the unit waits to start it again, the last line is that of the script that waits.
+    // Filter by identifier, or the last line would be that of the script that waits to restart the exporter.
     `--identifier=${SERVICE}`,
     "--lines=1",
     "--output=cat",
@@ -109,7 +112,7 @@ function checkLibrary(directory: string): readonly Check[] {
   }
 }
 
-/** Asks corosync as the user of the service, because it accepts root anyway. */
+/** Connects to corosync as the user of the service, because corosync always accepts root. */
 async function checkAccess(host: Host): Promise<Check> {
   const user = await host.run("id", ["-u", SERVICE]);
   if (user.state !== "succeeded") {

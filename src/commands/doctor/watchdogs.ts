@@ -55,7 +55,7 @@ function checkProxmox({ config }: StatusDocument): readonly Check[] {
   ];
 }
 
-/** A reload derives it from the token timeout that was in force before, except in Proxmox VE's builds since 3.1.10-pve1. */
+/** A reload derives knet's ping timeout from the previous token timeout, except in Proxmox VE's builds since 3.1.10-pve1. */
 function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
   if (!config?.totem) return [];
   const { knetPingTimeoutSeconds = 0, tokenTimeoutSeconds } = config.totem;

@@ -10,7 +10,7 @@ export function table(rows: readonly Row[]): readonly string[] {
   const texts = rows.map((row) => row.map((cell) => printable(String(cell))));
   const widths: number[] = [];
   for (const row of texts) {
-    // The last cell of a row does not count.
+    // The last cell of a row does not widen its column.
     for (const [column, cell] of row.slice(0, -1).entries()) {
       widths[column] = Math.max(widths[column] ?? 0, cell.length);
     }

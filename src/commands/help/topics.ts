@@ -12,7 +12,7 @@ interface HelpTopic {
   /** The meaning of each exit code. */
   readonly exitCodes: Readonly<Record<number, string>>;
   readonly example: { readonly purpose: string; readonly arguments: string };
-  /** The page in docs/ that has more. */
+  /** The page in docs/ that describes the command in detail. */
   readonly page: string;
 }
 

@@ -5,7 +5,7 @@ import type { RunTool } from "../subprocess.ts";
 
 const interfaceSchema = v.object({
   ifname: v.string(),
-  /** The bridge or bond that it is a port of. */
+  /** The bridge or bond to which this interface belongs. */
   master: v.optional(v.string()),
   /** The parent of a VLAN. */
   link: v.nullish(v.string()),
@@ -41,7 +41,7 @@ export async function ringInterfaces(
       ),
     ),
   );
-  // The loop also visits what it adds.
+  // The loop also visits the interfaces that it adds to the set.
   for (const upper of found) {
     for (const lower of directlyBelow(upper, all)) found.add(lower);
   }

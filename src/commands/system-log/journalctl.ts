@@ -43,7 +43,7 @@ export async function readSystemLog(
   const range = [`--since=${from}`, `--until=@${Math.ceil(untilMs / 1000)}`];
   const userIds = await trustedUserIds(run);
 
-  // Separate runs, so that a flood of kernel messages cannot crowd out the daemons.
+  // Run journalctl separately for the kernel, so that a flood of its messages cannot crowd out those of the daemons.
   const [daemons, kernel, earlier, latest] = await Promise.all([
     journalctl([
       ...range,

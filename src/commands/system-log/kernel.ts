@@ -85,7 +85,10 @@ export function interfaceFailures(
   });
 }
 
-/** Driver, bus address and interface come before the text. Each driver has its own capitals. */
+/**
+ * Matches a driver's message, which begins with driver, bus address and interface. Drivers differ in their use of upper
+ * case.
+ */
 function fromDriver(text: RegExp): EntryKind {
   const prefix = /^[\w-]+:? (?:\S+ )??(?<device>[^\s:]+):? /;
   return {

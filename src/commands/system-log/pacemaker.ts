@@ -9,7 +9,7 @@ import {
 import { isNameOf } from "./node-name.ts";
 import type { Evidence, LogNode } from "./types.ts";
 
-// Not matched: failures, unfencing ('on'), duplicates ("(merged)") and manual confirmations ("by a human").
+// The pattern excludes failures, unfencing ('on'), duplicates ("(merged)") and manual confirmations ("by a human").
 const FENCING_SUCCEEDED: EntryKind = {
   identifier: "pacemaker-fenced",
   pattern:

@@ -52,7 +52,7 @@ const WARNINGS: readonly WatchdogWarning[] = [
 /** sbd obeys a command at once. A reset that comes later than this has another reason. */
 const SBD_OBEYS_WITHIN_MS = 10_000;
 
-/** Only the node itself logs this. */
+/** Finds the entries with which this node announced its own reset. No other node's log has them. */
 export function ownFencing(
   entries: readonly LogEntry[],
   local: LogNode,
@@ -72,7 +72,10 @@ export function ownFencing(
   );
 }
 
-/** Only the HA master logs this, once the lock of the node has expired. It does not know what happened to the node. */
+/**
+ * Finds where Proxmox VE acknowledged a fencing. The HA master logs that once the node's lock has expired, without
+ * knowing what happened to the node.
+ */
 export function proxmoxAcknowledgements(
   entries: readonly LogEntry[],
   victim: LogNode,

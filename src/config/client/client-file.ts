@@ -90,7 +90,7 @@ export function addressOfUrl(text: string): Required<PeerAddress> | undefined {
 function readPeer(item: Item): PeerAddress {
   const text = textOf(item).trim();
   const address = /[@?#\s,]/.test(text) ? undefined : parsePeer(text);
-  // In a URL, 10.0.0.010 means 10.0.0.8.
+  // The URL parser reads a leading zero as octal, so 10.0.0.010 would become 10.0.0.8.
   const isMisread =
     address && isIPv4(address.host) && !text.includes(address.host);
   if (address && address.port !== 0 && !isMisread) return address;

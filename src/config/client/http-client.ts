@@ -194,7 +194,7 @@ function readProxy(item: Item | undefined): HttpClient["proxy"] {
   return { origin: url.origin, headers };
 }
 
-/** It is loaded on demand, so that setups with plain HTTP never load TLS. */
+/** Load the PEM parser lazily, so that setups with plain HTTP never load TLS. */
 const loadPem = loadOnce(() => import("../files/pem.ts"));
 
 async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {

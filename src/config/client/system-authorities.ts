@@ -1,4 +1,5 @@
-// The certificate authorities of the system, which Prometheus trusts too. By itself, only Debian's Node.js uses them.
+// Reads the certificate authorities of the system, which Prometheus trusts too. Only Debian's build of Node.js uses them
+// by default.
 import { readBytes } from "../files/read.ts";
 
 const bundles = [

@@ -6,12 +6,12 @@ import { parseDuration } from "../duration.ts";
 import { decode, readFailure, type ReadFile } from "./read.ts";
 import { UsageError } from "../usage-error.ts";
 
-/** A value and its place. Functions below accept undefined for a missing key. */
+/** A value of a configuration file, with its position. The functions below accept undefined for a missing key. */
 export interface Item {
   readonly path: string;
   /** The file itself, and those that it names, as they were read. */
   readonly files: Map<string, Buffer>;
-  /** Reads the files that it names. */
+  /** Reads the files that the configuration refers to, such as passwords. */
   readonly read: ReadFile;
   readonly line: number;
   /** The last known key on the way to this value, for errors. Unknown keys can be secrets. */
@@ -38,8 +38,8 @@ export function refusal(
 }
 
 /**
- * To YAML it is a letter. In an indentation, or after a dash or a key, it changes the structure of the file, and the
- * refusal that follows would be about something that looks right, often in another line.
+ * YAML treats a no-break space as a letter. In an indentation, or after a dash or a key, it changes the structure of the
+ * file, and the resulting error would be about something that looks right, often in another line.
  */
 function lineWithNoBreakSpace(file: Buffer | undefined): number | undefined {
   const lines = file === undefined ? [] : decode(file).split("\n");
@@ -119,7 +119,7 @@ export function headerOf(item: Item): string {
   throw refusal(item, "printable ASCII characters");
 }
 
-/** The value of a word from a table; undefined if it is missing. */
+/** Looks up a word of the file in a table of accepted words. Returns undefined if the key is missing. */
 export function wordOf<Value>(
   item: Item | undefined,
   words: Readonly<Record<string, Value>>,

@@ -13,7 +13,7 @@ export const tlsVersions = {
   TLS13: "TLSv1.3",
 } as const;
 
-/** A file takes precedence, as in exporter-toolkit. "" if there is neither. */
+/** Reads PEM text, or "" if neither text nor file is given. The file takes precedence, as in exporter-toolkit. */
 async function readPem(inline?: Item, file?: Item): Promise<string> {
   const content = await contentOf(file);
   return content === undefined ? textOf(inline) : decode(content);

@@ -2,7 +2,10 @@
 import { readFile, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 
-/** Owner and mode of the file, or of the folder that hides it. Without a path, which can be a password in the wrong place. */
+/**
+ * Describes owner and mode of the file, or of the folder that hides it. The path is left out, because somebody may have
+ * typed a password in its place.
+ */
 export async function whyDenied(path: string): Promise<string> {
   const user = await nameOf("/etc/passwd", process.geteuid?.() ?? 0);
   const denied = `permission denied for user ${user}`;

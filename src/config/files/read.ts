@@ -25,7 +25,7 @@ export async function readBytes(
   throw new Error(`it is larger than ${maxKib} KiB`);
 }
 
-/** Why a file cannot be read, without its name, which can be a password in the wrong place. */
+/** Says why a file cannot be read. Its name is left out, because somebody may have typed a password in its place. */
 export function readFailure(error: unknown): string {
   return errorText(error).replace(/, \w+(?: '.*')?$/s, "");
 }

@@ -8,13 +8,16 @@ import { UsageError } from "../usage-error.ts";
 
 /** Parsing a file of this size takes 0.2 s, during which a running exporter does nothing else. */
 const MAX_KIB = 256;
-/** The most keys that `<<` copies. */
+/** YAML's merge key `<<` may copy at most this many keys. */
 const MAX_COPIED = 10_000;
 
 const INDENTATION = "the same indentation for all entries of a list or map";
 const QUOTES = "'quotes' around a value with special characters";
 
-/** What helps with the errors that people make. The library's messages can quote the file. */
+/**
+ * Advice for common mistakes in YAML. The library's own messages are not shown, because they can quote a secret from the
+ * file.
+ */
 const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
   TAB_AS_INDENT: "spaces instead of a tab",
   BAD_INDENT: INDENTATION,

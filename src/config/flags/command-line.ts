@@ -10,7 +10,7 @@ export interface Format<T> {
   readonly accepted: string;
   /** Returns undefined if the text is not accepted, or throws a `Mistake` to be more specific. */
   readonly parse: (text: string) => T | undefined;
-  /** Whether errors must not show any part of the value. */
+  /** Whether the value is a secret, of which errors must show no part. */
   readonly isSecret?: boolean;
 }
 
@@ -102,7 +102,7 @@ function parseValue({ name, format }: FlagWithValue, text: string): unknown {
   );
 }
 
-/** @param refusal makes the error, which says where the text stands */
+/** @param refusal creates the error, which names the flag or line that the text is from */
 export function parseOrRefuse<T>(
   { parse, accepted }: Format<T>,
   text: string,
@@ -118,7 +118,7 @@ export function parseOrRefuse<T>(
   return value;
 }
 
-/** The texts of each flag, in the order of the command line. That of a switch is "". */
+/** Collects the values of each flag, in the order of the command line. A switch has the value "". */
 function splitArguments(
   argv: readonly string[],
   syntax: Syntax,
@@ -150,7 +150,7 @@ function splitArguments(
       syntax.words === undefined &&
       isWord(rest[0])
     ) {
-      // That word is probably the rest of the secret, so it must not be quoted as an unknown argument.
+      // The next word is probably the rest of a secret with a space, so it must not be quoted as an unknown argument.
       throw new UsageError(
         `--${name}=***: expected no space after the = or within the value`,
       );

@@ -1,4 +1,4 @@
-// The values of flags. Addresses and the URLs of receivers have their own files.
+// Parses the values of flags. Listen addresses and the URLs of receivers have their own files.
 import { addressOfUrl, type PeerAddress } from "../client/client-file.ts";
 import { loginOfUrl } from "../client/http-client.ts";
 import { parseDuration } from "../duration.ts";

@@ -13,7 +13,7 @@ export interface ServerConfig {
   readonly webConfigFile: string | undefined;
   readonly logLevel: ServerFlags["log.level"];
   readonly logFormat: ServerFlags["log.format"];
-  /** What is valid, but probably not meant. */
+  /** Warnings about settings that are valid, but probably not intended. */
   readonly warnings: readonly string[];
 }
 

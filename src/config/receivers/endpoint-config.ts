@@ -18,7 +18,7 @@ import {
   textOf,
 } from "../files/item.ts";
 
-/** Where and how to send. */
+/** The URL of a receiver, and the settings with which to connect to it. */
 export interface ReceiverTarget {
   /** The only part of the URL that logs, labels, the API and the journal may show. */
   readonly name: string;
@@ -27,9 +27,9 @@ export interface ReceiverTarget {
 }
 
 export type EndpointConfig<To extends ReceiverTarget = ReceiverTarget> = To & {
-  /** Reads `url_file`, passwords and certificates again. A flag has none of them. */
+  /** Reads `url_file`, passwords and certificates again. It is missing for a receiver from a flag, which has no files. */
   readonly reload?: () => Promise<To>;
-  /** Its position among the receivers that share this URL, from 1. Missing if it has the URL to itself. */
+  /** The position of this receiver among those that share its URL, from 1. It is missing if no other has that URL. */
   readonly copy?: number;
 };
 
@@ -96,7 +96,7 @@ export function parseSecretUrl(input: string): URL | undefined {
   // webhooks have an @ in their path, but also a domain.
   if (/^[^.:]+$/.test(hostname) && pathname.includes("@"))
     throw new Mistake("%2F for a / in the login, or %40 for an @ in the path");
-  // 10.0.0.010 would become 10.0.0.8.
+  // The URL parser reads a leading zero as octal, so 10.0.0.010 would become 10.0.0.8.
   if (isIPv4(hostname) && !text.includes(hostname))
     throw new Mistake("an IPv4 address of four numbers without leading zeros");
   return url;
@@ -127,8 +127,8 @@ function withDistinctHeaders<Config extends EndpointConfig>(
 }
 
 /**
- * Numbers those that share a name: "https://ntfy.sh (2)". Names are labels of metrics, so they stay distinct when a
- * `url_file` moves to the host of another entry.
+ * Numbers the receivers that share a name, as in "https://ntfy.sh (2)". Names are labels of metrics, so they stay
+ * distinct when a `url_file` moves to the host of another entry.
  */
 function withDistinctNames<Config extends EndpointConfig>(
   configs: readonly Config[],

@@ -14,7 +14,7 @@ import { listText } from "../../text.ts";
 import { hostedService, type WebService, webServices } from "./services.ts";
 import { endpointUrl } from "./webhook-config.ts";
 
-/** Its URL is without the prefix that names the service, such as `ntfy+`. */
+/** A service that is reached by HTTP. Its URL has no prefix such as `ntfy+`. */
 interface WebTarget extends ReceiverTarget {
   readonly service: WebService;
 }

@@ -88,7 +88,7 @@ export function normalUrl(text: string): string | undefined {
   const [, typed] = /^https?:\/\/([^@?#\s,/]+)[^@?#\s,]*$/i.exec(text) ?? [];
   if (typed === undefined || !URL.canParse(text)) return undefined;
   const { origin, hostname, pathname } = new URL(text);
-  // 10.0.0.010 would become 10.0.0.8.
+  // The URL parser reads a leading zero as octal, so 10.0.0.010 would become 10.0.0.8.
   if (isIPv4(hostname) && !typed.startsWith(hostname)) return undefined;
   return origin + pathname.replace(/\/+$/, "");
 }
@@ -169,7 +169,8 @@ export async function readReceiversFile(
     relabelRules:
       (await part(() => readRelabelRules(alerting?.alert_relabel_configs))) ??
       [],
-    // Receivers read their secrets again later, which must not change what was found valid.
+    // Copy the map, because receivers add their secrets to it when they read them again, and it has to keep the validated
+    // files.
     files: new Map(root.files),
   };
 }

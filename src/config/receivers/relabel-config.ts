@@ -37,7 +37,7 @@ type Compile = (regex: string) => RE2JS;
  * instruction for each character of a plain expression.
  */
 const MAX_INSTRUCTIONS = 5_000;
-/** RE2 copies what a count such as {500} repeats, so compiling even a short expression can fill the heap. */
+/** RE2 makes 500 copies of what {500} repeats, so compiling even a short expression can fill the heap. */
 const MAX_EXPANDED_LENGTH = 100_000;
 /** RE2 refuses nested counts whose product is larger. */
 const MAX_COUNT = 1_000;

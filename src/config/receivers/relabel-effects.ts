@@ -26,9 +26,8 @@ const sampleAlerts: readonly LabelSet[] = [
 ];
 
 /**
- * The first label by which alerts can no longer be told apart after these rules. Alertmanager identifies an alert by its
- * labels, and a node resolves each alert of its own that is no longer true. If two alerts got the same labels, a healthy
- * node would resolve the page of another.
+ * Returns the first label by which alerts can no longer be told apart after relabelling. Alertmanager identifies an alert
+ * by its labels, so if two nodes' alerts got the same ones, a healthy node would resolve the page of the other.
  */
 export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
   // A rule that selects by the name of the cluster would drop the samples, but not the real alerts.

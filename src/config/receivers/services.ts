@@ -1,4 +1,4 @@
-// The services that people read, and how their URLs are recognised.
+// The phone, chat and mail services, and how their URLs are recognised.
 
 export const webServices = [
   "ntfy",

@@ -20,7 +20,10 @@ function wrongFormats({ webhooks }: ReceiversConfig): readonly string[] {
   });
 }
 
-/** ntfy accepts any topic, so with that of the manual every test succeeds, and strangers can read the alerts. */
+/**
+ * Warns about placeholders that were copied from the manual. ntfy accepts any topic, so every test would succeed, and
+ * strangers could read the alerts.
+ */
 function placeholders(config: ReceiversConfig): readonly string[] {
   return allReceivers(config).flatMap(({ name, url }) => {
     const [placeholder] = /YOUR-(?:TOPIC|TOKEN|UUID|PASSWORD)/.exec(url) ?? [];

@@ -36,7 +36,7 @@ const clientAuthTypes = {
   NoClientCert: { ...requested, isRequested: false },
   RequestClientCert: requested,
   RequireAnyClientCert: { ...requested, isRequired: true },
-  /** Deprecated alias. */
+  /** This is a deprecated alias of RequireAnyClientCert. */
   RequireClientCert: { ...requested, isRequired: true },
   VerifyClientCertIfGiven: { ...requested, isVerified: true },
   RequireAndVerifyClientCert: {

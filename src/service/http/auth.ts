@@ -10,7 +10,7 @@ interface Credentials {
   readonly password: string;
 }
 
-/** @param client its address */
+/** @param client the IP address of the client */
 type CheckLogin = (
   client: string,
   credentials: Credentials,

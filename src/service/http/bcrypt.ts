@@ -4,7 +4,7 @@ import { Worker } from "node:worker_threads";
 import { inBackground } from "../../runtime/background.ts";
 import { HttpError } from "./http-error.ts";
 
-/** @param client its address */
+/** @param client the IP address of the client */
 export type Bcrypt = (
   client: string,
   password: string,

@@ -1,6 +1,6 @@
 import type { Log } from "../../runtime/log.ts";
 
-/** Answered with this status and the message. */
+/** A route that throws this error responds with its status and message. */
 export class HttpError extends Error {
   readonly status: number;
 
@@ -17,7 +17,7 @@ export type Warn = (
 
 const MAX_LINES_PER_MINUTE = 50;
 
-/** For warnings that clients can cause. Logs the same line once a minute, so that clients cannot flood the log. */
+/** Limits the warnings that clients can cause: the same line is logged once a minute, so that they cannot flood the log. */
 export function limitWarnings(log: Log): Warn {
   const logged = new Set<string>();
   return (fields, message) => {

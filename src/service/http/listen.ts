@@ -17,7 +17,7 @@ export interface Binding {
   readonly close: () => Promise<void>;
 }
 
-/** Not a `UsageError`, because the address may be available a moment later. */
+/** This is not a `UsageError`, because the address may be available a moment later. */
 export class ListenError extends Error {}
 
 /** Each connection takes about 60 KB with TLS. */

@@ -46,7 +46,7 @@ export function addPages(app: Express, deps: PageDeps): void {
 function createStatusPage(deps: PageDeps): Render {
   let shared: Shared | undefined;
   return async (request) => {
-    // Read together, so that all parts of the page show the same moment.
+    // Read status and events in one tick, so that all parts of the page show the same moment.
     const status = deps.status();
     const state = deps.state();
     const events = [...deps.events()];
@@ -89,7 +89,7 @@ function eventsPage(request: Request, { status, events }: PageDeps): string {
   );
 }
 
-/** Without the port, and without the brackets of an IPv6 address. */
+/** The host of the request, without the port and without the brackets of an IPv6 address. */
 function hostOf(request: Request): string {
   return (request.get("Host") ?? "").replace(/:\d+$|[[\]]/g, "").toLowerCase();
 }

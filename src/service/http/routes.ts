@@ -11,7 +11,10 @@ export interface RouteDeps extends PageDeps {
   /** Renders the metrics in Prometheus' text format. */
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
-  /** Part of the status, from which a peer also learns that it has reached the right node. */
+  /**
+   * The delivered messages. They are served with the status, from which a peer also learns that it has reached the right
+   * node.
+   */
   readonly reports?: () => readonly Report[];
 }
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Express } from "express";
 
-/** Made by the build; src/ and dist/ have the same depth. */
+/** The build writes this file. The path works from both src/ and dist/. */
 const PAGES = "../../../dist/docs.json";
 /** Keeps one copy for all servers of this process. */
 const load = createRequire(import.meta.url);
@@ -23,7 +23,7 @@ const mergedPages: Readonly<Record<string, string>> = {
 };
 
 export function addRunbooks(app: Express): void {
-  // In memory, because a request must not wait for a stuck disk.
+  // Keep these files in memory, because a request must not wait for a stuck disk.
   for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
     const text = readFileSync(
       new URL(`../pages/${name}`, import.meta.url),
@@ -38,7 +38,7 @@ export function addRunbooks(app: Express): void {
   app.get(["/docs", "/runbooks"], (request, response) => {
     response.redirect(`${request.path.slice(1)}/`);
   });
-  // The paths in the repository, so that `runbook_url` only needs another host.
+  // Pages are also served under their paths in the repository, so that a `runbook_url` works with only its host replaced.
   app.get(/^\/docs\/(\w+\/)?([\w-]+)\.md$/, (request, response) => {
     const { 0: folder, 1: name = "" } = request.params;
     const page = name === "README" ? "" : name;

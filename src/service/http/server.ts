@@ -37,7 +37,7 @@ export interface Server {
   /** Whether it serves HTTPS. May change with the web config. */
   readonly isTls: () => boolean;
   readonly tls: () => TlsConfig | undefined;
-  /** Those of `problems` that are about an invalid web config. */
+  /** The messages of `problems` that are about an invalid web config. */
   readonly configProblems: () => readonly string[];
   /** Messages for operators, for example about an invalid web config. */
   readonly problems: () => readonly string[];

@@ -33,7 +33,10 @@ export async function watchWebConfig(
 ): Promise<WebConfigWatch> {
   let config = path === undefined ? openToAll : await readWebConfig(path);
   let problem: string | undefined;
-  /** What the last check has read. undefined while watches are new, because they miss a change just before they begin. */
+  /**
+   * What the last check has read. It is undefined just after watching has begun, because a watch misses a change just
+   * before that.
+   */
   let seen: FileContents | undefined;
   let watched: readonly string[] = [];
   let isClosed = false;

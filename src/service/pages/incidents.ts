@@ -16,14 +16,17 @@ import { yieldToEventLoop, inSteps } from "./steps.ts";
 import { clockText, renderPastTime, renderTime } from "./time.ts";
 
 const MAX_INCIDENTS = 8;
-/** So many of the newest incidents are shown even if they are only about links or the token. */
+/** This many of the newest incidents are shown even if they are only about links or the token. */
 const NEWEST_SHOWN = 3;
 /** A flapping network makes one incident of hundreds of faults. */
 const MAX_FAULTS = 6;
 const MAX_SUMMARIES = 2;
 const EVENTS_PER_STEP = 250;
 
-/** Oldest first. Only a few hundred events can be explained in one step, so they are chosen as in a full journal. */
+/**
+ * Returns the incidents, oldest first. Only a few hundred events can be explained in one step, so they are thinned out by
+ * the rules for a full journal.
+ */
 export async function findPageIncidents(
   state: State,
   events: readonly RecordedEvent[],
@@ -49,7 +52,7 @@ export function renderIncidents(
   { time, counters }: StatusDocument,
 ): Html {
   const nowMs = Date.parse(time);
-  // A rolling reboot must not push out the last quorum loss.
+  // Always show the incident of the last quorum loss, which a rolling reboot would otherwise push off the page.
   const lossMs = Date.parse(counters?.lastQuorumLoss ?? "");
   const lastLoss = incidents.findLast(({ startMs }) => startMs <= lossMs);
   const older = incidents.slice(0, -NEWEST_SHOWN);

@@ -42,7 +42,7 @@ function renderHealth({ kind, error, pending, sent }: ReceiverStatus): Html {
       <a href="runbooks/${runbook}">Runbook</a>`;
   }
   if (pending > 0) return withToneSymbol("warning", `${pending} waiting`);
-  // Without a delivery there is no proof that it works.
+  // Until something has been delivered, there is no proof that the receiver works.
   if (sent === 0)
     return html`<span class="quiet"
       >Nothing sent yet. Check it with <code>test-alert</code>.</span

@@ -234,7 +234,8 @@ function applyStateChange(
   when: TimeSpan,
 ): void {
   if (when.startMs > replay.sinceMs) inferState(replay, subject, !isUp);
-  // The other changes that were found after the same gap keep their new state.
+  // Several changes can be found after one gap in the observation. Those that were applied before this one keep their new
+  // state.
   if (when.startMs < when.endMs && when.endMs !== replay.sinceMs)
     markUnobserved(replay, when.startMs, when.endMs);
   set(replay, subject, isUp, when.endMs);
@@ -272,7 +273,7 @@ function set(
   const state = replay.states.get(subject);
   if (isUp || state?.isUp) replay.wereUp.add(subject);
   if (state?.isUp === isUp) return;
-  // After the clock was set back, the length of the period is lost, but not the period.
+  // If the clock was set back, the period is kept although its length is unknown.
   if (state !== undefined && state.sinceMs > atMs) {
     replay.states.set(subject, { ...state, sinceMs: atMs });
   }

@@ -1,12 +1,12 @@
 // Pages share the event loop with alerts and scrapes, so they are rendered in short steps.
 import { setTimeout as delay } from "node:timers/promises";
 
-/** A timer rather than `setImmediate`, because sending an alert takes several turns of the event loop. */
+/** This uses a timer rather than `setImmediate`, because sending an alert takes several turns of the event loop. */
 export function yieldToEventLoop(): Promise<void> {
   return delay(1);
 }
 
-/** Yields `size` items at a time, and gives way before each batch. */
+/** Yields `size` items at a time, and lets the event loop run before each batch. */
 export async function* inSteps<Item>(
   items: readonly Item[],
   size: number,

@@ -95,7 +95,7 @@ export async function renderTimeline(
     ${renderEviction(events, window)}`;
 }
 
-/** Without it, the time from which flaps were evicted would look healthy. */
+/** Says until when events were evicted from the journal, because that time would otherwise look healthy. */
 function renderEviction(
   events: readonly RecordedEvent[],
   window: TimeSpan,

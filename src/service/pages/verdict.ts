@@ -49,7 +49,7 @@ export function verdictOf(status: StatusDocument): PageVerdict {
   };
 }
 
-/** With a healthy cluster, what is left to go wrong is its monitoring. */
+/** If the cluster is healthy, the headline reports problems of the exporter itself. */
 function judgeExporter({
   problems,
 }: StatusDocument): Omit<PageVerdict, "detail"> {

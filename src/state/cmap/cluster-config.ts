@@ -109,7 +109,7 @@ export const changeNames: readonly string[] = [
   // These keys count what votequorum sends when a key of `quorum` or `nodelist` is set, and when votes are set.
   "runtime.services.votequorum.0.rx",
   "runtime.services.votequorum.1.rx",
-  // These can change without a message.
+  // These keys can change without any of the counters above.
   "totem.config_version",
   "runtime.config.totem.token",
   "runtime.config.totem.consensus",
@@ -117,7 +117,7 @@ export const changeNames: readonly string[] = [
   "runtime.votequorum.wait_for_all_status",
 ];
 
-/** The other keys with fixed names. */
+/** The configuration keys with fixed names, other than `changeNames`. */
 export const settingNames: readonly string[] = [
   "totem.cluster_name",
   "totem.transport",
@@ -217,7 +217,7 @@ export function nodeIdName(position: number): string {
   return `nodelist.node.${position}.nodeid`;
 }
 
-/** The other keys of a node. */
+/** The keys of a node in the node list, other than its ID. */
 export function nodeNames(position: number): readonly string[] {
   return [
     "name",

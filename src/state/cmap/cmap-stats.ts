@@ -140,7 +140,7 @@ export function linkNames(config: CmapValues): readonly string[] {
     .flatMap((prefix) => LINK_KEYS.map((key) => `${prefix}.${key}`));
 }
 
-/** The keys of the other statistics. */
+/** The keys of totem's statistics. */
 export function totemNames(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [

@@ -8,7 +8,10 @@ import type { Instant } from "../../instant.ts";
 export interface Sampling {
   readonly map: CmapName;
   readonly names: readonly string[];
-  /** One of `names`. The rest changes only after it, and so is read only then, during a stall and for the first sample. */
+  /**
+   * One of `names`. The other keys change only after it has, so they are read only then, during a stall and for the
+   * first sample.
+   */
   readonly signal: string;
   /** The time between samples. During a stall it is a third of this. */
   readonly intervalMs: number;

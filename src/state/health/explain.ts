@@ -71,7 +71,10 @@ export function findings(
   ]);
 }
 
-/** The findings about quorum as text. Without those about the ring, whose figures would change an alert every second. */
+/**
+ * The findings about quorum as text. Those about the ring are left out, because their figures would change an alert every
+ * second.
+ */
 export function causes(
   state: State,
   quorum: CurrentQuorum,

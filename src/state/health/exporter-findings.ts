@@ -7,7 +7,10 @@ type Findings = readonly Finding<FindingCode>[];
 
 /** The alert VotequorumCertificateExpiring has the same two limits. */
 const RENEW_WITHIN_MS = 14 * 86_400_000;
-/** Tools renew a certificate when a third of its lifetime is left, so one that lives for days raises nothing before that. */
+/**
+ * Tools renew a certificate when a third of its lifetime is left. Warning at a quarter keeps short-lived certificates
+ * from raising false alarms.
+ */
 const RENEW_WITHIN_LIFETIME = 1 / 4;
 
 export interface Certificate {

@@ -20,9 +20,11 @@ import { lateInLastHour } from "../ring/token-gaps.ts";
 
 type Detection = DetectedFinding | undefined;
 
-/** The same threshold as in the alert CorosyncTokenLate. Fewer can come from the failover of a redundant link. */
+/**
+ * This is the threshold of the alert CorosyncTokenLate. Fewer late tokens can come from the failover of a redundant link.
+ */
 const LATE_TOKENS_TO_WARN = 3;
-/** A fault on this node affects all its links. */
+/** Only this many links are named, because a fault on this node affects all of them. */
 const MAX_NAMED_LINKS = 3;
 
 export function ringFindings(

@@ -21,7 +21,7 @@ export interface Meaning {
   readonly headline: string;
   /** A page in docs/runbooks. null if the finding says all that there is to say. */
   readonly runbook: string | null;
-  /** Whether `summary()` says it already. */
+  /** Whether the line from `summary()` already includes this finding. */
   readonly isInSummary?: true;
 }
 
@@ -229,7 +229,7 @@ export interface DetectedFinding extends Omit<
   Finding<FindingCode>,
   "severity"
 > {
-  /** Set if the finding is worth a note, but too slight to have its effect. */
+  /** Set if the finding is worth a note, but too slight for the effect that `healthTable` gives its code. */
   readonly isHarmless?: boolean;
 }
 
@@ -242,7 +242,7 @@ const severityOfEffect: Readonly<Record<Effect, Severity>> = {
   none: "info",
 };
 
-/** The effect for the codes of a newer version. */
+/** A finding from a newer version is not in the table, so its effect is derived from its severity. */
 const effectOfSeverity: Readonly<Record<Severity, Effect>> = {
   critical: "outage",
   warning: "risk",

@@ -17,11 +17,11 @@ import {
 interface EvictionLimits {
   /** How many events may remain. */
   readonly maxEvents: number;
-  /** So many of the newest events stay in any case, because they may be the beginning of an incident. */
+  /** This many of the newest events are never evicted, because they may be the beginning of an incident. */
   readonly newestKept: number;
 }
 
-/** Events that go together, such as a failure and its end. Either of them alone would tell of something else. */
+/** Events that are evicted together, such as a failure and its end, because either of them alone would mislead. */
 interface Episode {
   /** The positions of its events. */
   readonly indexes: readonly number[];
@@ -101,7 +101,7 @@ function findEpisodes(
       if (start !== undefined) add([start], start);
       open.set(subject, index);
     } else if (event.kind === "link-up" || event.kind === "token-back") {
-      // An end without a beginning is that of a failure that has lasted since some start.
+      // An end without a recorded beginning belongs to a failure that already existed at a start.
       add(start === undefined ? [index] : [start, index], start ?? 0);
       open.delete(subject);
     } else {
@@ -111,7 +111,7 @@ function findEpisodes(
   return episodes;
 }
 
-/** The result tells whether anything but noise lies between two positions, or shortly before or after them. */
+/** Returns a function that tells whether any important event lies between two positions, or shortly before or after them. */
 function indexIncidents(
   events: readonly RecordedEvent[],
 ): (from: number, to: number) => boolean {
@@ -132,7 +132,7 @@ function indexIncidents(
   };
 }
 
-/** Asks both clocks, because one can be set and the other starts anew with each boot. */
+/** Compares both clocks, because the wall clock can be set and the monotonic one starts anew with each boot. */
 function areNear(
   earlier: RecordedEvent | undefined,
   later: RecordedEvent | undefined,
@@ -159,7 +159,7 @@ function oldest(
   return chosen;
 }
 
-/** Leaves one marker for this scope, which also stands for the earlier ones. */
+/** Removes the events, and leaves one `events-evicted` marker for this scope, which replaces the earlier ones. */
 function without<Event extends RecordedEvent>(
   events: readonly Event[],
   evicted: ReadonlySet<number>,

@@ -9,7 +9,10 @@ interface Range {
   readonly end: number;
 }
 
-/** Replaces each time under another cluster name or node ID by a gap, as if the exporter had not run then. */
+/**
+ * Replaces each period in which the host had another cluster name or node ID by a gap, as if the exporter had not run
+ * then.
+ */
 export function ownEvents(
   events: readonly KnownEvent[],
   nodeId: number | undefined,

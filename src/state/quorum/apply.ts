@@ -135,7 +135,7 @@ function hasNoProvider({ config, configAt }: State, at: Instant): boolean {
   );
 }
 
-/** Compares the last known values. The first one is not a change. */
+/** Compares the known values of two states. A value that becomes known for the first time is not a change. */
 function findChanges(
   before: State,
   after: State,
@@ -199,7 +199,7 @@ function connectionChanges(
   return [{ kind: "corosync-lost", at, call, code }];
 }
 
-/** Recorded as soon as it is known, because corosync may never be back in this boot. */
+/** How corosync exited is recorded as soon as it is known, because corosync may never be back in this boot. */
 function exitChanges(
   before: State,
   { exit }: State,
@@ -313,7 +313,10 @@ function observationChanges(
   ];
 }
 
-/** Without knet, a corosync that starts can join before the exporter connects. Its ring is no older than the process. */
+/**
+ * Without knet, a corosync that starts can join others before the exporter connects. Its ring must then have formed since
+ * that start.
+ */
 function ringOfStart(
   { ringId, startedAfter }: State,
   at: Instant,
@@ -332,7 +335,7 @@ function changed<Value>(
   return isChanged ? [change(from, to)] : [];
 }
 
-/** Counts the time since the last event. An event proves that the state before it lasted until then. */
+/** Adds the time since the last event to the counters. An event proves that the state before it lasted until then. */
 function countTime(
   before: State,
   { at, kind }: CorosyncEvent,

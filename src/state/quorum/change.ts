@@ -60,7 +60,10 @@ export type ChangeFacts =
     }
   /** Nothing was observed between `since`, the last sign of life of the previous exporter, and `at`. */
   | { readonly kind: "exporter-started" }
-  /** corosync answers, after nothing was known since `since`. Carries the first values, which are no changes. */
+  /**
+   * corosync answers, after nothing was known since `since`. This event carries the first values, for which no changes
+   * are recorded.
+   */
   | {
       readonly kind: "observation-started";
       readonly quorate: boolean;
@@ -146,7 +149,7 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
   },
   "link-up": { level: "info", message: "Link up" },
   "link-down": { level: "warn", message: "Link down" },
-  // The warning with the reason comes from corosync/.
+  // This is only "info", because src/corosync/ logs a warning with the reason.
   "corosync-lost": { level: "info", message: "corosync stopped answering" },
   "corosync-exited": { level: "info", message: "corosync has exited" },
   "corosync-back": { level: "info", message: "corosync answers again" },
@@ -210,7 +213,7 @@ export function record(
 /** If the two clocks drift apart by more than this, CLOCK_REALTIME was set. */
 export const CLOCK_STEP_MS = 250;
 
-/** CLOCK_REALTIME of `since`, as if any step until `at` had come before it. */
+/** Returns `since` as CLOCK_REALTIME, corrected for any step of that clock until `at`. */
 function onClockOf(at: Instant, since: Instant): number {
   const countedMs = at.realtimeMs - (at.monotonicMs - since.monotonicMs);
   const isStepped = Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_MS;

@@ -44,7 +44,7 @@ export function count(counters: Counters, change: Change): Counters {
   return { ...counters, ...countsAfter(counters, change) };
 }
 
-/** What the counters would be if they had gone on from `to` instead of `from`. */
+/** Adds to `to` what the counters have gained since `from`. */
 export function rebase(
   counters: Counters,
   from: Counters,

@@ -167,7 +167,7 @@ function unreachableMembers(state: State, now: Instant): readonly string[] {
 
 function nodes(state: State): readonly SeenNode[] {
   const { infos, config, configAt, isUnlisted } = state;
-  // The others do not miss a node that was removed, and it does not miss them.
+  // Once this node is removed from corosync.conf, the other nodes do not count as missing here.
   const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
   const configured = listed.map((node) => node.nodeId);
   // After a node was removed from the configuration, corosync lists it as dead until its own restart.

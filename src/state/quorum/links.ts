@@ -68,7 +68,7 @@ function newPauses(
   { pauses = [] }: CmapStats,
 ): readonly SchedulingPause[] {
   const known = stats?.pauses?.map(({ realtimeMs }) => realtimeMs);
-  // The clock can be set back, so the time decides only at the first read.
+  // The clock can be set back, so timestamps decide which pauses are new only at the first read.
   return pauses.filter(({ realtimeMs }) =>
     known === undefined
       ? realtimeMs > newestPauseMs

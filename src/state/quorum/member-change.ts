@@ -27,7 +27,7 @@ export function isGathering(
   return isGathering || (hasGathered && isUnannounced);
 }
 
-/** Adds the time until `at`, for which `before` was the state. */
+/** Adds the time until `at` to the membership change that was running in the state `before`. */
 export function followChange(
   before: State,
   passedMs: number,

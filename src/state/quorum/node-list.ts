@@ -31,7 +31,7 @@ export function applyConfig(
   };
 }
 
-/** The first configuration is no change. */
+/** The first configuration that is read is not reported as a change. */
 export function configChanges(
   before: State,
   after: State,
@@ -117,7 +117,7 @@ function runningConfig(
   };
 }
 
-/** A refused reload adds and changes nothing. So if anything is new, another reload was accepted since `last`. */
+/** A refused reload only deletes keys. So if any value is new, another reload was accepted since `last`. */
 function isRemainderOf(last: ClusterConfig, read: ClusterConfig): boolean {
   const { configVersion = last.configVersion } = read;
   return (

@@ -52,7 +52,10 @@ function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
   );
 }
 
-/** A sync marks the nodes that left as dead before its first callback. A node that joins is dead too, but was so before. */
+/**
+ * A sync marks the nodes that left as dead before its first callback. A node that is joining is also marked as dead, but
+ * it was not a member before.
+ */
 function droppedMembers(
   { known, infos: before }: State,
   infos: readonly NodeInfo[],

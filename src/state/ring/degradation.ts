@@ -52,9 +52,12 @@ export const LOSS_WINDOW_MS = 300_000;
 const LOSS_RATIO = 0.01;
 /** With a long token timeout, a single lost ping is more than 1%, so it takes at least this many. */
 const FEW_PINGS = 3;
-/** One short outage shows in up to two reads. */
+/** Loss has to show in this many reads, because one short outage shows in up to two. */
 const SEPARATE_READS = 3;
-/** Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster is not slow. */
+/**
+ * 5 ms is Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster does not count
+ * as slow.
+ */
 const SLOW_SECONDS = 0.005;
 /** A busy ring resends a message now and then. */
 const FEW_RETRANSMITS = 10;
@@ -70,7 +73,7 @@ const STORM_WINDOW_MS = 10_000;
 /** Besides the regular reads, there is one for each membership change. */
 const MAX_TRAFFIC_READS = 150;
 
-/** Keeps the last five minutes. */
+/** Adds the traffic since the last read, and keeps that of the last five minutes. */
 export function followTraffic(
   { traffic, stats: previous, statsAt }: Measurements,
   { totem }: CmapStats,

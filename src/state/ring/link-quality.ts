@@ -14,7 +14,10 @@ export interface LinkQuality extends LinkId {
   readonly periods: readonly QualityPeriod[];
   /** knet's counters at the last read that showed a new answer. undefined during an outage. */
   readonly answeredUntil: Pings | undefined;
-  /** The pings up to that read. They count after the next answer, because their last ones may begin an outage. */
+  /**
+   * The pings up to `answeredUntil`. They are counted only after the next answer, because the last of them may begin an
+   * outage.
+   */
   readonly unconfirmed: Pings;
   readonly usualLatency: UsualLatency | undefined;
 }
@@ -22,7 +25,7 @@ export interface LinkQuality extends LinkId {
 /** The lowest that knet's average has been. */
 interface UsualLatency {
   readonly seconds: number;
-  /** CLOCK_MONOTONIC at which the average was last near it. */
+  /** When the average was last near this value, by CLOCK_MONOTONIC. */
   readonly seenMs: number;
 }
 
@@ -57,7 +60,7 @@ interface LinkReads {
 const QUALITY_PERIOD_MS = 30_000;
 export const RECENT_MS = 60_000;
 const HISTORY_MS = 600_000;
-/** A latency that outlasts any backup is the new normal. */
+/** A higher latency counts as usual after this time, which is longer than any backup takes. */
 const NEW_BASELINE_AFTER_MS = 6 * 3_600_000;
 /** More unanswered pings in a row are an outage, not loss. */
 const OUTAGE_PINGS = 10;

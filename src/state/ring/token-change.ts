@@ -1,4 +1,4 @@
-// The changes that following the token reports.
+// The kinds of changes that are reported about the token.
 import type { Observed } from "../../instant.ts";
 
 export type TokenChange = TokenFacts & Observed;

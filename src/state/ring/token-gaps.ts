@@ -48,7 +48,7 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
       gap.endedAt,
     ),
   );
-  // A lost token has its own changes.
+  // A lost token is not a near miss, because it is recorded as `token-lost`.
   const isNearMiss = reaches(gap, LATE_SHARE) && !reaches(gap, 1);
   return {
     ...gaps,

@@ -9,7 +9,7 @@ import { earlier, type Instant } from "../../instant.ts";
 import type { TokenSample } from "../cmap/token-sample.ts";
 
 export interface Token {
-  /** The latest sample. They are rare while the token circulates normally. */
+  /** The latest sample. Samples are rare while the token circulates normally. */
   readonly sample?: TokenSample;
   /** How long the token has been away, at least. 0 while it circulates. */
   readonly awayMs: number;
@@ -25,7 +25,7 @@ export interface Token {
 
 interface Gathering {
   readonly since: Instant;
-  /** How long it has lasted at least, as of the latest sample. */
+  /** How long the gathering has lasted at least, as of the latest sample. */
   readonly lastedMs: number;
 }
 
@@ -229,7 +229,8 @@ function lastSeen(
   at: Instant,
 ): Instant {
   const timedOutMs = (gathering?.since ?? at).monotonicMs;
-  // The membership before a gathering proves a token. Without a gathering, it may be the one that has ended this loss.
+  // The token was there when the membership before a gathering formed. Without a gathering, the latest membership proves
+  // nothing, because it may have ended this loss.
   const provenMs = gathering === undefined ? -Infinity : formedMs;
   const sampledMs = sample?.seenAt.monotonicMs ?? Infinity;
   const seenMs = Math.max(provenMs, Math.min(sampledMs, timedOutMs - tokenMs));

@@ -11,7 +11,7 @@ export interface Breakup {
   readonly departures: readonly Departure[];
   /** The separations between all other nodes. The network is to blame for these. */
   readonly betweenRunning: readonly Separation[];
-  /** For `--debug`: the nodes that did not drop the others in turn, and why they count as running all the same. */
+  /** For `--debug`: the nodes that were dropped but did not drop the others, and why they count as running all the same. */
   readonly signsOfLife: readonly string[];
 }
 

@@ -48,8 +48,8 @@ function degradationsBefore(
 }
 
 /**
- * An administrator can end a loss of quorum by lowering expected votes. They also fall on a node that joins such a
- * partition, but that node has got its quorum by joining.
+ * An administrator can restore quorum by lowering expected votes. A node that joins such a partition sees them fall too,
+ * but got its quorum by joining.
  */
 function hasRestoredQuorum(
   { nodes, startMs, isDecrease }: VotesChange,

@@ -1,4 +1,4 @@
-// Every cause is decided here, by a table of rules that see nothing but named facts.
+// Decides a cause by a table of rules, which see only named facts. All causes are decided through this file.
 import type { Cause } from "../../api/incidents.ts";
 import type { Extent } from "./extent.ts";
 import type { Uncertainty, Fault } from "./fault.ts";

@@ -1,4 +1,4 @@
-// A node that others dropped, and that did not drop them in turn.
+// Finds departures: the other nodes dropped a node from the membership, but it did not record dropping them.
 import type { Group } from "../../groups.ts";
 import type { TotemTimers } from "../clocks/timers.ts";
 import { concerns } from "../periods.ts";

@@ -1,4 +1,4 @@
-// Which of a node's own downtimes, if any, is why the others dropped it.
+// Finds the downtime in a node's own journal, if any, that explains why the others dropped it.
 import type { Group } from "../../groups.ts";
 import type { TotemTimers } from "../clocks/timers.ts";
 import { lengthOf } from "../periods.ts";
@@ -30,7 +30,7 @@ export interface Drop {
 
 export interface DowntimeMatch {
   readonly downtime: Downtime | undefined;
-  /** For `--debug`: the other downtimes around that time that were tried, each with the objection to it. */
+  /** For `--debug`: the other downtimes around that time, each with the reason why it was ruled out. */
   readonly ruledOut: readonly string[];
 }
 
@@ -124,7 +124,10 @@ export function isPartOfShutdown(
     : !hasCrashed;
 }
 
-/** A token that circulates after a freeze shows that the ring survived it. A corosync that restarts has to join anew. */
+/**
+ * If the token circulated again after a freeze, that freeze did not cause the drop. A restart gets a margin,
+ * because corosync has to join anew after it.
+ */
 function wasOverBeforeLastToken(
   downtime: Downtime,
   { lastTokenMs = 0 }: DropContext,

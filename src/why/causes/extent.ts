@@ -1,4 +1,5 @@
-// Which nodes a fault concerns, when it happened, and what it accounts for. All of that is known before its cause.
+// The extent of a fault: its nodes, its times and the observations that it explains. All of that is known before its
+// cause.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { pauseExcessMs, type TotemTimers } from "../clocks/timers.ts";
@@ -18,9 +19,9 @@ import { RECORDING_LAG_MS } from "../tolerances.ts";
 
 /** An extent starts when the fault happened, which can be a minute before anybody noticed. */
 export interface Extent extends Period {
-  /** When the fault was first recorded, which is usually when the other nodes dropped these. */
+  /** When the fault was first recorded, which is usually when its nodes were dropped. */
   readonly noticedMs: number;
-  /** When a beginning of the fault was last recorded. */
+  /** When the last node recorded the beginning of the fault, or when it last recurred. */
   readonly lastNoticedMs: number;
   /** How often the fault occurred at least, if it began again soon after its end. */
   readonly times: number;
@@ -98,7 +99,7 @@ export function timedOutExtent(
     links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
   );
   const linkFailure = dateLinkFailure(linksUpMs, timers);
-  // Links that still worked after the token was last seen cannot have stopped it. An earlier fault did that.
+  // Links that still worked after the token was last seen cannot have stopped the token, so an earlier fault did.
   const failedMs =
     linkFailure && linkFailure.earliestMs > lastTokenMs
       ? linkFailure.likelyMs

@@ -29,7 +29,7 @@ interface RuleMatch {
   readonly evidence: object;
 }
 
-/** Why less can be said than the cause suggests. */
+/** The reasons why a fault is less certain than its cause suggests. */
 export type Uncertainty =
   /** Others dropped a node whose own journal shows nothing. */
   | "not-noticed"

@@ -93,7 +93,7 @@ export function withLaterDowntimes(
   };
 }
 
-/** The sides of a split can drop a node at different times for the same downtime. The first drop stands for all. */
+/** The sides of a split can drop a node at different times for the same downtime. Only the first drop is used. */
 function droppedCases(
   departures: readonly Departure[],
   timeline: Timeline,

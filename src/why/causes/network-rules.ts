@@ -18,12 +18,12 @@ import {
 } from "./sides.ts";
 
 interface NetworkEvidence {
-  /** Of how many of the separated pairs a link stayed up. */
+  /** How many of the separated pairs of nodes still had a working link. */
   readonly linksUp: "all" | "some" | "none" | "evicted";
   /** Which side to blame, or undefined if the nodes did not fall into sides. */
   readonly suspect: Suspect["kind"] | undefined;
   readonly haveVotesFallen: boolean;
-  /** What showed the sides, which is kept only for `--debug`. */
+  /** The source from which the sides were derived, for `--debug`. */
   readonly sidesFrom?: "links" | "quorum-device" | "memberships";
   readonly signsOfLife: readonly string[];
 }
@@ -125,7 +125,10 @@ export function networkFaults(
   });
 }
 
-/** Without links, all that is known is who was dropped: the suspects, or else those whom they dropped. */
+/**
+ * Without link states, only the memberships show a side: the suspects if others dropped them, or else the nodes that they
+ * dropped.
+ */
 function droppedSide(
   suspects: readonly NodeId[],
   separations: readonly Separation[],
@@ -154,7 +157,10 @@ interface Suspects {
   readonly suspects: readonly Suspect[];
 }
 
-/** Finds the sides in the best source that shows any. Memberships are not used if they separate nodes that had a link. */
+/**
+ * Finds the sides of a split in the most reliable source that shows any. Memberships are not used if they separate nodes
+ * that had a working link.
+ */
 function findSuspects(
   separations: readonly Separation[],
   timeline: Timeline,

@@ -1,4 +1,4 @@
-// Joins what is reported as one fault: the same on several nodes at once, or the same again and again.
+// Merges faults that are reported as one: the same cause on several nodes at once, or on one node again and again.
 import type { Cause } from "../../api/incidents.ts";
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf, type Period, sortByStart } from "../periods.ts";

@@ -25,7 +25,7 @@ export function suspectsAmong(sides: Sides): readonly Suspect[] {
   }));
 }
 
-/** Nodes that lost the same others still reached each other. */
+/** Groups the nodes that lost contact with the same nodes, because they still reached each other. */
 export function sidesByMembers(pairs: readonly Period[]): Sides {
   const lostBy = (node: NodeId) =>
     nodesOf(pairs.filter(concerns(node)))

@@ -135,7 +135,10 @@ function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
   );
 }
 
-/** The same extent as a fault of the node that was left behind. It is alone until the first of the others is back. */
+/**
+ * Turns the departure of all others into a fault of the node that reported it. That node is alone until the first of the
+ * others is back.
+ */
 function extentOfReporter(extent: Extent): Extent {
   return {
     ...extent,

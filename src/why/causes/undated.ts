@@ -46,7 +46,7 @@ export function withUndated(
   ];
 }
 
-/** What is reported as a part of a fault, without a time. */
+/** The downtimes that are reported as a part of a fault, but without a time. */
 export function undatedParts({
   downtimes,
   uncertainty,

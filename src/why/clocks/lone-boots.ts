@@ -1,4 +1,4 @@
-// Places the stretches that share no ring with another node, so that no clock can be compared with theirs.
+// Dates the stretches of a journal in which the node shared no ring with another, so that their clock cannot be compared.
 import { countStarted, minOf, sortByStart } from "../periods.ts";
 import { SKEW_MS } from "../tolerances.ts";
 import {
@@ -32,8 +32,9 @@ export function placeLoneBoots(
 }
 
 /**
- * There are three guesses for the clock of an earlier stretch: it was as wrong as in the next one, right at its end, or right
- * at its beginning. The best is the one by which other nodes recorded failures when this one did.
+ * Guesses the error of the clock in an earlier stretch. It may have been as wrong as in the next stretch, correct at the
+ * end, or correct at the beginning. The guess wins under which this node's failures coincide with those that others
+ * recorded.
  */
 export function guessEarlierClocks(
   stretches: readonly Stretch[],
@@ -150,8 +151,8 @@ function keepAfterEarlierBoots(
 }
 
 /**
- * A boot that shares no ring with another node stays undated if it fits in two places, or was put before a boot that
- * does.
+ * A boot that shares no ring with another node stays undated if it fits at two different times, or if it was placed
+ * relative to a later boot that is undated.
  */
 function markGuessesUndated(stretches: readonly Stretch[]): void {
   let isGuess = false;

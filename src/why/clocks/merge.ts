@@ -37,7 +37,8 @@ export function mergeJournals(cluster: ClusterRecords): MergedJournals {
   const timersAt = readTimers(entries, cluster);
   const standstills = resolveSlips(slips, journals, timersAt);
   for (const stretches of journals) {
-    // Guess again, because each guess starts from the error of the next boot's clock, which resolving a slip has changed.
+    // Guess again, because each guess starts from the clock error of the next boot, which has just been corrected for
+    // pauses.
     if (slips.length > 0) guessEarlierClocks(stretches, all);
     placeLoneBoots(stretches, all, nowMs);
   }

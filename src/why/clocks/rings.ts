@@ -1,4 +1,4 @@
-// Compares the clocks of the past: all members of a new ring record it at the same moment.
+// Finds how far the clocks were apart in the past, from the fact that all members record a new ring at the same moment.
 import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
 import { getOrAdd } from "../periods.ts";
 import { ringIdOf } from "./clues.ts";
@@ -215,12 +215,12 @@ function agreedTime(
   return best.atMs;
 }
 
-/** Counted back from now, a clock that was paused makes everything before the pause seem late. So trust the earliest. */
+/** If a clock was paused, counting back from now dates everything before the pause too late. So trust the earliest time. */
 function earliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(timeOf).sort((a, b) => a - b);
 }
 
-/** The possible times of a ring that nothing ties to the present, the most likely first. */
+/** The possible times of a ring that cannot be counted back from now, the most likely first. */
 function timesOfEarlierBoots(
   members: readonly RingEntry[],
   onceRight: ReadonlySet<Stretch>,

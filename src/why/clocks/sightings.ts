@@ -1,4 +1,4 @@
-// When other nodes saw that a node was running. Whatever they did not see can hide a pause.
+// Finds the times at which other nodes saw a node running. It can have been paused only between them.
 import {
   getOrAdd,
   type Period,
@@ -145,8 +145,8 @@ function timesInRing(
 }
 
 /**
- * Returns the times in which a link to another node may have been up: between two readings as down, with one as up
- * between them.
+ * Returns the periods in which a link to another node may have been up: from the last reading of "down" before a reading
+ * of "up" until the next "down".
  */
 export function timesLinked({ entries, isPlaced }: Stretch): readonly Period[] {
   if (!isPlaced) return [];

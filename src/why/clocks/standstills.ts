@@ -83,7 +83,7 @@ export function assumedPeriodOf({
   return { nodes, startMs: assumedAtMs, endMs: assumedAtMs + lostMs };
 }
 
-/** The time between the two comparisons. */
+/** The period between the two clock comparisons of a slip. */
 function periodOf({ entries, lostMs, untilMs, stretch }: ClockSlip): Period {
   const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
   return { nodes: [stretch.by], startMs, endMs: untilMs };
@@ -180,7 +180,7 @@ function wasWrongFromBoot(
     first.wallMs <= previous.endMs + RING_AGREEMENT_MS
   )
     return true;
-  // What the others saw cannot overrule a proven pause, because the proof rests on the same records.
+  // A proven pause cannot be contradicted by the other nodes' records, because it was proven from those records.
   if (isPauseProven) return false;
   const { atMs, sinceMs = atMs } = first;
   const lastSignMs = Math.min(sinceMs, atMs) - lostMs;
@@ -233,8 +233,8 @@ function isSilent(
 }
 
 /**
- * The entries that came before the clock lost time. If the slip rests on an assumption and no pause fits, the clock lost
- * none.
+ * Returns the entries from before the clock lost time. If the loss was only assumed and no pause fits it, the whole
+ * stretch is dated by the one real comparison.
  */
 function entriesBeforeLostTime(
   { entries, untilMs, lostMs, assumes }: ClockSlip,

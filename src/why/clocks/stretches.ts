@@ -46,7 +46,7 @@ export interface Stretch {
   isPlaced: boolean;
 }
 
-/** Events are recorded at most so far out of order, unless the clock was set back. */
+/** Events are recorded out of order by at most this time, unless the clock was set back. */
 const DISORDER_MS = 10_000;
 
 /** The stretches of a journal, oldest first. */

@@ -62,8 +62,8 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
 }
 
 /**
- * A node that was found missing may have been off for days. Its fault is dated by some start, and so is related to no
- * other fault.
+ * A node that was found missing may have been off for days. Its fault only has the time at which another node started, so
+ * it is grouped with no other fault.
  */
 function isFoundMissing({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";

@@ -67,7 +67,7 @@ function impactText(
   }
 }
 
-/** Only the longest stall is known, and there can have been more. */
+/** Only the longest stall is known, and there may have been others. */
 function blockedFor({ blockedMs, faults }: Incident): string {
   const isRepeated = faults.some(
     (fault) => fault.times > 1 || keepsRingUnstable(fault),

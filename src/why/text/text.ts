@@ -47,7 +47,7 @@ export interface ExplainedFault {
 export interface LogFact {
   readonly nodeId: NodeId;
   readonly timeMs: number;
-  /** Whether the fact is why the node left, rather than a consequence. */
+  /** Whether this fact caused the node to leave, as opposed to following from that. */
   readonly isCause: boolean;
   readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
   readonly message: string;

@@ -22,9 +22,9 @@ export interface FaultSubject {
 export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
 
 interface ManagerCommands {
-  /** What to check that shows whether a node was fenced. */
+  /** The command or log that shows whether a node was fenced. */
   readonly fencingHistory: string;
-  /** What to check that shows why corosync was stopped. */
+  /** The command or log that shows why corosync was stopped. */
   readonly stopLog: string;
 }
 

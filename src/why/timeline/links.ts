@@ -23,7 +23,7 @@ import {
 } from "./losses.ts";
 
 export interface PairLinks {
-  /** Did the two nodes have a working link at that moment? */
+  /** Returns the state of the links between the two nodes at a given time. */
   readonly at: (atMs: number) => LinkState;
   /**
    * Returns the state of the links when the nodes were dropped, counting failed links that caused the drop but are up

@@ -52,7 +52,7 @@ export interface LossTracker {
   readonly endedAt: (node: NodeId, peer?: NodeId) => number | undefined;
   /** Whether the node has seen a loss begin since its start, and so will record its end. */
   readonly isWatchedBy: (node: NodeId, peer?: NodeId) => boolean;
-  /** Takes a state that a node sees without having seen it change. */
+  /** Records a state that a node sees now, without having seen it change. */
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
 }
 

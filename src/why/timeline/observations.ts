@@ -311,7 +311,10 @@ function isDelayedRecord(
   return apartMs < freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_MS);
 }
 
-/** The first values after a start are no changes, but they show which losses exist and which have ended unseen. */
+/**
+ * The first values after a start are not recorded as changes, but they show which losses exist and which have ended
+ * unseen.
+ */
 function beginObservation(
   reading: Reading,
   entry: JournalEntry,
@@ -511,7 +514,7 @@ function endStall(node: NodeReading, atMs: number): void {
   delete node.stall;
 }
 
-/** What a node sees now ends the losses whose end no journal has. */
+/** Uses a node's current view to end the losses whose end no journal has recorded. */
 function readView(reading: Reading, node: NodeId, view: CurrentView): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);

@@ -227,7 +227,7 @@ test(
   },
 );
 
-test("a clock difference of more than a minute is logged once and not corrected", async (t) => {
+test("a clock difference of more than a minute to Alertmanager is logged once and not corrected", async (t) => {
   const bodies: string[] = [];
   const server = http.createServer((request, response) => {
     void text(request).then((body) => {

@@ -59,7 +59,7 @@ test("a changed url_file is used and shown, although the old URL works", async (
   assert.equal(notifier.endpoint.status().name, `${next.url} (2)`);
 });
 
-test("a stuck disk is read once, and loses no message", async (t) => {
+test("while the disk is stuck, only one read of a receiver's files is started, and no message is lost", async (t) => {
   using receiver = await startRecorder();
   const reload = t.mock.fn(() => new Promise<never>(() => undefined));
   const target = notifyUrl.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();

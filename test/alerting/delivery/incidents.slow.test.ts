@@ -101,7 +101,7 @@ test("a stopped node and a silent quorum device are not reported before 10 minut
   assert.equal(cluster.messages.length, 4);
 });
 
-test("time in which a node was off itself does not count towards the 10 minutes", async () => {
+test("time in which a node was off itself does not count towards the 10 minutes after which it reports a missing peer", async () => {
   using cluster = await startScriptedCluster({ nodes: 3 });
   await cluster.play(
     "shutdown 3",
@@ -170,7 +170,7 @@ test("with two_node, a clean stop raises no ticket", async () => {
   assert.deepEqual(cluster.alertmanagerPosts, []);
 });
 
-test("an outdated journal resolves what was delivered, and raises nothing", async () => {
+test("after a start with an outdated journal, delivered alerts resolve and unsent ones do not fire", async () => {
   using cluster = await startScriptedCluster({ nodes: 5 });
   await cluster.play(
     "crash 2 5",

@@ -87,7 +87,7 @@ test("if a reload puts a new entry before one with the same URL, each is paged o
   );
 });
 
-test("entries with one URL find the records that version 0.4.0 has numbered", async () => {
+test("receivers that share a URL get the records that version 0.4.0 saved for them by number", async () => {
   using cluster = await start("ann", "bob");
   await cluster.pass(1, outage);
   const saved = cluster.pager(1).saved();
@@ -135,7 +135,7 @@ test("a receiver that an emptied file has removed for a moment is not paged agai
   assert.deepEqual(received(cluster, "old"), PAGES);
 });
 
-test("a receiver gets the end of an incident that ended during two starts with a broken file", async () => {
+test("a receiver gets the resolved message of an incident that ended while its configuration was broken for two starts", async () => {
   using cluster = await start("old");
   await cluster.pass(1, outage);
   await cluster.pass(5, { ...repaired, "broken file": [1] });

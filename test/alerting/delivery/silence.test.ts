@@ -55,7 +55,7 @@ for (const nodes of [2, 16]) {
   });
 }
 
-test("an exporter is missed although the node that watched it is off", async () => {
+test("a dead exporter is reported although the node that watched it is off", async () => {
   using cluster = startPhoneCluster(5);
   await cluster.pass(20);
   await cluster.pass(30, { reboot: [2], "stop exporter": [3] });
@@ -65,7 +65,7 @@ test("an exporter is missed although the node that watched it is off", async () 
   ]);
 });
 
-test("an exporter that does not come back when all are restarted is missed", async () => {
+test("an exporter that stays down after all are restarted is reported", async () => {
   using cluster = startPhoneCluster(3);
   await cluster.pass(5);
   await cluster.pass(1, { "stop exporter": [1, 2, 3] });
@@ -99,7 +99,7 @@ test("the same invalid file on all nodes is one quiet message", async () => {
   ]);
 });
 
-test("a peer speaks for a node that a broken file has left without receivers", async () => {
+test("a peer reports that a broken file has left a node without receivers", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, (nodeId) => ({
     setupFindings: () => configFindings(nodeId === 2 ? ["A typo."] : []),
   }));
@@ -110,7 +110,7 @@ test("a peer speaks for a node that a broken file has left without receivers", a
   );
 });
 
-test("a peer speaks for a node that alone cannot reach the phone", async () => {
+test("a peer reports that only one node cannot reach the phone", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, (nodeId) =>
     nodeId === 1
       ? { createClient: () => () => Promise.reject(new Error("no route")) }

@@ -226,7 +226,7 @@ test("after a node is fenced and stays off, the others say that they have quorum
   assert.match(bodies[1] ?? "", /The cluster has quorum with 2 of 3 votes/);
 });
 
-test("a fenced node that returns after two losses says nothing urgent", async () => {
+test("a fenced node that returns after two quorum losses sends no urgent message", async () => {
   const faults = [
     fault("cut", [3], 15, { pausesSeconds: [20] }),
     fault("reset", [3], 300, { afterSeconds: 80 }),
@@ -294,7 +294,7 @@ test("a service that stores messages without confirming them is not flooded, how
 const NOT_VOTING = "3 prod: the quorum device is not voting";
 const VOTES_AGAIN = "3 prod: the quorum device votes again";
 
-test("a quorum device that is back for 45 s gets no all-clear, and its relapse counts", async () => {
+test("a quorum device that is back for only 45 s gets no all-clear, and its next failure belongs to the same incident", async () => {
   const relapse = fault("stop qnetd", [1], 700, { pausesSeconds: [45] });
   const { titles, lastBody } = await play(
     2,

@@ -166,7 +166,7 @@ for (const [row, [history, forge]] of Object.entries(omissions)) {
   });
 }
 
-test("the judge misses the report to a phone that was unreachable throughout", async () => {
+test("the judge objects if a phone that was unreachable throughout an incident gets no report afterwards", async () => {
   const history = historyOf(
     3,
     ["refuses", [1], 50, 500],
@@ -175,7 +175,7 @@ test("the judge misses the report to a phone that was unreachable throughout", a
   assert.match(await objections(history, drop(isAllClear)), /is owed/);
 });
 
-test("a phone that hung for 35 s does not excuse the pages of a later outage", async () => {
+test("the judge still demands the pages of a later outage after a phone has hung for 35 s", async () => {
   const found = await objections(
     hangThenOutage,
     drop(({ ms }) => ms > 400_000 && ms < 1_000_000),

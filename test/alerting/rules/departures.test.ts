@@ -29,7 +29,7 @@ function vanishedAfter(events: readonly CorosyncEvent[]): readonly number[] {
   );
 }
 
-test("a node has vanished even if the token's return is reported before the new members", () => {
+test("a failed node is reported as vanished even if the token's return is reported before the new members", () => {
   assert.deepEqual(vanishedAfter(loss), [3]);
 });
 

@@ -76,7 +76,7 @@ test("a corosync that has crashed or hangs pages after 2 minutes, and one that w
   }
 });
 
-test("a clean stop between two short outages starts the 2 minutes again", () => {
+test("a clean stop between two short outages restarts the 2-minute wait for a page", () => {
   const node = scriptedNode();
   node.startCorosync([1]);
   node.wait(100);
@@ -147,7 +147,7 @@ test("a loss that is still open fires again for stuck membership, instead of a s
   assert.deepEqual([node.open(), node.phase(LOSS)], [[LOSS], "firing"]);
 });
 
-test("a reset fires for an hour, a second one is a new incident, and a clean reboot is none", () => {
+test("the alert for a reset fires for an hour, a second reset is a new incident, and a clean reboot raises none", () => {
   const node = scriptedNode();
   node.bootAfter("shutdown");
   node.startCorosync(ALL);
@@ -164,7 +164,7 @@ test("a reset fires for an hour, a second one is a new incident, and a clean reb
   assert.deepEqual(node.open(), []);
 });
 
-test("a reset waits for a minute if corosync does not start, because the host may be a clone", () => {
+test("the alert for a reset waits a minute if corosync does not start, because the host may be a clone", () => {
   const node = scriptedNode();
   node.bootAfter("reset");
   node.wait(58);
@@ -205,7 +205,7 @@ test("a node that vanishes is reported at once and only once, and one that is st
   assert.deepEqual(node.resolvedKeys, [VANISHED, ABSENT]);
 });
 
-test("the 10 minutes go on across a restart of the exporter, but not across a return or a restart of corosync", () => {
+test("the 10-minute wait for a stopped node survives a restart of the exporter, but not the node's return or a restart of corosync", () => {
   for (const step of ["exporter", "return", "corosync"]) {
     const node = scriptedNode();
     node.form([1, 2]);
@@ -303,7 +303,7 @@ test("Alertmanager's acceptance of one alert does not count for another", () => 
   );
 });
 
-test("what an earlier process may have left open is not resolved before the node works", () => {
+test("an alert that an earlier process may have left open is not resolved until the cluster works on this node", () => {
   const node = scriptedNode();
   node.bootAfter("shutdown");
   node.startCorosync([1]);

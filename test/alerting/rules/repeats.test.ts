@@ -23,7 +23,7 @@ test("an unconfirmed message is repeated five times, with the pauses that the ma
   assert.deepEqual(pausesOf({ isUrgent: false }), [1, 30, 120, 900, 7_200]);
 });
 
-test("an urgent message goes on every 10 minutes, including the timeout of 9 s", () => {
+test("an unconfirmed urgent message is repeated every 10 minutes, including the timeout of 9 s", () => {
   assert.deepEqual(
     pausesOf({ isUrgent: true }),
     [1, 30, 120, 591, 591, 591, 591],

@@ -101,7 +101,7 @@ test("alerts about other nodes go only to webhooks, except for a node that vanis
   }
 });
 
-test("a loss is left to the other side only if both reporters have vanished to it", () => {
+test("a node leaves the report of its quorum loss to the other partition only if both reporting nodes are there", () => {
   const covers = ALL.map((ownId) => {
     const node = scriptedNode({ ownId });
     node.cutTo([ownId]);

@@ -94,7 +94,7 @@ for (const [release, saved] of Object.entries({
   });
 }
 
-test("a reset keeps its text and a recent resolution its labels, beside a damaged and an unknown alert", () => {
+test("saved alerts keep their text and labels, although the journal also has a damaged and an unknown alert", () => {
   const acceptedLabels = labelsOf("CorosyncMembershipStuck");
   const alerts = {
     CorosyncQuorumLost: null,

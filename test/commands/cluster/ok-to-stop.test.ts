@@ -207,7 +207,7 @@ test("the list of auto_tie_breaker_node decides a tie only until corosync reload
   assert.match(ask("3 4", seen(1, true)), /^yes:/);
 });
 
-test("too few nodes are a no even while the links to a member are down in a sync", () => {
+test("the answer is NO if too few nodes would remain, even while the links to a member are down in a sync", () => {
   const failing = {
     quorum: { syncInProgress: true },
     status: { links: statusOf(1, { members: [1, 2] }).links },
@@ -233,7 +233,7 @@ function withNode(
   return { ...seen, quorum: { ...seen.quorum, nodes } };
 }
 
-test("a no has only advice that changes the answer", () => {
+test("a NO suggests only steps that would change the answer", () => {
   const fourOfFive = { size: 5, members: [1, 2, 3, 4] };
   assert.match(ask("1 2", fourOfFive, { 5: null }), /First bring back #5\.$/);
   assert.match(
@@ -278,7 +278,7 @@ test("corosync shows whether the device votes for a node whose exporter does not
   assert.match(answer(false), /^unknown:/);
 });
 
-test("with lms, a missing node is a rival for the vote unless it was stopped and does not run again", () => {
+test("with lms, a missing node may compete for the device's vote, unless it was stopped and has not started again", () => {
   const lms = {
     members: [1, 2],
     quorum: { quorate: true, qdevice: { votes: 2, voting: true } },
@@ -293,7 +293,7 @@ test("with lms, a missing node is a rival for the vote unless it was stopped and
   );
 });
 
-test("two_node counts only on the node that remains", () => {
+test("ok-to-stop uses the two_node setting of the node that remains", () => {
   const twoNode = { 1: { quorum: { flags: ["two_node"], quorumVotes: 1 } } };
   assert.match(ask("1", { size: 2 }, twoNode), /^no:/);
   assert.match(ask("2", { size: 2 }, twoNode), /^yes:/);
@@ -390,7 +390,7 @@ test("a node that is already down is neither called cut off nor named as leaving
   assert.match(ask("1 5", four, { 5: null }), /^yes: without #1, 3 of 5/);
 });
 
-test("nodes that are cut off together are not joining because they reach each other", () => {
+test("nodes that are cut off together are not taken to be joining just because they reach each other", () => {
   const apart = { members: [4, 5] };
   assert.match(
     ask("5", { size: 5, members: [1, 2, 3] }, { 4: apart, 5: apart }),
@@ -490,7 +490,7 @@ test("the advice offers a choice if one of several nodes is enough, and a quorum
   assert.match(ask("1", { size: 1, quorum }), /or add nodes\.$/);
 });
 
-test("the warnings beside an answer are the findings that matter, of nodes with quorum", () => {
+test("ok-to-stop warns only of findings that have an effect and come from nodes with quorum", () => {
   const findings = [
     {
       ...findingOf("link-loss"),

@@ -135,7 +135,7 @@ async function messages(
 }
 
 test(
-  "a failed stop is the cause, even if the node leaves while it is being fenced",
+  "a resource that failed to stop is named as the cause of a fencing, even if the node leaves meanwhile",
   needs("journal-remote"),
   async () => {
     assert.deepEqual(
@@ -168,7 +168,7 @@ test(
 );
 
 test(
-  "fencing a node that had left is not the cause, and its own log may say more",
+  "fencing a node that had already left is not named as the cause, and a note points to that node's log",
   needs("journal-remote"),
   async () => {
     const { evidence, notes } = await read([LEFT, fenced()]);
@@ -229,7 +229,7 @@ test("each fencing has its own reason", needs("journal-remote"), async () => {
 });
 
 test(
-  "intentions, failures, unfencing, other nodes and other times are not evidence",
+  "planned or failed fencing, unfencing, and entries about other nodes or times are not evidence",
   needs("journal-remote"),
   async () => {
     const log = [

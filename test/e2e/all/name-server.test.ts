@@ -69,7 +69,7 @@ test("the first page arrives although the name server is dead and reading its fi
   assert.equal(title, "lab: node1 has lost quorum");
 });
 
-test("a node that boots without the name server reaches its receiver, and believes the name server once it is back", async (t) => {
+test("a node that boots without a name server reaches its receiver at the saved address, and uses new answers once the server is back", async (t) => {
   const { cluster, node, nameServer, exporter, titles, testAlert } =
     await setUp(t);
   nameServer.setSilent(true);

@@ -103,7 +103,7 @@ test("a receiver that SIGHUP adds hears of the open incident", async () => {
   assert.equal((await exporter.scrape()).value(IS_LOADED), 1);
 });
 
-test("a removed receiver gets nothing more, the others get the end, and nobody gets anything twice", async () => {
+test("after a reload, a removed receiver gets nothing more, the others get the resolved message, and none gets a duplicate", async () => {
   await configure("added", "kept");
   assert.equal((await reload()).exitCode, 0);
   await cluster.node(1).heal();

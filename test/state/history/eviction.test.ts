@@ -49,7 +49,7 @@ test("a flapping link is evicted before an older quorum loss and the link events
   assert.equal(hasLostBeginning(kept), false);
 });
 
-test("a link that is still down, was down throughout an incident, or failed just before a reset is no noise", () => {
+test("link events are not evicted as noise if the link is still down, was down throughout an incident, or failed just before a reset", () => {
   const needed: Lines = [
     [1_000, "link-down", { nodeName: "n3", link: 0 }],
     [2_000, "quorum-lost"],
@@ -62,7 +62,7 @@ test("a link that is still down, was down throughout an incident, or failed just
   assert.deepEqual(kept.slice(0, needed.length), recorded(needed));
 });
 
-test("if flaps during an incident fill the journal, they go before the incident, and a marker says so", () => {
+test("if link flaps during an incident fill the journal, they are evicted before the incident, and a marker says so", () => {
   const kept = evict(
     recorded(merged(start, [[1_000, "quorum-lost"]], flaps(1_001, 100, 1))),
     limits,

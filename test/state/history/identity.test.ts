@@ -71,7 +71,7 @@ test("corosync restarts with another cluster name and without node IDs: the new 
   assert.deepEqual(identity(state), { clusterName: "other", nodeName: "1" });
 });
 
-test("in the journal of an older version, the members show the time under another node ID", () => {
+test("in the journal of an older version, a time under another node ID is recognized by the recorded members", () => {
   const events = recorded([
     [0, "observation-started", { quorate: true, members: [1] }],
     [10, "quorum-lost"],

@@ -18,7 +18,7 @@ test("changes of votes are counted by their direction", () => {
   assert.deepEqual([counters.totalVotesUp, counters.totalVotesDown], [1, 2]);
 });
 
-test("after a restart without quorum, the time without it includes what a scrape may have shown since the last save", () => {
+test("the counter of time without quorum does not fall below its last scraped value when the exporter restarts", () => {
   const lost = run(membership(2_000, [1]), healthy).state;
   assert.equal(restarted(lost, 6_000).counters.inquorateMs, 4_000);
   assert.equal(restarted(lost, 60_000).counters.inquorateMs, 10_000);

@@ -60,7 +60,7 @@ test("the token is said to circulate only while it is sampled", () => {
   assert.ok(currentAfter(...sampled, tokenAway(2_200, 1_100)).isSyncing);
 });
 
-test("a member is unreachable only by a reading of the links since the last membership", () => {
+test("a member counts as unreachable only if its links were read after the last membership change", () => {
   const down = cmap(1_100, { connected: false });
   assert.deepEqual(currentAfter(down).unreachable, ["node2"]);
   assert.deepEqual(

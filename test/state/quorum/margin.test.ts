@@ -85,7 +85,7 @@ test("node failures tolerated equals the result of an exhaustive search", () => 
   );
 });
 
-test("with a quorum device, no choice of that many nodes leaves a survivor without quorum, and one more does", () => {
+test("with a quorum device, the tolerated number of failures never costs a survivor quorum, and one more can", () => {
   const node = fc.record({ votes: fc.nat(3), hasVote: fc.boolean() });
   const [template] = poll(0, [1]).nodes;
   fc.assert(
@@ -154,7 +154,7 @@ function subsets(
   );
 }
 
-test("a device with three votes carries one node of four only with lms, and not at all if that has wait_for_all", () => {
+test("a device with three votes keeps one node of four quorate only with lms, and not with wait_for_all", () => {
   function toleratedWith(algorithm: string, { flag = 0, setting = 0 } = {}) {
     const flags =
       flagBits.qdevice_registered | flagBits.qdevice_cast_vote | flag;

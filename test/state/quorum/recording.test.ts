@@ -45,7 +45,7 @@ test("a clean stop is not mistaken for a failure, also after a loss that all mem
   );
 });
 
-test("a departure says nothing about the token if that was overdue, not sampled or not watched", () => {
+test("a departure does not record whether the token was lost if the token was overdue, not sampled or not watched", () => {
   assert.equal(departure([tokenAway(1900, 1100)]).isTokenLost, undefined);
   assert.equal(departure([], healthy).isTokenLost, undefined);
   assert.equal(departure([], sampled, 60_000).isTokenLost, undefined);
