@@ -35,7 +35,7 @@ export const defaultKinds: readonly ChangeKind[] = [
   "exporter-started",
 ];
 
-const common = {
+const commonFields = {
   id: described("Increases, also across restarts", count),
   time: timestamp,
   since: v.exactOptional(
@@ -231,12 +231,12 @@ function event<Kind extends ChangeKind, Fields extends v.ObjectEntries>(
   kind: Kind,
   fields: Fields,
 ) {
-  return v.looseObject({ ...common, kind: v.literal(kind), ...fields });
+  return v.looseObject({ ...commonFields, kind: v.literal(kind), ...fields });
 }
 
 /** Any event, including those of a newer version. */
 const anyEventSchema = v.looseObject({
-  ...common,
+  ...commonFields,
   kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
 });
 

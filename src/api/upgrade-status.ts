@@ -21,7 +21,7 @@ const qdeviceNotVoting: DetectedFinding = {
 };
 
 /** An exporter knows more than its status shows, and may report the same fact under this code instead. */
-const alternatives: Partial<Record<FindingCode, FindingCode>> = {
+const alternativeCodes: Partial<Record<FindingCode, FindingCode>> = {
   "qdevice-not-voting": "qdevice-not-running",
   "quorum-at-risk": "no-margin",
 };
@@ -48,7 +48,7 @@ function completeFields(status: ReceivedStatus): StatusDocument {
         : summary,
     findings: findings ?? [
       ...toFindings([memberUnreachable(unreachable)]),
-      ...(quorum?.causes ?? []).map(fromSentence),
+      ...(quorum?.causes ?? []).map(findingFromSentence),
     ],
     receivers:
       status.receivers ??
@@ -97,7 +97,9 @@ function completeFindings(
     }),
   ];
   const isNew = ({ code }: Finding<FindingCode>) =>
-    !reported.some((each) => hasCode(each, code, alternatives[code] ?? code));
+    !reported.some((each) =>
+      hasCode(each, code, alternativeCodes[code] ?? code),
+    );
   return worstFirst([...reported, ...derived.filter(isNew)]);
 }
 
@@ -107,7 +109,7 @@ function nodeIdFromConfig({ config, nodeName }: ReceivedStatus): number | null {
   return config?.nodes.find(({ name }) => name === nodeName)?.nodeId ?? null;
 }
 
-function fromSentence(message: string): Finding<FindingCode | "other"> {
+function findingFromSentence(message: string): Finding<FindingCode | "other"> {
   return message === RELOAD_REFUSED
     ? { code: "reload-refused", severity: "warning", message, nextSteps: [] }
     : { code: "other", severity: "info", message, nextSteps: [] };

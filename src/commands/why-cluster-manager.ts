@@ -8,12 +8,13 @@ export async function installedClusterManager(
   root = "/",
 ): Promise<ClusterManager> {
   // Any access to /etc/pve itself blocks while pmxcfs hangs, so only look for its name.
-  if (await lists(join(root, "etc"), "pve")) return "proxmox";
-  if (await lists(join(root, "usr/sbin"), "stonith_admin")) return "pacemaker";
+  if (await hasFolderEntry(join(root, "etc"), "pve")) return "proxmox";
+  if (await hasFolderEntry(join(root, "usr/sbin"), "stonith_admin"))
+    return "pacemaker";
   return "unknown";
 }
 
-async function lists(folder: string, name: string): Promise<boolean> {
+async function hasFolderEntry(folder: string, name: string): Promise<boolean> {
   const names = await readdir(folder).catch((): string[] => []);
   return names.includes(name);
 }

@@ -28,7 +28,7 @@ const MARGIN_MS = 120_000;
  * These causes need no log entry to explain them. The log is still searched, because a fence agent can shut a node down
  * cleanly.
  */
-const selfExplanatory: readonly Cause[] = [
+const selfExplanatoryCauses: readonly Cause[] = [
   "shut-down",
   "stopped",
   "removed",
@@ -67,7 +67,7 @@ export async function readLogFacts(
   }));
   const isClear = faults.every(
     ({ cause, boots }) =>
-      selfExplanatory.includes(cause) &&
+      selfExplanatoryCauses.includes(cause) &&
       boots.every(({ kind }) => kind === "shut-down"),
   );
   return { facts, notes: isClear && facts.length === 0 ? [] : notes };

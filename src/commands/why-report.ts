@@ -26,12 +26,12 @@ interface WhyReport {
   readonly nameOf: NameOf;
 }
 
-const MAX_OTHERS = 10;
+const MAX_OTHER_INCIDENTS = 10;
 
 export function reportLines(report: WhyReport): readonly string[] {
   const { main, journals, log } = report;
   return [
-    ...(main ? inFull(main, report) : nothingRecorded(report)),
+    ...(main ? incidentDetailLines(main, report) : nothingRecorded(report)),
     ...labelled("Unknown", explainFailures(journals.unread)),
     ...labelled("Note", [
       ...log.notes,
@@ -73,7 +73,7 @@ function nothingRecorded({
   return paragraph("", `No incidents are recorded${about} since ${since}`);
 }
 
-function inFull(
+function incidentDetailLines(
   incident: Incident,
   { nameOf, log, manager }: WhyReport,
 ): readonly string[] {
@@ -186,7 +186,7 @@ function otherIncidents({
   if (others.length === 0) return [];
   const shown = others.filter(
     ({ endMs }, index) =>
-      endMs === Infinity || index >= others.length - MAX_OTHERS,
+      endMs === Infinity || index >= others.length - MAX_OTHER_INCIDENTS,
   );
   const omitted = others.length - shown.length;
   return [

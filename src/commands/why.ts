@@ -42,9 +42,9 @@ export const command: Command<"why"> = {
           'the exporter does not know the nodes of the cluster yet: run "votequorum-exporter doctor"',
       );
     }
-    refuseEarly(known, word);
+    refuseUnknownNodeEarly(known, word);
     const answers = await askNodes(exporter);
-    const nodes = nodesMeant(answers, word);
+    const nodes = requestedNodes(answers, word);
     const journals = await readJournals(answers, lookBackMs);
     const { cluster, sinceMs, unread } = journals;
     if (cluster.records.size === 0) {
@@ -101,12 +101,15 @@ export const command: Command<"why"> = {
  * Refuses a mistyped node name without waiting for peers that are down. That is impossible only if some nodes have no
  * name in corosync.conf.
  */
-function refuseEarly(nodes: readonly NamedNode[], word: string): void {
+function refuseUnknownNodeEarly(
+  nodes: readonly NamedNode[],
+  word: string,
+): void {
   if (nodes.every(({ nodeId, label }) => label !== String(nodeId)))
-    nodesMeant(nodes, word);
+    requestedNodes(nodes, word);
 }
 
-function nodesMeant(
+function requestedNodes(
   nodes: readonly NamedNode[],
   word: string,
 ): readonly NodeId[] {

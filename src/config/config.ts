@@ -52,7 +52,7 @@ export async function readExporterFlags(
       warnings: [...config.warnings, warning],
     };
   }
-  const path = chosen ?? (await unlessUnused(defaultFile, flags));
+  const path = chosen ?? (await defaultFileToRead(defaultFile, flags));
   const main =
     path === undefined
       ? undefined
@@ -76,7 +76,7 @@ export async function readWithMainFile(
     ),
   );
   const receiverFiles = main === undefined ? further : [main, ...further];
-  const receivers = merged([receiversOfFlags(flags), ...receiverFiles]);
+  const receivers = mergeSources([receiversOfFlags(flags), ...receiverFiles]);
   return {
     ...server,
     externalUrl: flags["web.external-url"],
@@ -92,7 +92,7 @@ export async function readWithMainFile(
 }
 
 /** The default file, if there is one to read. */
-async function unlessUnused(
+async function defaultFileToRead(
   path: string | undefined,
   flags: FlagsOf<"exporter">,
 ): Promise<string | undefined> {
@@ -142,7 +142,7 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
 }
 
 /** For the same URL or label, the last source wins. */
-function merged(sources: readonly ReceiversSource[]): ReceiversConfig {
+function mergeSources(sources: readonly ReceiversSource[]): ReceiversConfig {
   const commonRules = sources.flatMap((each) => each.relabelRules ?? []);
   const alertmanagers = mergeReceivers(
     sources.map((each) => each.alertmanagers),

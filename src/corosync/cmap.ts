@@ -20,7 +20,7 @@ import {
 } from "../state/cmap/cluster-config.ts";
 import {
   type CmapName,
-  membershipsName,
+  membershipCountKey,
   statsSource,
 } from "../state/cmap/cmap-stats.ts";
 import { tokenSample, tokenSampling } from "../state/cmap/token-sample.ts";
@@ -110,7 +110,7 @@ export function createCmapReader(
   /** Returns whether corosync has answered. */
   async function countMemberships(values: CmapValues): Promise<boolean> {
     const { map, lagMs } = statsSource(values);
-    const name = membershipsName(values);
+    const name = membershipCountKey(values);
     const countedMs = now().monotonicMs - lagMs;
     const counted = await ask(map, [name]);
     const memberships = counted && number(counted.values, name);

@@ -1,18 +1,18 @@
 // Reads the configuration. Each key is a request to corosync, so it is read only when one of a few keys shows a change.
 import { isDeepStrictEqual } from "node:util";
 import {
-  changeNames,
+  changeIndicatorKeys,
   type CmapValues,
   configuredNodes,
-  encryptionNames,
+  encryptionKeys,
   isReloadFailed,
-  knetLinkNames,
-  memberAddressesName,
+  knetLinkKeys,
+  memberAddressesKey,
   nodeIdName,
-  nodeNames,
+  nodeKeys,
   ownNodeId,
   pingTimeoutNames,
-  settingNames,
+  settingKeys,
   transport,
 } from "../state/cmap/cluster-config.ts";
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
@@ -31,7 +31,7 @@ export type AskCmap = (
 
 /** `at` is when the values were last confirmed. */
 export interface ConfigReading extends CmapReply {
-  /** The values of `changeNames`, as of the last complete read. */
+  /** The values of `changeIndicatorKeys`, as of the last complete read. */
   readonly changes: CmapReply;
   readonly seenNodeIds: readonly number[];
 }
@@ -57,14 +57,14 @@ export async function readConfig(
   withStats: boolean,
   seenNodeIds: readonly number[] = [],
 ): Promise<ConfigReading | undefined> {
-  let before = await ask("icmap", changeNames);
+  let before = await ask("icmap", changeIndicatorKeys);
   if (before && last && isCurrent(last, before, seenNodeIds))
     return { ...last, at: before.at };
   for (let attempt = 0; before && attempt < MAX_ATTEMPTS; attempt += 1) {
     const values = await readValues(ask, withStats, seenNodeIds);
     if (values === undefined) return undefined;
     // A reload can come between any two requests, so check that the configuration has not changed during this read.
-    const after = await ask("icmap", changeNames);
+    const after = await ask("icmap", changeIndicatorKeys);
     if (after && isDeepStrictEqual(after.values, before.values))
       return {
         at: after.at,
@@ -95,7 +95,7 @@ async function readValues(
   withStats: boolean,
   seenNodeIds: readonly number[],
 ): Promise<CmapValues | undefined> {
-  const settings = await ask("icmap", settingNames);
+  const settings = await ask("icmap", settingKeys);
   if (settings === undefined) return undefined;
   const nodes = await readNodeList(ask);
   if (nodes === undefined) return undefined;
@@ -106,14 +106,14 @@ async function readValues(
     ...(listedIds.length === 0 ? seenNodeIds : []),
   ]);
   const links = await ask("icmap", [
-    ...[...addressedIds].map((nodeId) => memberAddressesName(values, nodeId)),
+    ...[...addressedIds].map((nodeId) => memberAddressesKey(values, nodeId)),
     ...pingTimeoutNames(values),
   ]);
   if (links === undefined) return undefined;
   const names = withStats
     ? [
-        ...encryptionNames(values),
-        ...hiddenLinkNames(values, [...listedIds, ...seenNodeIds]),
+        ...encryptionKeys(values),
+        ...hiddenLinkKeys(values, [...listedIds, ...seenNodeIds]),
       ]
     : [];
   const stats = names.length > 0 ? await ask("stats", names) : undefined;
@@ -121,13 +121,13 @@ async function readValues(
 }
 
 /** A refused reload can delete nodes and addresses from cmap, while knet keeps their links. */
-function hiddenLinkNames(
+function hiddenLinkKeys(
   values: CmapValues,
   nodeIds: readonly number[],
 ): readonly string[] {
   if (transport(values) !== "knet" || isReloadFailed(values) !== true)
     return [];
-  return [...new Set(nodeIds)].flatMap(knetLinkNames);
+  return [...new Set(nodeIds)].flatMap(knetLinkKeys);
 }
 
 async function readNodeList(ask: AskCmap): Promise<CmapValues | undefined> {
@@ -146,6 +146,6 @@ async function readNodeList(ask: AskCmap): Promise<CmapValues | undefined> {
     for (const position of found) positions.add(position);
     nodeIds = { ...nodeIds, ...answer.values };
   }
-  const nodes = await ask("icmap", [...positions].flatMap(nodeNames));
+  const nodes = await ask("icmap", [...positions].flatMap(nodeKeys));
   return nodes && { ...nodeIds, ...nodes.values };
 }

@@ -7,11 +7,11 @@ import {
   type KnetLink,
   knetLinks,
   linkCounters,
-  linkNames,
+  linkStatKeys,
   NEWEST_PAUSE,
-  pauseNames,
+  pauseKeys,
   statsSource,
-  totemNames,
+  totemStatKeys,
 } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
 import type { AskCmap } from "./config-reading.ts";
@@ -19,7 +19,7 @@ import type { AskCmap } from "./config-reading.ts";
 export interface StatsReading {
   readonly at: Instant;
   readonly stats: CmapStats;
-  /** The values of `pauseNames`. */
+  /** The values of `pauseKeys`. */
   readonly pauses: CmapValues;
   /** How many quick checks may follow before the links are read in full again. */
   readonly checksLeft: number;
@@ -43,8 +43,8 @@ export async function readStats(
     last.checksLeft > 0 &&
     (await areUnchanged(ask, last.stats.links));
   const answer = await ask(statsSource(config).map, [
-    ...(isQuick ? [] : linkNames(config)),
-    ...totemNames(config),
+    ...(isQuick ? [] : linkStatKeys(config)),
+    ...totemStatKeys(config),
   ]);
   if (answer === undefined) return undefined;
   const { at, values } = answer;
@@ -53,7 +53,7 @@ export async function readStats(
   const pauses =
     values[NEWEST_PAUSE] === knownPauses[NEWEST_PAUSE]
       ? knownPauses
-      : (await ask("stats", pauseNames))?.values;
+      : (await ask("stats", pauseKeys))?.values;
   if (pauses === undefined) return undefined;
 
   const links = isQuick ? last.stats.links : knetLinks(config, values);

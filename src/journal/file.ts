@@ -66,7 +66,7 @@ export async function readJournal(
   try {
     if (!lock(file.fd)) throw new Error(IN_USE);
     const start = await readStart(file, path);
-    const keptAs = start === "zeroes" ? await keepAside(path) : undefined;
+    const keptAs = start === "zeroes" ? await keepDamagedFile(path) : undefined;
     const { mtimeMs, size } = await file.stat();
     const content = await parseContent(
       file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }),
@@ -163,7 +163,7 @@ async function openForAppending(
 }
 
 /** A hard link needs no free space, and the journal stays locked until it is replaced. */
-async function keepAside(path: string): Promise<string> {
+async function keepDamagedFile(path: string): Promise<string> {
   const keptAs = `${path}.damaged`;
   await rm(keptAs, { force: true });
   await link(path, keptAs);

@@ -4,13 +4,15 @@ import { Counter, Gauge, Registry } from "prom-client";
 import type { Metric, MetricSample, Scrape } from "./section.ts";
 
 /** The labels that all metrics have. */
-export type Origin = Readonly<Record<"cluster_name" | "node_name", string>>;
+export type CommonLabels = Readonly<
+  Record<"cluster_name" | "node_name", string>
+>;
 
 /** Reads all values before it returns, so that they belong to one moment. */
-type Exposition = (scrape: Scrape, origin: Origin) => Promise<string>;
+type Exposition = (scrape: Scrape, origin: CommonLabels) => Promise<string>;
 
 interface Formatted {
-  readonly origin: Origin;
+  readonly origin: CommonLabels;
   readonly samples: readonly MetricSample[];
   readonly text: Promise<string>;
 }
@@ -45,7 +47,7 @@ function expose(
 
   function format(
     samples: readonly MetricSample[],
-    origin: Origin,
+    origin: CommonLabels,
   ): Promise<string> {
     metric.reset();
     for (const { labels, value } of samples) {

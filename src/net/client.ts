@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { type HttpClient, loginOfUrl } from "../config/client/http-client.ts";
 import { withDeadline } from "./deadline.ts";
 import { type Exchange, exchange, type Route } from "./exchange.ts";
-import { lookupGivingWay } from "./lookup.ts";
+import { lowPriorityLookup } from "./lookup.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
 
@@ -32,7 +32,7 @@ export interface HttpRequest {
    * Set this for requests to many hosts. Their name lookups then queue up, so that a thread stays free for the lookup of
    * a page.
    */
-  readonly givesWay?: boolean | undefined;
+  readonly isLowPriority?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called when the request has left this host: it may arrive from then on, even if no response does. */
   readonly onSent?: (() => void) | undefined;
@@ -90,8 +90,8 @@ async function send(
   return withDeadline(timeoutMs, request.signal, async (signal) => {
     const response = await followRedirects({
       client: { ...client, headers },
-      network: request.givesWay
-        ? { ...network, lookup: lookupGivingWay }
+      network: request.isLowPriority
+        ? { ...network, lookup: lowPriorityLookup }
         : network,
       method,
       url: withoutLogin(url),

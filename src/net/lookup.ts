@@ -6,12 +6,12 @@ import { codeOf } from "../text.ts";
 export type Lookup = (hostname: string) => Promise<readonly string[]>;
 
 /** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
-const MAX_LOOKUPS_GIVING_WAY = 4;
+const MAX_LOW_PRIORITY_LOOKUPS = 4;
 
 export const systemLookup = sharedLookup(Infinity);
 
 /** The lookup for requests to many hosts, which must leave threads to the receivers. */
-export const lookupGivingWay = sharedLookup(MAX_LOOKUPS_GIVING_WAY);
+export const lowPriorityLookup = sharedLookup(MAX_LOW_PRIORITY_LOOKUPS);
 
 /**
  * The resolver is created at the start, because that reads /etc/resolv.conf on the main thread, which must not delay a

@@ -37,7 +37,7 @@ export class RequestError extends Error {
 }
 
 /** Our error codes, by the code of Node.js or OpenSSL. */
-const codes: Readonly<Record<string, RequestErrorCode>> = {
+const codesByNodeError: Readonly<Record<string, RequestErrorCode>> = {
   ETIMEDOUT: "timeout",
   ABORT_ERR: "aborted",
   ECONNREFUSED: "refused",
@@ -61,7 +61,7 @@ const codes: Readonly<Record<string, RequestErrorCode>> = {
 };
 
 /** OpenSSL reports one of these errors if the server answers in plain HTTP. */
-const NOT_TLS = ["wrong version number", "packet length too long"];
+const PLAIN_HTTP_ERRORS = ["wrong version number", "packet length too long"];
 
 /** The original is not kept as `cause`, because its properties can hold the URL. */
 export function toRequestError(error: unknown): RequestError {
@@ -70,13 +70,13 @@ export function toRequestError(error: unknown): RequestError {
   // "…:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:../deps/…"
   const tlsReason = /SSL routines:[^:]*:([^:]+)/.exec(text)?.[1];
   if (tlsReason !== undefined) {
-    const code = NOT_TLS.includes(tlsReason) ? "not-tls" : "tls";
+    const code = PLAIN_HTTP_ERRORS.includes(tlsReason) ? "not-tls" : "tls";
     return new RequestError(code, `TLS failed: ${tlsReason}`);
   }
   if (codeOf(error).startsWith("HPE_")) {
     return new RequestError("not-http", "the response is not valid HTTP");
   }
-  const code = codes[codeOf(error)] ?? "other";
+  const code = codesByNodeError[codeOf(error)] ?? "other";
   if (code === "wrong-name") {
     // Node.js ends the text with the certificate's addresses, even if it has none.
     const message = text.replace(/: $/, "");

@@ -203,7 +203,7 @@ export function failureOf(
 }
 
 /** The failure of the request that got furthest, or the first of several such. */
-export function mostUseful(
+export function mostUsefulFailure(
   failures: readonly QueryFailure[],
 ): QueryFailure | undefined {
   const progress = ({ code }: QueryFailure) =>
@@ -237,7 +237,7 @@ export function explainFailures(
 }
 
 /** Whether the failure is what a host that is off, or an exporter that is not running, would cause. */
-export function isSilence({ code }: QueryFailure): boolean {
+export function isNoAnswer({ code }: QueryFailure): boolean {
   const { stage } = kinds[code];
   return stage === "route" || stage === "port";
 }
@@ -245,6 +245,6 @@ export function isSilence({ code }: QueryFailure): boolean {
 function withPort(failure: QueryFailure): string {
   const { code, reason, port } = failure;
   if (port === undefined) return reason;
-  if (isSilence(failure)) return `${reason} on port ${port}`;
+  if (isNoAnswer(failure)) return `${reason} on port ${port}`;
   return kinds[code].stage === "protocol" ? `${reason} (port ${port})` : reason;
 }

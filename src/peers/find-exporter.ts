@@ -53,7 +53,7 @@ export async function findExporter(
   for (const target of targets) {
     const { value: exporter, failure } = await reachExporter(target);
     if (failure) {
-      failures.push(withFirstFix(failure, isLocal));
+      failures.push(withFirstExporterAdvice(failure, isLocal));
       continue;
     }
     const usesTls = servesTls(exporter) ? always : access.usesTls;
@@ -65,7 +65,10 @@ export async function findExporter(
 }
 
 /** Replaces the usual advice to check `peers`, which neither applies to `--url` nor helps if the local service is down. */
-function withFirstFix(failure: QueryFailure, isLocal: boolean): QueryFailure {
+function withFirstExporterAdvice(
+  failure: QueryFailure,
+  isLocal: boolean,
+): QueryFailure {
   const ifSilent = isLocal
     ? 'Check "systemctl status votequorum-exporter". If it listens elsewhere, use --url.'
     : "Check --url, the firewall, and that the exporter is running.";

@@ -20,8 +20,8 @@ import {
 import {
   type QueryFailure,
   failureOf,
-  isSilence,
-  mostUseful,
+  isNoAnswer,
+  mostUsefulFailure,
 } from "./failure.ts";
 import type { FirstExporter } from "./find-exporter.ts";
 import {
@@ -89,7 +89,7 @@ export async function askNodes(
 
 /** Removes the advice to check the firewall, for a node that is known to have been shut down. */
 function withoutNetworkAdvice(answer: NodeAnswer): NodeAnswer {
-  if (answer.failure === null || !isSilence(answer.failure)) return answer;
+  if (answer.failure === null || !isNoAnswer(answer.failure)) return answer;
   return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
@@ -113,7 +113,7 @@ export async function queryPeer<Value extends IdentifiedAnswer>(
   const [likely = LOCALHOST, ...others] = baseAddresses(first);
   const attempts = tryAt(likely);
   const hasPort = peers.some(({ port }) => port !== undefined);
-  const value = await firstValue([
+  const value = await firstSuccess([
     ...attempts,
     ...(hasPort ? [] : others.flatMap(tryAt)),
   ]);
@@ -125,7 +125,7 @@ export async function queryPeer<Value extends IdentifiedAnswer>(
   const clientFile = first.access.file.path;
   return {
     failure:
-      mostUseful(failures) ??
+      mostUsefulFailure(failures) ??
       failureOf("no-address", node.name, { clientFile }),
   };
 }
@@ -232,7 +232,7 @@ function haveSeparateRings(a: NodeIdentity, b: NodeIdentity): boolean {
 }
 
 /** Resolves as soon as one attempt succeeds, or with undefined when all have failed. */
-function firstValue<Value>(
+function firstSuccess<Value>(
   attempts: readonly Promise<Answer<Value>>[],
 ): Promise<Value | undefined> {
   const values = attempts.map(async (attempt) => {

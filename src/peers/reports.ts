@@ -21,7 +21,7 @@ import {
   queryPeer,
   reachPeer,
 } from "./peers.ts";
-import { inRounds } from "./rounds.ts";
+import { batchQuestions } from "./rounds.ts";
 import type { ExporterTarget } from "./target.ts";
 
 /** After this time the exporter listens, and knows its node. */
@@ -30,7 +30,7 @@ const WARM_UP_AFTER_MS = 5_000;
 const READ_WITHIN_MS = 100;
 
 /** An older version ignores the parameter, and answers with its whole status. */
-const QUESTION = "/api/v1/status?view=messages";
+const MESSAGES_PATH = "/api/v1/status?view=messages";
 
 const answerSchema = v.object({
   ...identitySchema.entries,
@@ -87,7 +87,7 @@ export function peerReports({
     return askerOf(status(), file, network);
   }
 
-  const askInRound = inRounds(() => {
+  const askInRound = batchQuestions(() => {
     const asker = readAsker();
     return async (nodeId) => reportsOf(await asker, nodeId);
   });
@@ -159,7 +159,10 @@ async function statusOf(
 }
 
 async function askReports(target: ExporterTarget): Promise<Answer<Reported>> {
-  const answer = await ask(target, { path: QUESTION, schema: answerSchema });
+  const answer = await ask(target, {
+    path: MESSAGES_PATH,
+    schema: answerSchema,
+  });
   if (answer.failure) return answer;
   const { messages: reports, ...status } = answer.value;
   return { value: { target, status, reports } };

@@ -104,7 +104,11 @@ async function sendToPort(
 ): Promise<TargetResponse> {
   const { address, access } = target;
   // While DNS is down, the names of peers must not be looked up ahead of a receiver's.
-  const request = { ...what, ...locate(address, what.path), givesWay: true };
+  const request = {
+    ...what,
+    ...locate(address, what.path),
+    isLowPriority: true,
+  };
   if (address.scheme === "https") return sendWithLogin(target, request);
   // Plain HTTP starts without any secret, because the port can turn out to expect TLS.
   const { client } = access.file;

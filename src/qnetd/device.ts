@@ -27,7 +27,7 @@ export interface Device {
 export const POLL_INTERVAL_MS = 5_000;
 const FRESH_FOR_MS = 2 * POLL_INTERVAL_MS;
 /** How many disconnected clusters are remembered. */
-const MAX_GONE = 1_000;
+const MAX_DISCONNECTED = 1_000;
 
 export function createDevice(deps: DeviceDeps): Device {
   const { store, ask, log, nowMs } = deps;
@@ -46,7 +46,7 @@ export function createDevice(deps: DeviceDeps): Device {
     problem = "the query timed out";
     try {
       const connected = await ask();
-      known = [...connected, ...gone(known, connected)];
+      known = [...connected, ...disconnectedClusters(known, connected)];
       askedMs = startMs;
     } catch (error) {
       problem = errorText(error);
@@ -66,10 +66,10 @@ export function createDevice(deps: DeviceDeps): Device {
     clusters: () => (isUp() ? known : undefined),
     summary: () =>
       isUp()
-        ? `corosync-qnetd answers: ${known.length} clusters, ${known.filter(isGone).length} not connected`
+        ? `corosync-qnetd answers: ${known.length} clusters, ${known.filter(isDisconnected).length} not connected`
         : `corosync-qnetd does not answer: ${problem}`,
     restore(saved) {
-      known = [...known, ...gone(saved, known)];
+      known = [...known, ...disconnectedClusters(saved, known)];
     },
     forget(name: string): string | undefined {
       const others = known.filter((cluster) => cluster.name !== name);
@@ -84,19 +84,19 @@ export function createDevice(deps: DeviceDeps): Device {
   };
 }
 
-function isGone({ nodes }: Cluster): boolean {
+function isDisconnected({ nodes }: Cluster): boolean {
   return nodes.every(({ isConnected }) => !isConnected);
 }
 
 /** The clusters that are no longer connected, most recent first. */
-function gone(
+function disconnectedClusters(
   known: readonly Cluster[],
   connected: readonly Cluster[],
 ): readonly Cluster[] {
   const connectedNames = new Set(connected.map(({ name }) => name));
   return known
     .filter(({ name }) => !connectedNames.has(name))
-    .slice(0, MAX_GONE)
+    .slice(0, MAX_DISCONNECTED)
     .map(({ name, nodes }) => ({
       name,
       nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)),

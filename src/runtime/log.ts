@@ -1,7 +1,7 @@
 // pino on standard error. A stuck journald or terminal must not block the process or fill its memory.
 import { pino } from "pino";
 import type { ServerConfig } from "../config/flags/server-flags.ts";
-import { type Change, changeLines } from "../state/quorum/change.ts";
+import { type Change, logFormatByKind } from "../state/quorum/change.ts";
 import { printable } from "../text.ts";
 import { isSystemLog, priorityPrefix } from "./system-log.ts";
 
@@ -90,7 +90,7 @@ function logfmtValue(value: unknown): string {
 
 /** Logs one line with the fields of the change. */
 export function logChange(log: Log, change: Change): void {
-  const { level, message } = changeLines[change.kind];
+  const { level, message } = logFormatByKind[change.kind];
   // A change with `since` was not observed directly: it happened between `since` and the time of this line.
   const since = change.since && new Date(change.since.realtimeMs);
   log[level]({ ...change, kind: undefined, at: undefined, since }, message);

@@ -38,7 +38,8 @@ export async function checkAsUnit(
   );
   const ARGS = (hasVariables ? env : variables)["ARGS"] ?? "";
   const unitEnv = { ...env, ...variables, ARGS };
-  if (files.length > 0 && canBecome(unit)) return runAgainAs(unit, unitEnv);
+  if (files.length > 0 && canRunAsUnitUser(unit))
+    return runAgainAs(unit, unitEnv);
   await check({
     argv: splitWords(ARGS),
     env: unitEnv,
@@ -56,7 +57,7 @@ function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
 }
 
 /** The unit's user may not exist on a host where the exporter was installed without the package. */
-function canBecome({ user }: Unit): boolean {
+function canRunAsUnitUser({ user }: Unit): boolean {
   return process.geteuid?.() === 0 && outputOf("id", user) !== "";
 }
 

@@ -89,7 +89,8 @@ export async function startExporter(
     network,
     createClient,
     generatorUrl: () =>
-      config.externalUrl ?? linkTo(config, deps.hostname, server?.isTls()),
+      config.externalUrl ??
+      statusPageUrl(config, deps.hostname, server?.isTls()),
     onChange: () => persistence.save(),
     explainer: {
       whyMissing: (nodeIds, state) =>
@@ -259,7 +260,11 @@ export async function startExporter(
 }
 
 /** URL of the status page; "" if it listens on Unix sockets only. */
-function linkTo({ listen }: Config, hostname: string, isTls = false): string {
+function statusPageUrl(
+  { listen }: Config,
+  hostname: string,
+  isTls = false,
+): string {
   const address = listen.find(({ kind }) => kind === "tcp");
   if (address?.kind !== "tcp") return "";
   return `${isTls ? "https" : "http"}://${hostname}:${address.port}/`;

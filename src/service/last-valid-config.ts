@@ -35,7 +35,7 @@ export async function saveCopy(
   const text = JSON.stringify({ files: Object.fromEntries(files) });
   if (text.length > MAX_KIB * 1_024)
     throw new Error(`it would be larger than ${MAX_KIB} KiB`);
-  if (text === (await readOwn(copyPath).catch(() => undefined))) return;
+  if (text === (await readOwnedFile(copyPath).catch(() => undefined))) return;
   await mkdir(dirname(copyPath), { recursive: true });
   const draft = await open(draftPath, "wx", 0o600);
   try {
@@ -53,7 +53,10 @@ export async function readCopy(
   path: string,
   env: Environment,
 ): Promise<ReceiversFile> {
-  const { files } = v.parse(copySchema, JSON.parse(await readOwn(copyPath)));
+  const { files } = v.parse(
+    copySchema,
+    JSON.parse(await readOwnedFile(copyPath)),
+  );
   let isLoaded = false;
   const file = await readReceiversFile(path, env, {
     read(name) {
@@ -79,7 +82,7 @@ export function isEmpty(file: ReceiversFile): boolean {
 }
 
 /** Checks who owns the file, because in a shared folder another user could otherwise choose the receivers. */
-async function readOwn(path: string): Promise<string> {
+async function readOwnedFile(path: string): Promise<string> {
   const { uid } = await stat(path);
   if (uid !== process.geteuid?.()) throw new Error("it has another owner");
   return (await readBytes(path, MAX_KIB)).toString();

@@ -104,7 +104,8 @@ export function createStore(initial: State): Store {
       const hasNotified = !isWaiting;
       backlog = undefined;
       isWaiting = false;
-      if (hasNotified) notify(newAmong(replayed.changes, first.changes), all);
+      if (hasNotified)
+        notify(unreportedChanges(replayed.changes, first.changes), all);
       else notify(all);
     },
     stopWaiting,
@@ -147,7 +148,7 @@ function remember(
  * Returns the changes that have not been reported yet. Details that the saved state adds, such as the name of a node, do
  * not make a change new.
  */
-function newAmong(
+function unreportedChanges(
   changes: readonly Change[],
   reported: readonly Change[],
 ): readonly Change[] {

@@ -5,9 +5,9 @@ import { isUsed } from "./events.ts";
 import type { ClusterRecords, NodeId, NodeJournal } from "./records.ts";
 
 /** corosync's node IDs have 32 bits, so adding this gives one that no node has. */
-const FORMER = 2 ** 32;
+const FORMER_NODE_ID_OFFSET = 2 ** 32;
 
-type Addition = Extract<KnownEvent, { kind: "node-added" }>;
+type NodeAddition = Extract<KnownEvent, { kind: "node-added" }>;
 
 export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
   const additions = [...cluster.records.values()].flatMap(({ journal }) =>
@@ -29,10 +29,10 @@ export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
 
 /** The ID that corosync used. */
 export function corosyncId(node: NodeId): NodeId {
-  return node % FORMER;
+  return node % FORMER_NODE_ID_OFFSET;
 }
 
-function isAddition(event: KnownEvent): event is Addition {
+function isAddition(event: KnownEvent): event is NodeAddition {
   return event.kind === "node-added";
 }
 
@@ -43,7 +43,7 @@ function isAddition(event: KnownEvent): event is Addition {
  */
 function renumber(
   journal: NodeJournal,
-  additions: readonly Addition[],
+  additions: readonly NodeAddition[],
 ): NodeJournal {
   let result = journal;
   for (const nodeId of new Set(additions.map((each) => each.nodeId))) {
@@ -59,7 +59,7 @@ function renumber(
         index <= lastLoss &&
         "nodeId" in event &&
         corosyncId(event.nodeId) === nodeId
-          ? { ...event, nodeId: event.nodeId + FORMER }
+          ? { ...event, nodeId: event.nodeId + FORMER_NODE_ID_OFFSET }
           : event,
       );
     }
@@ -71,7 +71,7 @@ function renumber(
 function positionsOf(
   nodeId: NodeId,
   journal: NodeJournal,
-  additions: readonly Addition[],
+  additions: readonly NodeAddition[],
 ): readonly number[] {
   const own = journal.flatMap((event, index) =>
     isAddition(event) && event.nodeId === nodeId ? index : [],

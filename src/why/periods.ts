@@ -195,7 +195,7 @@ export function lastEnd(periods: readonly Period[]): number {
 }
 
 /** The parts of a period that none of the others covers. */
-export function without(
+export function subtractPeriods(
   { nodes, startMs, endMs }: Period,
   others: readonly Period[],
 ): readonly Period[] {

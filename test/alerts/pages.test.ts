@@ -187,14 +187,18 @@ test(
   },
 );
 
-test("a scrape interval of 90 s or more raises a ticket", withPrometheus, () => {
-  for (const scrapeInterval of ["90s", "2m", "5m"])
-    play(
-      [{ cluster: "c" }, { cluster: "c", name: "n2" }],
-      [firingAt("20m", ["VotequorumScrapesTooRare c"])],
-      { scrapeInterval, evaluationInterval: "1m" },
-    );
-});
+test(
+  "a scrape interval of 90 s or more raises a ticket",
+  withPrometheus,
+  () => {
+    for (const scrapeInterval of ["90s", "2m", "5m"])
+      play(
+        [{ cluster: "c" }, { cluster: "c", name: "n2" }],
+        [firingAt("20m", ["VotequorumScrapesTooRare c"])],
+        { scrapeInterval, evaluationInterval: "1m" },
+      );
+  },
+);
 
 test(
   "without the push rules, a node without quorum pages even with scrapes every 2 minutes",

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
 import { statusDocument } from "../../src/service/status-document.ts";
-import { changeLines } from "../../src/state/quorum/change.ts";
+import { logFormatByKind } from "../../src/state/quorum/change.ts";
 import { at, healthy } from "../state/quorum/events.ts";
 import { serve } from "../service/http/serve.ts";
 import { noCorosync, partition, quorate } from "./statuses.ts";
@@ -115,5 +115,5 @@ test("a status that was built from events is as documented", () => {
 });
 
 test("all kinds of events are documented", () => {
-  assert.deepEqual(schemas["Kind"]?.enum, Object.keys(changeLines));
+  assert.deepEqual(schemas["Kind"]?.enum, Object.keys(logFormatByKind));
 });

@@ -19,8 +19,10 @@ test("while DNS is down, retries share one lookup, and at most four lookups run 
     },
   );
   const send = createClient({ client: { ...defaultClient, timeoutMs: 1 } });
-  const giveUp = (name: string, givesWay: boolean) =>
-    assert.rejects(send({ method: "GET", url: `http://${name}`, givesWay }));
+  const giveUp = (name: string, isLowPriority: boolean) =>
+    assert.rejects(
+      send({ method: "GET", url: `http://${name}`, isLowPriority }),
+    );
   for (const name of ["a", "b", "c", "d", "e"]) await giveUp(name, true);
   for (const name of ["ping", "ping", "ping", "am"]) await giveUp(name, false);
   assert.deepEqual(asked.splice(0), ["a", "b", "c", "d", "ping", "am"]);

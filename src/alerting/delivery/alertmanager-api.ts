@@ -15,7 +15,7 @@ import { createRelabelling, type Relabelling } from "./relabelling.ts";
  */
 const FIRES_FOR_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
-const CHECK_URL =
+const CHECK_URL_ADVICE =
   "check the port, and that the path in the URL is Alertmanager's --web.route-prefix, without /api/v2/alerts";
 const DROPPED_BY_RULES =
   "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
@@ -82,7 +82,7 @@ export function connectAlertmanager(
       query.append("filter", `${name}=${JSON.stringify(value)}`);
     const alerts = await request("GET", `/api/v2/alerts?${query.toString()}`);
     if (!alerts.startsWith("["))
-      throw new Error(`is not an Alertmanager: ${CHECK_URL}`);
+      throw new Error(`is not an Alertmanager: ${CHECK_URL_ADVICE}`);
     return !/^\[\s*\]/.test(alerts);
   }
 
@@ -140,7 +140,7 @@ function explainRefusal(response: HttpResponse): string | undefined {
 
 function remedyFor(response: HttpResponse): string {
   const { status, text } = response;
-  if (status === 404 || status === 405) return CHECK_URL;
+  if (status === 404 || status === 405) return CHECK_URL_ADVICE;
   // Unlike the URLs of other receivers, that of an Alertmanager cannot hold a login.
   if (status === 401)
     return "set basic_auth or authorization in its entry of the configuration file, or correct them";

@@ -5,9 +5,9 @@ import { type Alert, keyOf, type Notification } from "../rules/alert.ts";
 import { routeOf, type AlertRoutes } from "../rules/routes.ts";
 import type { DueRequest } from "./dispatcher.ts";
 
-const RESEND_MS = 60_000;
+const RESEND_INTERVAL_MS = 60_000;
 /** How often to query Alertmanager while all is well, to find problems before they matter. */
-const CHECK_MS = 300_000;
+const CHECK_INTERVAL_MS = 300_000;
 
 export interface AlertVersion extends Notification {
   /**
@@ -94,7 +94,7 @@ export function dueAlerts(
   recorded: AlertmanagerRecord,
   realtimeMs: number,
 ): readonly DueAlert[] {
-  const alerts = sendable(recorded);
+  const alerts = sendableAlerts(recorded);
   // Name lookups share a few threads, so a query could delay the next attempt of a page.
   const hasPage = alerts.some(isUndeliveredPage);
   return alerts
@@ -103,7 +103,7 @@ export function dueAlerts(
       ...alert,
       isFiring: alert.version.isFiring,
       notBeforeMs:
-        (alert.upToDateAtMs ?? -Infinity) + pauseMs(alert, realtimeMs),
+        (alert.upToDateAtMs ?? -Infinity) + resendDelayMs(alert, realtimeMs),
     }));
 }
 
@@ -142,19 +142,23 @@ export function needsQuery({ version, accepted }: RecordedAlert): boolean {
 }
 
 export function isPending(recorded: AlertmanagerRecord): boolean {
-  return sendable(recorded).some(
+  return sendableAlerts(recorded).some(
     ({ upToDateAtMs }) => upToDateAtMs === undefined,
   );
 }
 
 /** Prefers the error of a firing alert, so that a successful query cannot hide that a page is being refused. */
 export function worstError(recorded: AlertmanagerRecord): string | null {
-  const failing = sendable(recorded).filter(({ error }) => error !== undefined);
+  const failing = sendableAlerts(recorded).filter(
+    ({ error }) => error !== undefined,
+  );
   const worst = failing.find(({ version }) => version.isFiring) ?? failing[0];
   return worst?.error ?? null;
 }
 
-function sendable(recorded: AlertmanagerRecord): readonly RecordedAlert[] {
+function sendableAlerts(
+  recorded: AlertmanagerRecord,
+): readonly RecordedAlert[] {
   return [...recorded.values()].filter(({ hasRelapsed }) => !hasRelapsed);
 }
 
@@ -185,13 +189,13 @@ function isUndeliveredPage({ version, accepted }: RecordedAlert): boolean {
   );
 }
 
-function pauseMs(
+function resendDelayMs(
   { version, accepted }: RecordedAlert,
   realtimeMs: number,
 ): number {
   // Alertmanager can be restarted before it has reported that an alert is resolved.
   const isRecent =
-    realtimeMs - (version.endsAtMs ?? realtimeMs) <= 2 * RESEND_MS;
+    realtimeMs - (version.endsAtMs ?? realtimeMs) <= 2 * RESEND_INTERVAL_MS;
   const isOwed = version.isAwaited && accepted.kind !== "resolved";
-  return isRecent || isOwed ? RESEND_MS : CHECK_MS;
+  return isRecent || isOwed ? RESEND_INTERVAL_MS : CHECK_INTERVAL_MS;
 }

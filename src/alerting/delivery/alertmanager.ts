@@ -31,7 +31,7 @@ const RESEND_RESOLVED_FOR_MS = 600_000;
 /** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */
 const TEST_TICKET_MS = 300_000;
 const TEST_PAGE_MS = 60_000;
-const DROPPED =
+const DROPPED_ERROR =
   "accepted the alert but dropped it: check its flag --alerts.per-alertname-limit, and do not use a load balancer";
 
 export interface Alertmanager
@@ -128,7 +128,7 @@ export function startAlertmanager(
   async function assertNotDropped({ labels }: Notification): Promise<void> {
     // Alertmanager has confirmed the POST, so a query that fails is no reason to doubt it.
     const isKept = await api.hasAlert(labels).catch(() => true);
-    if (!isKept) throw new Error(DROPPED);
+    if (!isKept) throw new Error(DROPPED_ERROR);
   }
 
   function record(alert: DueAlert, { accepted, reason }: AlertOutcome): void {

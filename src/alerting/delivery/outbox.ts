@@ -16,7 +16,7 @@ import type { Instant } from "../../instant.ts";
 
 /** If more resolved messages than this are waiting, the oldest are dropped. The manual states the number. */
 const MAX_RESOLVED = 32;
-const LATE =
+const LATE_DELIVERY_NOTE =
   "This incident is already over. It could not be reported while it lasted.";
 
 const announcedSchema = v.object({
@@ -163,10 +163,10 @@ export function markDone(
     };
   }
   return {
-    announced: [...without(key, announced), { key, startsAtMs, labels }],
+    announced: [...withoutKey(key, announced), { key, startsAtMs, labels }],
     attempted,
     // Drop the queued "resolved" of an earlier incident, which the receiver would take for the end of this one.
-    resolved: without(key, resolved),
+    resolved: withoutKey(key, resolved),
   };
 }
 
@@ -187,7 +187,7 @@ export function resolvedMessage(
   const isCovered =
     coveredBy !== undefined && !outbox.attempted.includes(keyOf(alert));
   if (!toWebhooks || isCovered) return undefined;
-  const description = `${LATE} ${annotations.description}`;
+  const description = `${LATE_DELIVERY_NOTE} ${annotations.description}`;
   return {
     key: keyOf(alert),
     labels,
@@ -199,7 +199,7 @@ export function resolvedMessage(
 
 /** Replaces an earlier message about the same alert, so that a long outage does not end in a flood. */
 export function enqueue(outbox: Outbox, message: ResolvedMessage): Outbox {
-  const resolved = [...without(message.key, outbox.resolved), message];
+  const resolved = [...withoutKey(message.key, outbox.resolved), message];
   return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED) };
 }
 
@@ -213,7 +213,7 @@ export function prune(outbox: Outbox, alerts: readonly Alert[]): Outbox {
   return { ...outbox, announced, attempted };
 }
 
-function without<Entry extends { readonly key: string }>(
+function withoutKey<Entry extends { readonly key: string }>(
   key: string,
   entries: readonly Entry[],
 ): readonly Entry[] {

@@ -32,7 +32,7 @@ import {
   restoreReceivers,
 } from "./receiver-set.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
-import { addEnds } from "./records.ts";
+import { queueResolvedMessages } from "./records.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
 import { createStandIn } from "./stand-in.ts";
 
@@ -171,7 +171,7 @@ export function createPager(
     for (const each of webhooks) each.update(alerts, routes, updated.resolved);
     running = {
       ...running,
-      unlisted: addEnds(unlisted, updated.resolved, evaluation),
+      unlisted: queueResolvedMessages(unlisted, updated.resolved, evaluation),
     };
     if (notifiers.length > 0) updateMessages(changes, state);
     // With only Alertmanagers, Prometheus notices a dead exporter.

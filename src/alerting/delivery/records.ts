@@ -82,7 +82,7 @@ function others<Value>(
  * Queues "resolved" messages for webhooks that are not configured now. The other kinds of receivers can derive them from
  * their records later.
  */
-export function addEnds(
+export function queueResolvedMessages(
   records: ReceiverRecords,
   resolved: readonly Alert[],
   { alerts, routes }: Evaluation,

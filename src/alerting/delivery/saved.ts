@@ -47,9 +47,9 @@ export function restorePager(
   const restored: RestoredPager = {
     evaluation: restoreEvaluation(saved, now),
     records: {
-      webhooks: undamaged(outboxSchema, parts.webhooks),
-      alertmanagers: undamaged(openLabelsSchema, parts.alertmanagers),
-      messages: undamaged(savedLogSchema, parts.messages),
+      webhooks: parseValidRecords(outboxSchema, parts.webhooks),
+      alertmanagers: parseValidRecords(openLabelsSchema, parts.alertmanagers),
+      messages: parseValidRecords(savedLogSchema, parts.messages),
     },
     answeringPeerIds: parts.answeringPeerIds,
   };
@@ -57,7 +57,7 @@ export function restorePager(
 }
 
 /** A damaged record can repeat a message or lose an all-clear, but not invent one. */
-function undamaged<Value>(
+function parseValidRecords<Value>(
   schema: v.GenericSchema<unknown, Value>,
   records: ById<unknown>,
 ): ById<Value> {

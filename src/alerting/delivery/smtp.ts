@@ -18,10 +18,10 @@ import {
 } from "./smtp-answer.ts";
 
 /** Servers delay their greeting when they are busy, or to put off spammers. RFC 5321 allows this long. */
-const GREETING_MS = 5 * 60_000;
+const GREETING_TIMEOUT_MS = 5 * 60_000;
 /** RFC 5321 allows 10 minutes more for the reply to the mail, because a client that gives up then sends it twice. */
-const DIALOGUE_MS = GREETING_MS + 10 * 60_000;
-const QUIT_MS = 250;
+const DIALOGUE_TIMEOUT_MS = GREETING_TIMEOUT_MS + 10 * 60_000;
+const QUIT_TIMEOUT_MS = 250;
 const IMPLICIT_TLS_PORT = 465;
 
 export interface MailOptions {
@@ -52,7 +52,11 @@ export async function sendMail(
   target: MailTarget,
   mail: Mail,
   network: Network,
-  { onSent, recipients = target.to, timeoutMs = DIALOGUE_MS }: MailOptions = {},
+  {
+    onSent,
+    recipients = target.to,
+    timeoutMs = DIALOGUE_TIMEOUT_MS,
+  }: MailOptions = {},
 ): Promise<MailReceipt> {
   const { client } = target;
   const login = loginOf(target);
@@ -67,7 +71,7 @@ export async function sendMail(
   const content = await message.build();
   // A server that waits for TLS never greets, so on its usual port, waiting minutes would only delay the error.
   const isWrongScheme = !server.secure && server.port === IMPLICIT_TLS_PORT;
-  const greetingMs = isWrongScheme ? client.timeoutMs : GREETING_MS;
+  const greetingMs = isWrongScheme ? client.timeoutMs : GREETING_TIMEOUT_MS;
   let stage: SmtpStage = "connecting";
 
   /** nodemailer reads the content only after the server has agreed to take the mail. */
@@ -100,13 +104,15 @@ export async function sendMail(
     });
     try {
       await withDeadline(greetingMs, signal, (stop) =>
-        step(smtp, stop, (done) => smtp.connect(done)),
+        runSmtpStep(smtp, stop, (done) => smtp.connect(done)),
       );
       stage = "envelope";
       // A relay that trusts this node's address may offer no login.
       if (login !== undefined && smtp.allowsAuth)
-        await step(smtp, signal, (done) => smtp.login({ ...login }, done));
-      const sent = await step<SMTPConnection.SentMessageInfo>(
+        await runSmtpStep(smtp, signal, (done) =>
+          smtp.login({ ...login }, done),
+        );
+      const sent = await runSmtpStep<SMTPConnection.SentMessageInfo>(
         smtp,
         signal,
         (done) => smtp.send(message.getEnvelope(), Readable.from(data()), done),
@@ -130,15 +136,15 @@ export async function sendMail(
 
 /** nodemailer's limits cannot be switched off, and by default end before the deadlines of this file. */
 const noTimeouts = {
-  connectionTimeout: DIALOGUE_MS,
-  greetingTimeout: DIALOGUE_MS,
-  socketTimeout: DIALOGUE_MS,
+  connectionTimeout: DIALOGUE_TIMEOUT_MS,
+  greetingTimeout: DIALOGUE_TIMEOUT_MS,
+  socketTimeout: DIALOGUE_TIMEOUT_MS,
 } as const;
 
 /** Servers log a client that hangs up as a fault. The mail is accepted, so the answer does not matter. */
 async function quit(smtp: SMTPConnection): Promise<void> {
-  await withDeadline(QUIT_MS, undefined, (stop) =>
-    step(smtp, stop, (done) => {
+  await withDeadline(QUIT_TIMEOUT_MS, undefined, (stop) =>
+    runSmtpStep(smtp, stop, (done) => {
       smtp.once("end", done);
       smtp.quit();
     }),
@@ -146,7 +152,7 @@ async function quit(smtp: SMTPConnection): Promise<void> {
 }
 
 /** nodemailer reports a refusal to the callback, but a broken connection as an event. */
-function step<Result>(
+function runSmtpStep<Result>(
   smtp: SMTPConnection,
   signal: AbortSignal,
   start: (done: (error?: Error | null, result?: Result) => void) => void,

@@ -22,7 +22,7 @@ interface Timing {
  * 1.4 s even if all other exporters are slow or dead, which leaves time to reach the receiver within 2 s. The first 100 ms
  * are for reading the new votes.
  */
-const urgent: Timing = {
+const urgentTiming: Timing = {
   groupWaitMs: 100,
   stepMs: 100,
   maxSteps: 3,
@@ -32,7 +32,7 @@ const urgent: Timing = {
 };
 
 /** The group wait lets the side without quorum speak first. A mail server can take a quarter of an hour. */
-const unhurried: Timing = {
+const normalTiming: Timing = {
   groupWaitMs: 3_100,
   stepMs: 500,
   maxSteps: Infinity,
@@ -47,7 +47,7 @@ const ASK_LOWER_ID_AGAIN_MS = 1_000;
  * Only this node may have lost its route to the receiver, so its claim to send expires unless it connects within this
  * time.
  */
-const CONNECT_MS = 5_000;
+const CLAIM_TIMEOUT_MS = 5_000;
 
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
 export type AskPeer = (nodeId: number) => Promise<readonly Report[]>;
@@ -127,7 +127,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     async take(topic, view, send) {
       try {
         await waitForTurn(topic, view);
-        claims.set(topic, nowMs() + CONNECT_MS);
+        claims.set(topic, nowMs() + CLAIM_TIMEOUT_MS);
         return await send(() => claims.set(topic, Infinity));
       } finally {
         claims.delete(topic);
@@ -141,7 +141,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
 }
 
 function timingOf(topic: Topic): Timing {
-  return topic === "outage" ? urgent : unhurried;
+  return topic === "outage" ? urgentTiming : normalTiming;
 }
 
 function sleep(ms: number): Promise<undefined> {

@@ -41,7 +41,7 @@ import { webhookBody } from "./webhook-body.ts";
  */
 const WAIT_FOR_DETAILS_MS = 100;
 /** A test alert fires for long enough for a phone to ring. */
-const TEST_MS = 30_000;
+const TEST_ALERT_DURATION_MS = 30_000;
 
 export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
   /** Identifies the webhook in the journal, whatever its position in the configuration. */
@@ -176,7 +176,10 @@ export function startWebhook(
   function endTestLater(notification: Notification): void {
     const key = `test/${notification.labels["severity"]}`;
     const end = { ...notification, key, endsAtMs: now().realtimeMs };
-    const timer = setTimeout(() => endTest(timer, end), TEST_MS).unref();
+    const timer = setTimeout(
+      () => endTest(timer, end),
+      TEST_ALERT_DURATION_MS,
+    ).unref();
     tests.set(timer, end);
     onChange();
   }

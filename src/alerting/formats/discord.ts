@@ -1,6 +1,6 @@
 // https://docs.discord.com/developers/resources/webhook#execute-webhook
 import type { Message } from "../messages/message.ts";
-import { bodyOf, lines, shorten, titleOf } from "./plain-text.ts";
+import { bodyOf, joinLines, shorten, titleOf } from "./plain-text.ts";
 import { numberField, type Post, type Refusal } from "./post.ts";
 
 const MAX_CHARACTERS = 2_000;
@@ -11,7 +11,7 @@ export function discord(message: Message, url: string): Post {
   const webhook = new URL(withDiscordVersion(url));
   // By default, Discord answers before it has stored the message, and reports success even if that fails.
   webhook.searchParams.set("wait", "true");
-  const content = lines(
+  const content = joinLines(
     `**${escaped(titleOf(message))}**`,
     escaped(bodyOf(message)),
     message.link,

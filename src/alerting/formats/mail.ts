@@ -1,6 +1,6 @@
 // A mail in plain text. nodemailer encodes it.
 import type { Message, Priority } from "../messages/message.ts";
-import { bodyOf, lines, titleOf } from "./plain-text.ts";
+import { bodyOf, joinLines, titleOf } from "./plain-text.ts";
 
 type MailHeaders = Readonly<Record<string, string>>;
 
@@ -10,7 +10,7 @@ export interface Mail {
   readonly headers: MailHeaders;
 }
 
-const important: MailHeaders = {
+const highPriorityHeaders: MailHeaders = {
   Importance: "High",
   "X-Priority": "1 (Highest)",
   "X-MSMail-Priority": "High",
@@ -18,8 +18,8 @@ const important: MailHeaders = {
 
 /** Mail programs do not agree on one header for the priority. */
 const priorities: Readonly<Record<Priority, MailHeaders>> = {
-  urgent: important,
-  high: important,
+  urgent: highPriorityHeaders,
+  high: highPriorityHeaders,
   normal: {},
   quiet: {
     Importance: "Low",
@@ -31,7 +31,7 @@ const priorities: Readonly<Record<Priority, MailHeaders>> = {
 export function mail(message: Message): Mail {
   return {
     subject: titleOf(message),
-    text: lines(bodyOf(message), message.link),
+    text: joinLines(bodyOf(message), message.link),
     headers: {
       ...priorities[message.priority],
       // With this header of RFC 3834, no out-of-office reply is sent.

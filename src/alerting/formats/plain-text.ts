@@ -24,7 +24,7 @@ export function shorten(text: string, maxBytes: number): string {
 }
 
 /** Joins the parts with line breaks, and leaves out those that are missing or empty. */
-export function lines(...parts: readonly (string | undefined)[]): string {
+export function joinLines(...parts: readonly (string | undefined)[]): string {
   return parts.filter(Boolean).join("\n");
 }
 

@@ -4,7 +4,7 @@ import { discordRemedy, withDiscordVersion } from "./discord.ts";
 import type { Message } from "../messages/message.ts";
 import {
   bodyOf,
-  lines,
+  joinLines,
   shorten,
   titleOf,
   withoutMentions,
@@ -20,8 +20,8 @@ const TAKES_ONLY_TEXT =
 
 export function slack(message: Message, url: string): Post {
   // Unlike Slack, Mattermost notifies everybody of a plain @channel.
-  const words = withoutMentions(lines(titleOf(message), bodyOf(message)));
-  const text = shorten(lines(words, message.link), MAX_BYTES);
+  const words = withoutMentions(joinLines(titleOf(message), bodyOf(message)));
+  const text = shorten(joinLines(words, message.link), MAX_BYTES);
   const body = TAKES_ONLY_TEXT.test(url)
     ? { text: withoutTags(text) }
     : { text: escaped(text), mrkdwn: false, unfurl_links: false };

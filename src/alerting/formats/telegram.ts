@@ -2,7 +2,7 @@
 import type { Message } from "../messages/message.ts";
 import {
   bodyOf,
-  lines,
+  joinLines,
   shorten,
   titleOf,
   withoutMentions,
@@ -25,7 +25,7 @@ export function telegram(message: Message, url: string): Post {
   method.search = "";
   const topic = Number(query.get("message_thread_id"));
   const title = withoutMentions(titleOf(message));
-  const text = lines(title, withoutMentions(bodyOf(message)), message.link);
+  const text = joinLines(title, withoutMentions(bodyOf(message)), message.link);
   return {
     url: method.href,
     body: JSON.stringify({

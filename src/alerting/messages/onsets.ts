@@ -20,7 +20,7 @@ export function followOnsets(
   const isCurrent = view.isWorking && view.hasJustResumed !== true;
   for (const subject of [...nodes, "membership", "qdevice"]) {
     const onset = before.get(subject);
-    const sight = sightOf(subject, view);
+    const sight = observedHealthOf(subject, view);
     // A corosync that hung shows its old members at first, so watching begins only once they are current.
     if (onset === undefined && !isCurrent) continue;
     if (sight === "in order") onsets.set(subject, "none");
@@ -30,7 +30,7 @@ export function followOnsets(
   return onsets;
 }
 
-export function sightOf(
+export function observedHealthOf(
   subject: string,
   view: ClusterView,
 ): "in order" | "out of order" | "unknown" {

@@ -5,7 +5,7 @@
 //                  └──────────────────────────┘
 import { type Problem, problemKinds } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
-import { type Onsets, sightOf } from "./onsets.ts";
+import { type Onsets, observedHealthOf } from "./onsets.ts";
 import { isAbsent, isHealthy, type Symptom, type ClusterView } from "./view.ts";
 
 export function followProblems(
@@ -91,13 +91,13 @@ function recover(problem: Problem, view: ClusterView, nowMs: number): Problem {
     phaseWithoutSymptom(problem, view, nowMs),
     nowMs,
   );
-  const sight = sightOf(subject, view);
-  if (sight === "unknown") return afterGap(next, nowMs);
+  const health = observedHealthOf(subject, view);
+  if (health === "unknown") return afterGap(next, nowMs);
   // The alert about the quorum device waits 10 minutes again, but a relapse belongs to the incident from its start.
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
   // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.
-  if (sight === "out of order") return next;
+  if (health === "out of order") return next;
   return {
     ...next,
     beganMs: null,

@@ -31,8 +31,8 @@ interface Wording {
   readonly again: Predicate;
 }
 
-const WHY = 'Run "votequorum-exporter why" on any node.';
-const DOCTOR = 'Run "votequorum-exporter doctor" on any node.';
+const RUN_WHY_ADVICE = 'Run "votequorum-exporter why" on any node.';
+const RUN_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" on any node.';
 const MAX_NAMES_IN_TITLE = 3;
 
 const AWAY = { one: "was away", many: "were away" };
@@ -89,7 +89,7 @@ export function problemText(
   return textOf(view, title, [
     ...affectedNodesLine(problems, view),
     details(first, problems, view).join(" "),
-    kind === "qdevice" ? DOCTOR : WHY,
+    kind === "qdevice" ? RUN_DOCTOR_ADVICE : RUN_WHY_ADVICE,
   ]);
 }
 
@@ -101,7 +101,7 @@ export function flappingText(
   const failing = { one: "keeps failing", many: "keep failing" };
   return textOf(view, headline(problems, failing, view), [
     ...historySentences(problems, view),
-    WHY,
+    RUN_WHY_ADVICE,
   ]);
 }
 
@@ -123,7 +123,9 @@ export function allClearText(
     ...historySentences(problems, view),
     ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
     ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
-    ...(isLate ? [isWhole ? `This is already over. ${WHY}` : WHY] : []),
+    ...(isLate
+      ? [isWhole ? `This is already over. ${RUN_WHY_ADVICE}` : RUN_WHY_ADVICE]
+      : []),
   ]);
 }
 
@@ -137,7 +139,7 @@ export function warningText(
       ({ finding, peerName = view.self.name }) =>
         `On ${peerName}: ${findingText(finding)}`,
     ),
-    `The cluster has quorum. ${DOCTOR}`,
+    `The cluster has quorum. ${RUN_DOCTOR_ADVICE}`,
   ]);
 }
 
@@ -289,7 +291,7 @@ function historySentences(
     const [first] = group;
     const { kind, wasReset } = first;
     const clauses = [
-      conjugate(wordings[kind].past, group) + extentOf(group),
+      conjugate(wordings[kind].past, group) + durationAndCountText(group),
       ...(wasReset && kind !== "reset" ? [conjugate(RESET, group)] : []),
       ...(isRemoved(first, view) ? ["left the configuration"] : []),
     ];
@@ -301,7 +303,7 @@ function historySentences(
 }
 
 /** How long or how often the problems occurred: " for 95 s", or " 7 times (4 min in all)". */
-function extentOf(group: Group<Problem>): string {
+function durationAndCountText(group: Group<Problem>): string {
   const [{ count }] = group;
   const times = count > 1 ? ` ${count} times` : "";
   const durations = group.flatMap(({ lastedMs }) => lastedMs ?? []);

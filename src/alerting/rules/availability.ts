@@ -17,7 +17,7 @@ import {
  * An outage counts as lasting after this time. Every node starts without quorum, and after a power failure some boot
  * later than others.
  */
-const LASTING_MS = 120_000;
+const LASTING_OUTAGE_MS = 120_000;
 
 export interface Availability {
   readonly isWorking: boolean;
@@ -54,7 +54,7 @@ export function followAvailability(
   if (quorum ? outages(quorum).length > 0 : hasFailed(state)) {
     const { downSince = now } = before;
     const isLasting =
-      hasLasted({ since: downSince }, LASTING_MS, now) ||
+      hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) ||
       keepsFailing(failures);
     return {
       isWorking: false,

@@ -5,7 +5,7 @@ import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
 
 /** A corosync that is exiting cleanly looks as if it had crashed, so a failure counts only after this time. */
-export const EXIT_MS = 10_000;
+export const LONGEST_CLEAN_EXIT_MS = 10_000;
 
 /** Times are on the monotonic clock. */
 export interface CorosyncFailures {
@@ -40,7 +40,7 @@ export function followFailures(
   const { inARow, endedAtMs } =
     sinceMs - before.endedAtMs < FLAP_WINDOW_MS ? before : noFailures;
   if (!hasFailed(state)) return { inARow, endedAtMs };
-  const isCounted = nowMs - sinceMs >= EXIT_MS;
+  const isCounted = nowMs - sinceMs >= LONGEST_CLEAN_EXIT_MS;
   return {
     inARow: isCounted ? inARow + 1 : inARow,
     endedAtMs,

@@ -8,7 +8,7 @@ import {
   shouldBeAnnounced,
   keyOf,
 } from "./alert.ts";
-import { EXIT_MS, hasFailed } from "./corosync-failures.ts";
+import { LONGEST_CLEAN_EXIT_MS, hasFailed } from "./corosync-failures.ts";
 import { haveReportersVanished, isReporter } from "./reporters.ts";
 import { alertOf, isReset, type RuleInput } from "./rules.ts";
 import { isPage } from "./text.ts";
@@ -28,10 +28,10 @@ export interface AlertRoute {
 /** The route of each alert, by its key from `keyOf`. */
 export type AlertRoutes = ReadonlyMap<string, AlertRoute>;
 
-const nowhere: AlertRoute = { toAlertmanagers: false, toWebhooks: false };
+const noRoute: AlertRoute = { toAlertmanagers: false, toWebhooks: false };
 
 export function routeOf(alert: Alert, routes: AlertRoutes): AlertRoute {
-  return routes.get(keyOf(alert)) ?? nowhere;
+  return routes.get(keyOf(alert)) ?? noRoute;
 }
 
 /** Returns `before` if nothing changes. @param input what `alerts` were evaluated from */
@@ -60,7 +60,7 @@ function widenRoute(
   const hasBegun =
     isOpen(alert) &&
     (!wasOpen || alert.beganAt.monotonicMs !== previous.beganAt.monotonicMs);
-  const kept = hasBegun && !wasOpen ? nowhere : before;
+  const kept = hasBegun && !wasOpen ? noRoute : before;
   const isInIncident = wasOpen || isOpen(alert);
   const toAlertmanagers =
     kept.toAlertmanagers || isForAlertmanagers(alert, isInIncident, input);
@@ -68,7 +68,7 @@ function widenRoute(
     kept.toWebhooks || reportsToWebhooks(alert, hasBegun, input);
   const earlierCover = hasBegun ? undefined : kept.coveredBy;
   const coveredBy = isInIncident
-    ? (coverOf(alert, input) ?? earlierCover)
+    ? (otherReporterOf(alert, input) ?? earlierCover)
     : undefined;
   const isSame =
     toAlertmanagers === before.toAlertmanagers &&
@@ -109,7 +109,8 @@ function isForAlertmanagers(
 function isBlocked({ state, quorum, now }: RuleInput): boolean {
   if (quorum !== undefined) return quorum.blockedSince !== undefined;
   return (
-    hasFailed(state) && hasLasted({ since: state.countedUntil }, EXIT_MS, now)
+    hasFailed(state) &&
+    hasLasted({ since: state.countedUntil }, LONGEST_CLEAN_EXIT_MS, now)
   );
 }
 
@@ -126,7 +127,7 @@ function reportsToWebhooks(
   return hasBegun && isReporter(state);
 }
 
-function coverOf(
+function otherReporterOf(
   { name }: Alert,
   { changes, state, quorum, vanished }: RuleInput,
 ): AlertRoute["coveredBy"] {

@@ -31,8 +31,11 @@ const IDENTIFIED_WITHIN_MS = 60_000;
 /** A shutdown stops corosync within this time after corosync-qdevice. It is just under the default poll interval. */
 const SHUTDOWN_STEP_MS = 900;
 
-const LOSS: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
-const STUCK: AlertSubject = { name: "CorosyncMembershipStuck", peers: [] };
+const QUORUM_LOST: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
+const MEMBERSHIP_STUCK: AlertSubject = {
+  name: "CorosyncMembershipStuck",
+  peers: [],
+};
 
 export interface RuleInput extends AlertFacts {
   /** The changes since the previous evaluation. */
@@ -83,18 +86,18 @@ function quorumLost(input: RuleInput): Observation {
   const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
   // A restarted corosync has no quorum at first, which is not a loss.
-  const isSameLife = alertOf(LOSS, input)?.life === state.life;
+  const isSameProcess = alertOf(QUORUM_LOST, input)?.life === state.life;
   const isLost = lostAt
     ? state.known.quorate === false
-    : isSameLife && quorum?.quorate === false;
-  const wasOpen = isAlertOpen(LOSS, input);
+    : isSameProcess && quorum?.quorate === false;
+  const wasOpen = isAlertOpen(QUORUM_LOST, input);
   const isUntold =
-    availability.isLasting && !wasOpen && !isAlertOpen(STUCK, input);
+    availability.isLasting && !wasOpen && !isAlertOpen(MEMBERSHIP_STUCK, input);
   // While CorosyncQuorumLost is open, CorosyncMembershipStuck does not fire, so CorosyncQuorumLost also covers stuck
   // membership.
   const isStuck = wasOpen && quorum?.blockedSince !== undefined;
   return {
-    name: LOSS.name,
+    name: QUORUM_LOST.name,
     peers: [],
     beganAt: lostAt ?? (isUntold ? availability.downSince : undefined),
     condition: isLost || isStuck || availability.isLasting ? "present" : "gone",
@@ -111,7 +114,7 @@ function mayBeShutdown(input: RuleInput): boolean {
   if (!hasPeerWithQdevice(state)) return false;
   const loss = changes.findLast((change) => change.kind === "quorum-lost");
   if (loss !== undefined) return loss.mayBeQdeviceStop === true;
-  const phase = alertOf(LOSS, input)?.phase;
+  const phase = alertOf(QUORUM_LOST, input)?.phase;
   return (
     phase?.kind === "pending" &&
     !hasLasted(phase, SHUTDOWN_STEP_MS, state.polledAt ?? phase.since)
@@ -121,11 +124,11 @@ function mayBeShutdown(input: RuleInput): boolean {
 function membershipStuck(input: RuleInput): Observation {
   const { quorum, availability, now } = input;
   const isStuck = quorum?.blockedSince !== undefined;
-  const isFiring = alertOf(STUCK, input)?.phase.kind === "firing";
+  const isFiring = alertOf(MEMBERSHIP_STUCK, input)?.phase.kind === "firing";
   // An open CorosyncQuorumLost stays open for as long as membership is stuck, so a second page would add nothing.
-  const hasPaged = isAlertOpen(LOSS, input);
+  const hasPaged = isAlertOpen(QUORUM_LOST, input);
   return {
-    name: STUCK.name,
+    name: MEMBERSHIP_STUCK.name,
     peers: [],
     beganAt: isStuck && !isFiring && !hasPaged ? now : undefined,
     condition:
@@ -144,7 +147,7 @@ function nodeReset(input: RuleInput): Observation {
   const isOver =
     Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
     (boot === undefined && alert?.phase.kind === "resolved");
-  const loss = alertOf(LOSS, input);
+  const loss = alertOf(QUORUM_LOST, input);
   // If the journal was read late, an open loss can be one of this boot.
   const wasLost = loss && isOpen(loss) && loss.life !== state.life;
   const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
@@ -264,7 +267,7 @@ function nodeLost(input: RuleInput): readonly Observation[] {
     .filter((node) => !isMember(node) && isUnreported(node))
     .map((node): AlertSubject => ({ name, peers: [peerOf(node)] }));
   return lastPerSubject([...known, ...absent]).map(({ peers }) =>
-    whenLasting({ name, peers }, absenceOf(peers, quorum), input),
+    observeLastingCondition({ name, peers }, absenceOf(peers, quorum), input),
   );
 }
 
@@ -288,7 +291,7 @@ function absenceOf(
 
 function qdeviceNotVoting(input: RuleInput): Observation {
   const subject = { name: "CorosyncQdeviceNotVoting", peers: [] } as const;
-  return whenLasting(subject, absenceOfQdevice(input), input);
+  return observeLastingCondition(subject, absenceOfQdevice(input), input);
 }
 
 function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
@@ -300,7 +303,7 @@ function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
 }
 
 /** Observes a condition that fires only after ten minutes. A restart of corosync restarts that wait. */
-function whenLasting(
+function observeLastingCondition(
   subject: AlertSubject,
   condition: Condition,
   input: RuleInput,

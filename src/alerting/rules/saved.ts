@@ -14,7 +14,7 @@ import { noAlerts, type Evaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOf } from "./routes.ts";
 
 /** A resolved alert is remembered for this long, because a restarted Alertmanager may not have sent its notification yet. */
-const RECENT_MS = 900_000;
+const KEEP_RESOLVED_MS = 900_000;
 
 /** A time within the years that RFC 3339 can express. */
 export const timeSchema = v.pipe(
@@ -184,7 +184,7 @@ function restoreAlert(
   // Restore a resolved alert as idle, because the previous process may have been killed just after it sent the alert
   // again.
   if (endsAtMs !== undefined)
-    return now.realtimeMs - endsAtMs < RECENT_MS ? accepted : idle;
+    return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? accepted : idle;
   // Version 0.1.0 also saved alerts that never began, and only a damaged `endsAtMs` makes them look open.
   const hasBegun =
     subject.name === "CorosyncNodeReset"

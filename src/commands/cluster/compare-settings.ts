@@ -10,7 +10,7 @@ import {
   type NodeView,
   viewsOf,
 } from "./compare.ts";
-import { transportSteps } from "../../state/health/transport.ts";
+import { transportAdvice } from "../../state/health/transport.ts";
 import { listNames } from "../../text.ts";
 
 export type SettingsCode =
@@ -204,7 +204,7 @@ function suspectNetwork(
       text: "the partitions do not reach each other, although corosync is running in each",
       advice: [
         "Check the ring network, and the firewall for corosync's UDP ports (5405 and up).",
-        ...transportSteps(apart.status.config?.totem?.transport),
+        ...transportAdvice(apart.status.config?.totem?.transport),
       ].join(" "),
     },
   ];

@@ -62,7 +62,7 @@ export function compareViews(
   ];
   const aboutSettings = compareSettings(nodes);
   const conclusions = bySeverity([split, ...aboutMembers, ...aboutSettings]);
-  const found = worstFound(findings);
+  const found = worstFindingHeadline(findings);
   // An outage on a node makes a better headline than its cause. Without an outage, prefer what the comparison of the
   // nodes shows.
   const [worst] = bySeverity<Conclusion>(
@@ -97,7 +97,9 @@ function bySeverity<Item extends Conclusion>(
 }
 
 /** Makes a headline of the worst finding. @param findings sorted with the worst first */
-function worstFound(findings: readonly NodeFinding[]): Conclusion | undefined {
+function worstFindingHeadline(
+  findings: readonly NodeFinding[],
+): Conclusion | undefined {
   const effective = findings.filter(hasEffect);
   const [worst] = effective;
   if (worst === undefined) return undefined;

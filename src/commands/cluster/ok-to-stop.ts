@@ -345,7 +345,7 @@ function judgeVotes(
     return {
       code: "unconfirmed-votes",
       reason,
-      advice: explainDoubt(reports, partition, count),
+      advice: explainUncertainVotes(reports, partition, count),
     };
   }
   if (confirmedVotes - count.largestVote >= neededVotes)
@@ -357,7 +357,7 @@ function judgeVotes(
   };
 }
 
-function explainDoubt(
+function explainUncertainVotes(
   reports: readonly NodeReport[],
   partition: Partition,
   count: VoteCount,

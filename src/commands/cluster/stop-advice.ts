@@ -22,7 +22,8 @@ export function adviseOnNo(
 ): string {
   const leaving = stopping.filter(({ isMember }) => isMember);
   const { nodes, quorum } = partition;
-  const helps = (remedy: Remedy) => leavesEnough(partition, leaving, remedy);
+  const helps = (remedy: Remedy) =>
+    leavesEnoughVotes(partition, leaving, remedy);
   const missing = nodes.filter(
     (node) => !node.isMember && !stopping.includes(node),
   );
@@ -40,7 +41,7 @@ export function adviseOnNo(
     return `The quorum device does not vote on ${withoutDevice}.`;
   if (helps({ ...allBack, repairsDevice: true }))
     return `${bringBack}, and the vote of the quorum device on ${withoutDevice}.`;
-  if (leaving.some((node) => leavesEnough(partition, [node], {})))
+  if (leaving.some((node) => leavesEnoughVotes(partition, [node], {})))
     return "Ask about fewer nodes at once.";
   return quorum.qdevice === null
     ? "Plan a downtime, or add nodes or a quorum device."
@@ -58,7 +59,7 @@ export function listAbsent(
   return listText([...nodes.map(({ name }) => name), ...unknown]);
 }
 
-function leavesEnough(
+function leavesEnoughVotes(
   partition: Partition,
   leaving: readonly Voter[],
   { returning = [], unknownVotes = 0, repairsDevice = false }: Remedy,

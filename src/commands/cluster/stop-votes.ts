@@ -85,8 +85,8 @@ export function countRemainingVotes(
   const isDeviceSure =
     !remaining.some((node) => node.lacksDeviceVote) &&
     !mayHoldLastVote(partition) &&
-    winsDevice(partition, confirmed.length, rivals);
-  const isDevicePossible = winsDevice(partition, remaining.length, 0);
+    winsDeviceVote(partition, confirmed.length, rivals);
+  const isDevicePossible = winsDeviceVote(partition, remaining.length, 0);
   const confirmedDeviceVotes = isDeviceSure ? deviceVotes : 0;
   return {
     confirmedVotes: sumVotes(confirmed) + confirmedDeviceVotes,
@@ -145,7 +145,7 @@ export function hasNode(
 }
 
 /** ffsplit votes for half of the nodes or more, lms for the largest partition. */
-function winsDevice(
+function winsDeviceVote(
   partition: Partition,
   size: number,
   rivalSize: number,

@@ -19,7 +19,7 @@ import { type Check, failed, passed, warning } from "./check.ts";
  * Nothing answered: the node may be off, have no exporter yet, or be behind a firewall on purpose. After any other
  * failure, something did answer, and the setup is wrong.
  */
-const ABSENT: readonly FailureCode[] = [
+const NO_ANSWER_CODES: readonly FailureCode[] = [
   "refused",
   "timeout",
   "unreachable",
@@ -61,10 +61,10 @@ export function checkPeers(
 function checkConnections(peers: readonly NodeAnswer[]): readonly Check[] {
   const reached = peers.filter(({ failure }) => failure === null);
   const absent = peers.filter(
-    ({ failure }) => failure && ABSENT.includes(failure.code),
+    ({ failure }) => failure && NO_ANSWER_CODES.includes(failure.code),
   );
   const misconfigured = peers.filter(
-    ({ failure }) => failure && !ABSENT.includes(failure.code),
+    ({ failure }) => failure && !NO_ANSWER_CODES.includes(failure.code),
   );
   return [
     ...(reached.length === 0

@@ -127,7 +127,7 @@ function unresolved(name: string): Check {
 }
 
 function isLoopback(address: string): boolean {
-  return address.startsWith("127.") || canonical(address) === "::1";
+  return address.startsWith("127.") || canonicalAddress(address) === "::1";
 }
 
 /** Whether two lists of hosts have an IP address in common. */
@@ -135,11 +135,13 @@ export function shareAddress(
   some: readonly string[],
   others: readonly string[],
 ): boolean {
-  return some.some((a) => others.some((b) => canonical(a) === canonical(b)));
+  return some.some((a) =>
+    others.some((b) => canonicalAddress(a) === canonicalAddress(b)),
+  );
 }
 
 /** An IPv6 address can be written in many ways. */
-function canonical(text: string): string {
+function canonicalAddress(text: string): string {
   const address = text.replace(/%.*/, "");
   return isIPv6(address)
     ? new SocketAddress({ address, family: "ipv6" }).address

@@ -53,7 +53,7 @@ export function commandHelp(name: CommandName): string {
   return [
     `usage: ${synopsis(name)}`,
     "",
-    ...paragraph("", plain(description)),
+    ...paragraph("", withoutBackticks(description)),
     ...(flags.length > 0 ? ["", "Flags:", ...definitions(flags)] : []),
     "",
     "Exit codes:",
@@ -79,12 +79,12 @@ function withDefault(flag: Flag): string {
 function definitions(list: readonly Definition[]): readonly string[] {
   const width = Math.max(...list.map(({ term }) => term.length));
   return list.flatMap(({ term, text }) =>
-    paragraph(`  ${term.padEnd(width)}  `, plain(text)),
+    paragraph(`  ${term.padEnd(width)}  `, withoutBackticks(text)),
   );
 }
 
 /** Flags and paths stand out by themselves. Other literals need quotes. */
-function plain(text: string): string {
+function withoutBackticks(text: string): string {
   return text.replace(/`([^`]*)`/g, (_match, literal: string) =>
     /^[-/]/.test(literal) ? literal : `"${literal}"`,
   );

@@ -43,7 +43,7 @@ export async function readEvidence(
     .filter(({ nodeId }) => query.affectedNodeIds.includes(nodeId))
     .sort((a, b) => a.timeMs - b.timeMs);
 
-  const gap = gapIn(log, evidence);
+  const gap = describeLogGap(log, evidence);
   // If the log of this node is not usable, those of the other nodes are unlikely to be.
   const isUsable = log.failure === undefined && !log.isEmpty;
   const notes = [
@@ -54,7 +54,7 @@ export async function readEvidence(
 }
 
 /** Says what the log lacks, as the rest of a sentence that begins "The system log of node1". */
-function gapIn(
+function describeLogGap(
   log: SystemLog,
   evidence: readonly Evidence[],
 ): string | undefined {

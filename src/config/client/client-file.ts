@@ -10,7 +10,7 @@ import {
   entriesOf,
   type Item,
   keysOf,
-  refusal,
+  invalidItemError,
   textOf,
 } from "../files/item.ts";
 import { UsageError } from "../usage-error.ts";
@@ -94,7 +94,10 @@ function readPeer(item: Item): PeerAddress {
   const isMisread =
     address && isIPv4(address.host) && !text.includes(address.host);
   if (address && address.port !== 0 && !isMisread) return address;
-  throw refusal(item, "HOST, HOST:PORT or https://HOST:PORT, without a login");
+  throw invalidItemError(
+    item,
+    "HOST, HOST:PORT or https://HOST:PORT, without a login",
+  );
 }
 
 function parsePeer(text: string): PeerAddress | undefined {

@@ -12,9 +12,9 @@ import {
   type Items,
   keysOf,
   listOf,
-  refusal,
+  invalidItemError,
   textOf,
-  wordOf,
+  choiceOf,
 } from "../files/item.ts";
 import { loadOnce } from "../files/load-once.ts";
 
@@ -89,7 +89,10 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   const [first, second] = all.filter((item) => item !== undefined);
   if (first === undefined) return undefined;
   if (second !== undefined) {
-    throw refusal(second, "either basic_auth, authorization or bearer_token");
+    throw invalidItemError(
+      second,
+      "either basic_auth, authorization or bearer_token",
+    );
   }
   const basic = keysOf(basic_auth, [
     "username",
@@ -113,20 +116,23 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   if (token)
     return oneLine(first, `${textOf(type).trim() || "Bearer"} ${token}`);
   const accepted = basic_auth ? "username and password" : "credentials";
-  throw refusal(first, `${accepted}, each as text or as file`);
+  throw invalidItemError(first, `${accepted}, each as text or as file`);
 }
 
 /** A header cannot have line breaks. One at the end comes from YAML's `|`. */
 function oneLine(item: Item, text: string): string {
   const line = text.replace(/\n+$/, "");
   if (/^[\t\x20-\x7e\x80-\xff]*$/.test(line)) return line;
-  throw refusal(item, "credentials in one line");
+  throw invalidItemError(item, "credentials in one line");
 }
 
 /** The header `Authorization` for USER:PASSWORD@ in a URL. */
 export function loginOfUrl({ username, password }: URL): string | undefined {
   if (username === "" && password === "") return undefined;
-  return basicLogin(binary(unescape(username)), binary(unescape(password)));
+  return basicLogin(
+    toByteString(unescape(username)),
+    toByteString(unescape(password)),
+  );
 }
 
 /** The header `Authorization`. Both arguments have one character for each byte. */
@@ -136,7 +142,7 @@ export function basicLogin(user: string, password: string): string {
 }
 
 /** Encodes a text with one character for each byte, as in headers, because a password can be in any encoding. */
-function binary(text: string): string {
+function toByteString(text: string): string {
   return Buffer.from(text).toString("latin1");
 }
 
@@ -147,9 +153,10 @@ async function readSecret(
 ): Promise<string | undefined> {
   const content = await contentOf(file);
   if (file === undefined || content === undefined) {
-    return text && binary(textOf(text));
+    return text && toByteString(textOf(text));
   }
-  if (textOf(text) !== "") throw refusal(file, "either the text or its file");
+  if (textOf(text) !== "")
+    throw invalidItemError(file, "either the text or its file");
   return content.toString("latin1").replace(/^[\t-\r ]+|[\t-\r ]+$/g, "");
 }
 
@@ -166,7 +173,7 @@ async function readHeaders(
   const headers: Record<string, string[]> = {};
   for (const [name, header] of entriesOf(item, "HEADER: { values: [TEXT] }")) {
     if (!headerName.test(name)) {
-      throw refusal(header, "the name of a header that can be set");
+      throw invalidItemError(header, "the name of a header that can be set");
     }
     const { values, secrets, files } = keysOf(header, [
       "values",
@@ -186,7 +193,7 @@ function readProxy(item: Item | undefined): HttpClient["proxy"] {
   const text = textOf(item);
   if (item === undefined || text === "") return undefined;
   if (!/^http:\/\/[^/]/i.test(text) || !URL.canParse(text)) {
-    throw refusal(item, "http://HOST:PORT");
+    throw invalidItemError(item, "http://HOST:PORT");
   }
   const url = new URL(text);
   const login = loginOfUrl(url);
@@ -218,7 +225,7 @@ async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
     ...(await readKeyPair(item, map)),
     servername: textOf(map.server_name) || undefined,
     rejectUnauthorized,
-    minVersion: wordOf(map.min_version, tlsVersions),
-    maxVersion: wordOf(map.max_version, tlsVersions),
+    minVersion: choiceOf(map.min_version, tlsVersions),
+    maxVersion: choiceOf(map.max_version, tlsVersions),
   };
 }

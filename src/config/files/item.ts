@@ -21,7 +21,7 @@ export interface Item {
 }
 
 /** @param shown the value, if it cannot be a secret and the reader needs it */
-export function refusal(
+export function invalidItemError(
   { path, files, line, name }: Item,
   accepted: string,
   shown?: string,
@@ -71,7 +71,11 @@ export function keysOf<const Key extends string>(
       // A key without a value can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
       const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
       const meant = isKey ? closestName(key, names) : undefined;
-      throw refusal(value, meant ?? `only ${accepted}`, isKey ? key : "");
+      throw invalidItemError(
+        value,
+        meant ?? `only ${accepted}`,
+        isKey ? key : "",
+      );
     }
     if (value.value !== undefined) found[name] = { ...value, name };
   }
@@ -85,7 +89,7 @@ export function entriesOf(
 ): ReadonlyMap<string, Item> {
   if (item?.value === undefined) return new Map();
   const { value, name } = item;
-  if (!(value instanceof Map)) throw refusal(item, accepted);
+  if (!(value instanceof Map)) throw invalidItemError(item, accepted);
   return new Map([...value].map(([key, child]) => [key, { ...child, name }]));
 }
 
@@ -93,7 +97,7 @@ export function listOf(item: Item | undefined): readonly Item[] {
   if (item?.value === undefined) return [];
   const { value, name } = item;
   if (!Array.isArray(value))
-    throw refusal(item, 'a list, with "- " before each entry');
+    throw invalidItemError(item, 'a list, with "- " before each entry');
   return value.map((child) => ({ ...child, name }));
 }
 
@@ -101,10 +105,13 @@ export function listOf(item: Item | undefined): readonly Item[] {
 export function textOf(item: Item | undefined): string {
   if (item?.value === undefined) return "";
   if (typeof item.value !== "string") {
-    throw refusal(item, "a text, in 'quotes' if it has special characters");
+    throw invalidItemError(
+      item,
+      "a text, in 'quotes' if it has special characters",
+    );
   }
   if (!item.value.includes("\ufffd")) return item.value;
-  throw refusal(
+  throw invalidItemError(
     item,
     "UTF-8, not an older encoding such as ISO 8859-1 or Windows-1252",
   );
@@ -116,18 +123,18 @@ export function headerOf(item: Item): string {
     .trim()
     .replace(/\s*\n\s*/g, " ");
   if (/^[\t\x20-\x7e]*$/.test(text)) return text;
-  throw refusal(item, "printable ASCII characters");
+  throw invalidItemError(item, "printable ASCII characters");
 }
 
 /** Looks up a word of the file in a table of accepted words. Returns undefined if the key is missing. */
-export function wordOf<Value>(
+export function choiceOf<Value>(
   item: Item | undefined,
   words: Readonly<Record<string, Value>>,
 ): Value | undefined {
   const word = textOf(item).trim();
   if (item === undefined || word === "") return undefined;
   if (Object.hasOwn(words, word)) return words[word];
-  throw refusal(item, Object.keys(words).join(", "), word);
+  throw invalidItemError(item, Object.keys(words).join(", "), word);
 }
 
 export function isOn(item: Item | undefined, byDefault: boolean): boolean {
@@ -135,7 +142,7 @@ export function isOn(item: Item | undefined, byDefault: boolean): boolean {
   if (item === undefined || word === "") return byDefault;
   if (/^(?:true|yes|on)$/i.test(word)) return true;
   if (/^(?:false|no|off)$/i.test(word)) return false;
-  throw refusal(item, "true or false");
+  throw invalidItemError(item, "true or false");
 }
 
 /** A duration in milliseconds; 0 if it is missing. */
@@ -143,7 +150,7 @@ export function durationOf(item: Item | undefined): number {
   const text = textOf(item) || "0";
   const duration = text === "0" ? 0 : parseDuration(text);
   if (item === undefined || duration !== undefined) return duration ?? 0;
-  throw refusal(item, "a duration such as 100ms or 5s", text);
+  throw invalidItemError(item, "a duration such as 100ms or 5s", text);
 }
 
 /** The content of a file that is named relative to this one; undefined if none is named. */
@@ -159,7 +166,10 @@ export async function contentOf(
     // A full disk can truncate a file.
     if (bytes.length > 0) return bytes;
   } catch (error) {
-    throw refusal(item, `a file that can be read (${readFailure(error)})`);
+    throw invalidItemError(
+      item,
+      `a file that can be read (${readFailure(error)})`,
+    );
   }
-  throw refusal(item, "a file that is not empty");
+  throw invalidItemError(item, "a file that is not empty");
 }

@@ -4,7 +4,13 @@ import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { errorText } from "../../text.ts";
 import { decode } from "./read.ts";
-import { contentOf, type Item, type Items, refusal, textOf } from "./item.ts";
+import {
+  contentOf,
+  type Item,
+  type Items,
+  invalidItemError,
+  textOf,
+} from "./item.ts";
 
 export const tlsVersions = {
   TLS10: "TLSv1",
@@ -24,7 +30,7 @@ function certificateOf(item: Item, text: string): X509Certificate {
   try {
     return new X509Certificate(text);
   } catch {
-    throw refusal(item, "a certificate in PEM format");
+    throw invalidItemError(item, "a certificate in PEM format");
   }
 }
 
@@ -50,7 +56,10 @@ export async function readAuthorities(
   const all = text.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
   if (isNeeded && trustsOnlyRoots && !all.some(isRoot)) {
     const { version } = process;
-    throw refusal(item, `the root certificate, which Node.js ${version} needs`);
+    throw invalidItemError(
+      item,
+      `the root certificate, which Node.js ${version} needs`,
+    );
   }
   return text;
 }
@@ -63,18 +72,21 @@ export async function readKeyPair(
   const cert = await readPem(map.cert, map.cert_file);
   const key = await readPem(map.key, map.key_file);
   if (cert === "" && key === "") return undefined;
-  if (cert === "") throw refusal(item, "cert or cert_file");
-  if (key === "") throw refusal(item, "key or key_file");
+  if (cert === "") throw invalidItemError(item, "cert or cert_file");
+  if (key === "") throw invalidItemError(item, "key or key_file");
   const place = map.cert_file ?? map.cert ?? item;
   certificateOf(place, cert);
   if (key.includes("ENCRYPTED")) {
-    throw refusal(map.key_file ?? item, "a private key without a password");
+    throw invalidItemError(
+      map.key_file ?? item,
+      "a private key without a password",
+    );
   }
   try {
     createSecureContext({ cert, key });
     return { cert, key };
   } catch (error) {
     const accepted = "a certificate with its private key, in PEM format";
-    throw refusal(place, `${accepted} (${errorText(error)})`);
+    throw invalidItemError(place, `${accepted} (${errorText(error)})`);
   }
 }

@@ -2,14 +2,20 @@
 // `True` a password.
 import type { ErrorCode, Node, Pair } from "yaml";
 import { decode, readBytes, readFailure, type ReadFile } from "./read.ts";
-import { entriesOf, type Item, listOf, refusal, textOf } from "./item.ts";
+import {
+  entriesOf,
+  type Item,
+  listOf,
+  invalidItemError,
+  textOf,
+} from "./item.ts";
 import { loadOnce } from "./load-once.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** Parsing a file of this size takes 0.2 s, during which a running exporter does nothing else. */
 const MAX_KIB = 256;
 /** YAML's merge key `<<` may copy at most this many keys. */
-const MAX_COPIED = 10_000;
+const MAX_MERGED_KEYS = 10_000;
 
 const INDENTATION = "the same indentation for all entries of a list or map";
 const QUOTES = "'quotes' around a value with special characters";
@@ -81,7 +87,7 @@ export async function readYaml(
     if (yaml.isAlias(node)) {
       const value = anchors.get(node.source);
       if (value !== undefined) return { ...item, value };
-      throw refusal(item, "a text that starts with * in 'quotes'");
+      throw invalidItemError(item, "a text that starts with * in 'quotes'");
     }
     let value: Item["value"];
     if (yaml.isScalar(node) && node.value !== null) value = node.source ?? "";
@@ -101,7 +107,7 @@ export async function readYaml(
       const earlier = map.get(name);
       if (skipsMistakes && earlier?.value !== undefined) continue;
       if (!skipsMistakes && earlier !== undefined)
-        throw refusal(
+        throw invalidItemError(
           key,
           `each key once, but line ${earlier.line} has it too`,
         );
@@ -112,7 +118,8 @@ export async function readYaml(
     for (const source of sources) {
       const entries = entriesOf(source);
       copied += entries.size;
-      if (copied > MAX_COPIED) throw refusal(source, "fewer keys behind <<");
+      if (copied > MAX_MERGED_KEYS)
+        throw invalidItemError(source, "fewer keys behind <<");
       // If several merged maps have a key, the first one has precedence.
       for (const [name, item] of entries) {
         if (!map.has(name)) map.set(name, item);
@@ -127,18 +134,19 @@ export async function readYaml(
     if (problem === undefined) return itemOf(contents);
     const keyOffset = offsetOfCommentedKey(text);
     if (keyOffset !== undefined)
-      throw refusal(
+      throw invalidItemError(
         at(keyOffset),
         "this key without its #, because an entry below it is in use",
       );
     const place = at(problem.pos[0]);
     if (text.split("\n")[place.line - 1]?.startsWith("```"))
-      throw refusal(place, "YAML without the ``` lines around it");
-    throw refusal(place, expectedSyntax(problem.code));
+      throw invalidItemError(place, "YAML without the ``` lines around it");
+    throw invalidItemError(place, expectedSyntax(problem.code));
   });
   // A last line `---` begins an empty document.
   const [first, second] = items.filter(({ value }) => value !== undefined);
-  if (second !== undefined) throw refusal(second, "only one YAML document");
+  if (second !== undefined)
+    throw invalidItemError(second, "only one YAML document");
   return first ?? start;
 }
 

@@ -199,13 +199,13 @@ export function closestName(
   names: readonly string[],
 ): string | undefined {
   const distanceTo = (name: string) =>
-    distance(name.toLowerCase(), typed.toLowerCase());
+    editDistance(name.toLowerCase(), typed.toLowerCase());
   const [name = ""] = [...names].sort((a, b) => distanceTo(a) - distanceTo(b));
   return distanceTo(name) <= typed.length / 3 ? name : undefined;
 }
 
 /** Levenshtein distance. */
-function distance(from: string, to: string): number {
+function editDistance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let i = 1; i <= from.length; i += 1) {
     const next = [i];

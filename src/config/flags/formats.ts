@@ -2,7 +2,7 @@
 import { addressOfUrl, type PeerAddress } from "../client/client-file.ts";
 import { loginOfUrl } from "../client/http-client.ts";
 import { parseDuration } from "../duration.ts";
-import { normalUrl } from "../receivers/receivers-file.ts";
+import { normalizeUrl } from "../receivers/receivers-file.ts";
 import type { Format } from "./command-line.ts";
 
 export const anyText: Format<string> = {
@@ -46,7 +46,7 @@ export const telemetryPath: Format<string> = {
 export const externalUrl: Format<string> = {
   accepted:
     "a URL such as https://node1.example.com:10064, without login, query or fragment",
-  parse: (text) => normalUrl(text)?.concat("/"),
+  parse: (text) => normalizeUrl(text)?.concat("/"),
 };
 
 interface ExporterUrl {

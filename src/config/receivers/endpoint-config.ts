@@ -14,7 +14,7 @@ import {
   type Item,
   type Items,
   keysOf,
-  refusal,
+  invalidItemError,
   textOf,
 } from "../files/item.ts";
 
@@ -64,14 +64,14 @@ async function readUrl<To>(
 ): Promise<To> {
   const source = map.url_file ?? map.url;
   if (source === undefined || (map.url && map.url_file)) {
-    throw refusal(source ?? item, "either url or url_file");
+    throw invalidItemError(source ?? item, "either url or url_file");
   }
   const content = await contentOf(map.url_file);
   return parseOrRefuse(
     format,
     content ? decode(content) : textOf(map.url),
     (expected) =>
-      refusal(source, content ? `a file with ${expected}` : expected),
+      invalidItemError(source, content ? `a file with ${expected}` : expected),
   );
 }
 

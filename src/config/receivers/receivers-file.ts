@@ -18,9 +18,9 @@ import {
   type Items,
   keysOf,
   listOf,
-  refusal,
+  invalidItemError,
   textOf,
-  wordOf,
+  choiceOf,
 } from "../files/item.ts";
 import { type NotifierConfig, readNotifier } from "./notify-config.ts";
 import { readRelabelRules } from "./relabel-config.ts";
@@ -77,14 +77,14 @@ export const alertmanagerUrl: Format<AlertmanagerConfig> = {
 export function alertmanagerFromUrl(
   text: string,
 ): AlertmanagerConfig | undefined {
-  const url = normalUrl(text);
+  const url = normalizeUrl(text);
   return url === undefined
     ? undefined
     : { name: url, url, client: defaultClient };
 }
 
 /** The URL without a slash at the end. Returns undefined if invalid. */
-export function normalUrl(text: string): string | undefined {
+export function normalizeUrl(text: string): string | undefined {
   const [, typed] = /^https?:\/\/([^@?#\s,/]+)[^@?#\s,]*$/i.exec(text) ?? [];
   if (typed === undefined || !URL.canParse(text)) return undefined;
   const { origin, hostname, pathname } = new URL(text);
@@ -190,7 +190,7 @@ function readGlobalLabels(
   const global = entriesOf(item);
   for (const [key, value] of global) {
     const meant = closestName(key, ["external_labels"]);
-    if (meant && meant !== key) throw refusal(value, meant, key);
+    if (meant && meant !== key) throw invalidItemError(value, meant, key);
   }
   return readLabels(global.get("external_labels"), env);
 }
@@ -208,7 +208,7 @@ async function readAlertmanager(
     "alert_relabel_configs",
     ...httpClientKeys,
   ]);
-  wordOf(map.api_version, { v2: true });
+  choiceOf(map.api_version, { v2: true });
   const urls = urlsOf(item, map);
   const client = await readHttpClient(map);
   const relabelRules = await readRelabelRules(map.alert_relabel_configs);
@@ -228,18 +228,20 @@ function urlsOf(
   if (map.url !== undefined) {
     const other = map.static_configs ?? map.scheme ?? map.path_prefix;
     if (other !== undefined)
-      throw refusal(other, `either url or ${other.name}, not both`);
+      throw invalidItemError(other, `either url or ${other.name}, not both`);
     const { url } = map;
     return [
       parseOrRefuse(alertmanagerUrl, textOf(url), (expected) =>
-        refusal(url, expected),
+        invalidItemError(url, expected),
       ).url,
     ];
   }
-  const scheme = wordOf(map.scheme, { http: "http", https: "https" }) ?? "http";
+  const scheme =
+    choiceOf(map.scheme, { http: "http", https: "https" }) ?? "http";
   const prefix = textOf(map.path_prefix).replace(/^\/*/, "/");
   const groups = listOf(map.static_configs);
-  if (groups.length === 0) throw refusal(item, "static_configs or url");
+  if (groups.length === 0)
+    throw invalidItemError(item, "static_configs or url");
   const targets = groups.flatMap((group) => {
     // Without relabelling, labels have no effect.
     const { targets } = keysOf(group, ["targets", "labels"]);
@@ -247,9 +249,9 @@ function urlsOf(
   });
   return targets.map((target) => {
     const host = textOf(target);
-    const url = normalUrl(`${scheme}://${host}${prefix}`);
+    const url = normalizeUrl(`${scheme}://${host}${prefix}`);
     if (url !== undefined && !host.includes("/")) return url;
-    throw refusal(target, "HOST:PORT");
+    throw invalidItemError(target, "HOST:PORT");
   });
 }
 
@@ -261,14 +263,14 @@ function readLabels(
   return Object.fromEntries(
     labels.map(([name, value]) => {
       if (/^[a-zA-Z_]\w*$/.test(name))
-        return [name, expand(textOf(value), env)];
-      throw refusal(value, "a label name of letters, digits and _");
+        return [name, expandVariables(textOf(value), env)];
+      throw invalidItemError(value, "a label name of letters, digits and _");
     }),
   );
 }
 
 /** Environment variables, as in Prometheus 3: `${SITE}` or `$SITE`, and `$$` for a dollar sign. */
-function expand(text: string, env: Environment): string {
+function expandVariables(text: string, env: Environment): string {
   const variables = /\$(?:\{([^}]*)\}|([*#$@!?\d-]|\w+)|\{)/g;
   return text.replace(variables, (_, braced?: string, plain?: string) => {
     const name = braced ?? plain ?? "";

@@ -8,7 +8,7 @@ import {
   type Items,
   keysOf,
   listOf,
-  refusal,
+  invalidItemError,
   textOf,
 } from "../files/item.ts";
 import { lostLabel } from "./relabel-effects.ts";
@@ -56,11 +56,14 @@ export async function readRelabelRules(
     const rule = readRule(entry, compile);
     instructions += rule.regex.programSize();
     if (instructions <= MAX_INSTRUCTIONS) return rule;
-    throw refusal(entry, "fewer rules, or simpler regular expressions");
+    throw invalidItemError(
+      entry,
+      "fewer rules, or simpler regular expressions",
+    );
   });
   const lost = lostLabel(rules);
   if (lost === undefined) return rules;
-  throw refusal(
+  throw invalidItemError(
     item,
     `rules that keep the label ${lost} or copy it to another, because without it one alert would resolve another`,
   );
@@ -78,7 +81,8 @@ export function externalLabelWarnings(labels: LabelSet): readonly string[] {
 }
 
 function readRule(item: Item, compile: Compile): RelabelRule {
-  if (item.value === undefined) throw refusal(item, "a rule after the dash");
+  if (item.value === undefined)
+    throw invalidItemError(item, "a rule after the dash");
   const map = keysOf(item, ruleKeys);
   // For Prometheus, a key without a value is an empty text, not the default.
   const textOr = (key: keyof RuleItems, byDefault: string) =>
@@ -99,17 +103,23 @@ function readRule(item: Item, compile: Compile): RelabelRule {
 function readAction(item: Item, word: string): RelabelAction {
   const action = relabelActions.find((each) => each === word.toLowerCase());
   if (action !== undefined) return action;
-  throw refusal(item, relabelActions.join(", "), printable(word));
+  throw invalidItemError(item, relabelActions.join(", "), printable(word));
 }
 
 function readRegex(item: Item, text: string, compile: Compile): RE2JS {
   if (text.length * repetitions(text) > MAX_EXPANDED_LENGTH)
-    throw refusal(item, "a shorter regular expression, or smaller counts");
+    throw invalidItemError(
+      item,
+      "a shorter regular expression, or smaller counts",
+    );
   try {
     return compile(text);
   } catch (error) {
     const reason = errorText(error).replace("error parsing regexp: ", "");
-    throw refusal(item, `RE2 syntax, as in Prometheus (${printable(reason)})`);
+    throw invalidItemError(
+      item,
+      `RE2 syntax, as in Prometheus (${printable(reason)})`,
+    );
   }
 }
 
@@ -128,7 +138,11 @@ function readModulus(item: Item | undefined): bigint {
   const text = textOf(item);
   // Prometheus reads a number with a leading zero as octal.
   if (/^(?:0|[1-9]\d{0,18})$/.test(text)) return BigInt(text);
-  throw refusal(item, "a whole number without a leading zero", printable(text));
+  throw invalidItemError(
+    item,
+    "a whole number without a leading zero",
+    printable(text),
+  );
 }
 
 /** Prometheus refuses the same rules, because they cannot do what they seem to say. */
@@ -146,13 +160,16 @@ function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
   function forbid(...keys: readonly (keyof typeof isSet)[]): void {
     const key = keys.find((each) => isSet[each]);
     if (key !== undefined)
-      throw refusal(map[key] ?? item, `no ${key} with the action ${action}`);
+      throw invalidItemError(
+        map[key] ?? item,
+        `no ${key} with the action ${action}`,
+      );
   }
 
   // Prometheus 2 and 3 disagree on other names, and on targets with variables.
   function requireTarget(): void {
     if (/^[a-zA-Z_]\w*$/.test(rule.targetLabel)) return;
-    throw refusal(
+    throw invalidItemError(
       map.target_label ?? item,
       `a target_label of letters, digits and _ for the action ${action}`,
       printable(rule.targetLabel),
@@ -169,9 +186,12 @@ function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
     case "hashmod":
       requireTarget();
       if (getFips() === 1)
-        throw refusal(item, "no hashmod, whose MD5 is forbidden in FIPS mode");
+        throw invalidItemError(
+          item,
+          "no hashmod, whose MD5 is forbidden in FIPS mode",
+        );
       if (isSet.modulus) return;
-      throw refusal(item, "a modulus above 0 for the action hashmod");
+      throw invalidItemError(item, "a modulus above 0 for the action hashmod");
     case "lowercase":
     case "uppercase":
       requireTarget();
@@ -189,7 +209,7 @@ function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
       return;
     case "labelmap":
       if (/^(?!\d)(?:\w|\$\w|\$\{\w+\})+$/.test(rule.replacement)) return;
-      throw refusal(
+      throw invalidItemError(
         map.replacement ?? item,
         "a replacement of letters, digits, _ and variables such as ${1} for the action labelmap",
         printable(rule.replacement),

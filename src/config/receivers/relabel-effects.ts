@@ -5,9 +5,13 @@ import { type LabelSet, relabel, type RelabelRule } from "./relabel.ts";
 /** corosync supplies the values of these labels, which are not known yet when the rules are read. */
 const nameLabels = ["node_name", "peer_name", "cluster_name"];
 
-const ofNode = { cluster_name: "cluster", node_name: "node1", source: "node" };
+const nodeLabels = {
+  cluster_name: "cluster",
+  node_name: "node1",
+  source: "node",
+};
 const quorumLost: LabelSet = {
-  ...ofNode,
+  ...nodeLabels,
   alertname: "CorosyncQuorumLost",
   severity: "critical",
 };
@@ -15,10 +19,10 @@ const quorumLost: LabelSet = {
 /** The labels of each alert that goes to Alertmanager, before the external labels are added. */
 const sampleAlerts: readonly LabelSet[] = [
   quorumLost,
-  { ...ofNode, alertname: "CorosyncMembershipStuck", severity: "critical" },
-  { ...ofNode, alertname: "CorosyncNodeReset", severity: "warning" },
+  { ...nodeLabels, alertname: "CorosyncMembershipStuck", severity: "critical" },
+  { ...nodeLabels, alertname: "CorosyncNodeReset", severity: "warning" },
   {
-    ...ofNode,
+    ...nodeLabels,
     alertname: "CorosyncPeerVanished",
     severity: "warning",
     peer_name: "node2",
@@ -31,7 +35,7 @@ const sampleAlerts: readonly LabelSet[] = [
  */
 export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
   // A rule that selects by the name of the cluster would drop the samples, but not the real alerts.
-  const changes = rules.filter((rule) => !isSelection(rule));
+  const changes = rules.filter((rule) => !isKeepOrDrop(rule));
   const areMerged = (a: LabelSet, b: LabelSet) =>
     a !== b && isDeepStrictEqual(relabel(a, changes), relabel(b, changes));
 
@@ -62,15 +66,15 @@ export function dropsPage(
   const decidable: RelabelRule[] = [];
   for (const rule of rules) {
     const { sourceLabels, targetLabel } = rule;
-    const inputs = isSelection(rule)
+    const inputs = isKeepOrDrop(rule)
       ? [...sourceLabels, targetLabel]
       : sourceLabels;
     if (!inputs.some((name) => unknown.has(name))) decidable.push(rule);
-    else if (!isSelection(rule)) unknown.add(targetLabel);
+    else if (!isKeepOrDrop(rule)) unknown.add(targetLabel);
   }
   return relabel({ ...externalLabels, ...quorumLost }, decidable) === undefined;
 }
 
-function isSelection({ action }: RelabelRule): boolean {
+function isKeepOrDrop({ action }: RelabelRule): boolean {
   return ["keep", "drop", "keepequal", "dropequal"].includes(action);
 }

@@ -43,7 +43,7 @@ export function relabel(
   rules: readonly RelabelRule[],
 ): LabelSet | undefined {
   if (rules.length === 0) return labels;
-  let result = withValues(new Map(), Object.entries(labels));
+  let result = withoutEmptyLabels(new Map(), Object.entries(labels));
   for (const rule of rules) {
     const next = apply(rule, result);
     if (next === undefined) return undefined;
@@ -57,7 +57,7 @@ function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
   const valueOf = (name: string) => labels.get(name) ?? "";
   const source = rule.sourceLabels.map(valueOf).join(rule.separator);
   const withTarget = (value: string) =>
-    withValues(labels, [[targetLabel, value]]);
+    withoutEmptyLabels(labels, [[targetLabel, value]]);
   switch (action) {
     case "replace": {
       const value = substitute(rule, source);
@@ -74,7 +74,7 @@ function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
     case "hashmod":
       return withTarget(String(hashOf(source) % rule.modulus));
     case "labelmap":
-      return withValues(labels, mappedLabels(rule, labels));
+      return withoutEmptyLabels(labels, mappedLabels(rule, labels));
     case "labeldrop":
       return new Map([...labels].filter(([name]) => !regex.matches(name)));
     case "labelkeep":
@@ -87,7 +87,7 @@ function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
 }
 
 /** In Prometheus, a label with an empty value does not exist. */
-function withValues(
+function withoutEmptyLabels(
   labels: LabelMap,
   values: readonly (readonly [string, string])[],
 ): LabelMap {

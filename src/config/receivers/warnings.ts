@@ -6,14 +6,14 @@ import { webhookFormatWarning } from "./services.ts";
 
 export function receiverWarnings(config: ReceiversConfig): readonly string[] {
   return [
-    ...wrongFormats(config),
-    ...placeholders(config),
-    ...droppedPages(config),
+    ...formatWarnings(config),
+    ...placeholderWarnings(config),
+    ...droppedPageWarnings(config),
     ...externalLabelWarnings(config.externalLabels),
   ];
 }
 
-function wrongFormats({ webhooks }: ReceiversConfig): readonly string[] {
+function formatWarnings({ webhooks }: ReceiversConfig): readonly string[] {
   return webhooks.flatMap(({ name, url }) => {
     const misfit = webhookFormatWarning(url);
     return misfit === undefined ? [] : [`Webhook ${name}: ${misfit}`];
@@ -24,7 +24,7 @@ function wrongFormats({ webhooks }: ReceiversConfig): readonly string[] {
  * Warns about placeholders that were copied from the manual. ntfy accepts any topic, so every test would succeed, and
  * strangers could read the alerts.
  */
-function placeholders(config: ReceiversConfig): readonly string[] {
+function placeholderWarnings(config: ReceiversConfig): readonly string[] {
   return allReceivers(config).flatMap(({ name, url }) => {
     const [placeholder] = /YOUR-(?:TOPIC|TOKEN|UUID|PASSWORD)/.exec(url) ?? [];
     return placeholder === undefined
@@ -36,7 +36,7 @@ function placeholders(config: ReceiversConfig): readonly string[] {
 }
 
 /** One Alertmanager may be meant for tickets only, as long as another gets the pages. */
-function droppedPages({
+function droppedPageWarnings({
   alertmanagers,
   externalLabels,
 }: ReceiversConfig): readonly string[] {

@@ -6,9 +6,9 @@ import {
   isOn,
   type Item,
   keysOf,
-  refusal,
+  invalidItemError,
   textOf,
-  wordOf,
+  choiceOf,
 } from "../files/item.ts";
 import type { TlsConfig } from "./web-tls.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
@@ -72,7 +72,7 @@ function readUsers(item: Item | undefined): ReadonlyMap<string, string> {
     const isHash =
       /^\$2[aby]\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/.test(hash);
     if (isHash) return [user, hash] as const;
-    throw refusal(value, USER);
+    throw invalidItemError(value, USER);
   });
   return new Map(users);
 }
@@ -88,8 +88,8 @@ function readHeaders(item: Item | undefined): Readonly<Record<string, string>> {
     "X-XSS-Protection",
     "Content-Security-Policy",
   ]);
-  wordOf(headers["X-Content-Type-Options"], { nosniff: true });
-  wordOf(headers["X-Frame-Options"], { deny: true, sameorigin: true });
+  choiceOf(headers["X-Content-Type-Options"], { nosniff: true });
+  choiceOf(headers["X-Frame-Options"], { deny: true, sameorigin: true });
   return Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name, headerOf(value)]),
   );
@@ -100,7 +100,11 @@ function readRateLimit(item: Item | undefined): RateLimit | undefined {
   const intervalMs = durationOf(map.interval);
   const burst = Number(textOf(map.burst));
   if (map.burst !== undefined && !(Number.isInteger(burst) && burst >= 0)) {
-    throw refusal(map.burst, "a whole number from 0", textOf(map.burst));
+    throw invalidItemError(
+      map.burst,
+      "a whole number from 0",
+      textOf(map.burst),
+    );
   }
   return intervalMs > 0 ? { intervalMs, burst } : undefined;
 }

@@ -5,9 +5,9 @@ import {
   type Item,
   keysOf,
   listOf,
-  refusal,
+  invalidItemError,
   textOf,
-  wordOf,
+  choiceOf,
 } from "../files/item.ts";
 import { readAuthorities, readKeyPair, tlsVersions } from "../files/pem.ts";
 
@@ -94,12 +94,12 @@ export async function readTls(
     "curve_preferences",
     "prefer_server_cipher_suites",
   ]);
-  const clientAuthType = wordOf(map.client_auth_type, clientAuthTypes);
+  const clientAuthType = choiceOf(map.client_auth_type, clientAuthTypes);
   const clientAuth = clientAuthType ?? clientAuthTypes.NoClientCert;
   const sans = listOf(map.client_allowed_sans).map(textOf);
   const suites = listOf(map.cipher_suites);
   const curveNames = listOf(map.curve_preferences);
-  const minVersion = wordOf(map.min_version, tlsVersions) ?? "TLSv1.2";
+  const minVersion = choiceOf(map.min_version, tlsVersions) ?? "TLSv1.2";
 
   const ca = await readAuthorities(
     map.client_ca,
@@ -110,14 +110,14 @@ export async function readTls(
   if (pair === undefined) {
     const checksClients =
       ca !== undefined || clientAuthType !== undefined || sans.length > 0;
-    if (checksClients) throw refusal(item, "cert or cert_file");
+    if (checksClients) throw invalidItemError(item, "cert or cert_file");
     return undefined;
   }
   if (ca && !clientAuth.isRequested) {
-    throw refusal(item, "a client_auth_type for the client CA");
+    throw invalidItemError(item, "a client_auth_type for the client CA");
   }
   if (sans.length > 0 && !clientAuth.isRequired) {
-    throw refusal(
+    throw invalidItemError(
       item,
       "client_auth_type RequireAndVerifyClientCert for client_allowed_sans",
     );
@@ -131,13 +131,13 @@ export async function readTls(
     requestCert: clientAuth.isRequested,
     rejectUnauthorized: false,
     minVersion,
-    maxVersion: wordOf(map.max_version, tlsVersions) ?? "TLSv1.3",
+    maxVersion: choiceOf(map.max_version, tlsVersions) ?? "TLSv1.3",
     ciphers: cipherList(
-      suites.map((suite) => wordOf(suite, ciphers) ?? ""),
+      suites.map((suite) => choiceOf(suite, ciphers) ?? ""),
       minVersion,
     ),
     ecdhCurve:
-      curveNames.map((name) => wordOf(name, curves)).join(":") || "auto",
+      curveNames.map((name) => choiceOf(name, curves)).join(":") || "auto",
     honorCipherOrder: isOn(map.prefer_server_cipher_suites, true),
     ALPNProtocols: ["http/1.1"],
     handshakeTimeout: 10_000,

@@ -21,7 +21,8 @@ const MAX_LOGINS = 2_000;
 /** A comparison at this cost takes about 0.3 s. Each step doubles the time. */
 const MAX_QUICK_COST = 12;
 /** This hash is compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
-const NOBODY = "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
+const UNKNOWN_USER_HASH =
+  "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
 
 export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
   const isValid = createLogins(web);
@@ -64,7 +65,7 @@ function createLogins(web: () => WebConfig): CheckLogin {
 
   async function compare(client: string, user: string, password: string) {
     const known = web().users.get(user);
-    const hash = known ?? NOBODY;
+    const hash = known ?? UNKNOWN_USER_HASH;
     const cost = Number(hash.slice(4, 6));
     const bcrypt = cost > MAX_QUICK_COST ? slow : quick;
     const isMatch = await bcrypt(client, password, hash);

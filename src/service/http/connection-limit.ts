@@ -8,7 +8,7 @@ export interface Connections {
 }
 
 /** Closes the oldest connection when there are more than `max`, so that a new client can always connect. */
-export function keepNewest(max: number): Connections {
+export function limitConnections(max: number): Connections {
   const open = new Set<Socket>();
   return {
     add(socket: Socket): void {
@@ -26,7 +26,7 @@ export function keepNewest(max: number): Connections {
 }
 
 /** Connections that received a request in this turn of the event loop. */
-const used = new WeakSet<Socket>();
+const socketsWithRequest = new WeakSet<Socket>();
 
 /**
  * An `IncomingMessage` for `http.createServer()` that refuses HTTP pipelining, which Prometheus and browsers never use.
@@ -39,9 +39,9 @@ export class SingleRequest extends IncomingMessage {
 
   constructor(socket: Socket) {
     super(socket);
-    this.#isSecond = used.has(socket);
-    used.add(socket);
-    process.nextTick(() => used.delete(socket));
+    this.#isSecond = socketsWithRequest.has(socket);
+    socketsWithRequest.add(socket);
+    process.nextTick(() => socketsWithRequest.delete(socket));
   }
   get upgrade(): boolean {
     return this.#isSecond;

@@ -8,7 +8,7 @@ import {
   type ListenAddress,
 } from "../../config/flags/listen-address.ts";
 import { codeOf, errorText } from "../../text.ts";
-import { keepNewest } from "./connection-limit.ts";
+import { limitConnections } from "./connection-limit.ts";
 import type { Warn } from "./http-error.ts";
 
 export interface Binding {
@@ -69,7 +69,7 @@ export async function listen(
   server: () => Server,
   warn: Warn,
 ): Promise<Binding> {
-  const connections = keepNewest(MAX_CONNECTIONS);
+  const connections = limitConnections(MAX_CONNECTIONS);
   // As Node's HTTP server does: a client may close its side after the request.
   const options = { allowHalfOpen: true, noDelay: true };
   const listener = createServer(options, (socket) => {
@@ -78,7 +78,7 @@ export async function listen(
     server().emit("connection", socket);
   });
   try {
-    if (address.kind === "unix") await removeStale(address.path);
+    if (address.kind === "unix") await removeStaleSocket(address.path);
     // Without a host, Node.js binds "::", or "0.0.0.0" if there is no IPv6.
     listener.listen(address);
     await once(listener, "listening");
@@ -113,7 +113,7 @@ function failed(address: ListenAddress, error: unknown): ListenError {
 }
 
 /** Removes the socket that a crashed process left behind. */
-async function removeStale(path: string): Promise<void> {
+async function removeStaleSocket(path: string): Promise<void> {
   const file = lstatSync(path, { throwIfNoEntry: false });
   if (file === undefined) return;
   if (!file.isSocket()) throw new Error("the file exists and is not a socket");

@@ -24,7 +24,7 @@ export interface PageDeps extends EventFeed {
 type Render = (request: Request) => string | Promise<string>;
 
 /** The expensive parts of the status page, which all tabs share until something happens. */
-interface Shared {
+interface CachedPageParts {
   readonly key: string;
   readonly incidents: readonly ExplainedIncident[];
   readonly timelines: Map<Range | undefined, Html>;
@@ -32,7 +32,7 @@ interface Shared {
 
 const MAX_WAITING_PAGES = 32;
 /** The timeline has to move on even if nothing happens. */
-const SHARED_FOR_MS = 10_000;
+const CACHED_FOR_MS = 10_000;
 
 export function addPages(app: Express, deps: PageDeps): void {
   const inTurn = createQueue();
@@ -44,7 +44,7 @@ export function addPages(app: Express, deps: PageDeps): void {
 }
 
 function createStatusPage(deps: PageDeps): Render {
-  let shared: Shared | undefined;
+  let shared: CachedPageParts | undefined;
   return async (request) => {
     // Read status and events in one tick, so that all parts of the page show the same moment.
     const status = deps.status();
@@ -54,7 +54,7 @@ function createStatusPage(deps: PageDeps): Render {
     const rangeName = queryOf(request).get("range");
     const range = ranges.find(({ name }) => name === rangeName);
 
-    const interval = Math.floor(Date.parse(status.time) / SHARED_FOR_MS);
+    const interval = Math.floor(Date.parse(status.time) / CACHED_FOR_MS);
     const key = [events.at(-1)?.id, status.summary, interval].join();
     if (shared?.key !== key) {
       shared = {

@@ -45,7 +45,7 @@ export interface Server {
 }
 
 /** The timeout for clients that send nothing or do not read the response. */
-const SILENCE_MS = 10_000;
+const IDLE_TIMEOUT_MS = 10_000;
 /** Idle connections are kept for longer than a scrape interval, so that Prometheus reuses its connection. */
 const KEEP_ALIVE_MS = 75_000;
 const WILDCARD_HOSTS = ["::", "0.0.0.0"];
@@ -146,7 +146,7 @@ async function createHttpServer(
   const server: HttpServer =
     https?.createServer({ ...options, ...tls?.options }, app) ??
     createServer(options, app);
-  server.timeout = SILENCE_MS;
+  server.timeout = IDLE_TIMEOUT_MS;
   server.on("upgrade", (_request, socket) => socket.destroy());
   if (tls !== undefined) refuseClients(server, tls, warn);
   return server;

@@ -1,6 +1,6 @@
 // The journal as a table: its newest events on the status page, and older ones on pages of their own.
 import {
-  changeLines,
+  logFormatByKind,
   type DegradedLink,
   isKnownEvent,
   type KnownEvent,
@@ -76,7 +76,7 @@ function renderNewest(
 /** Describes an event in the words of the log. */
 function renderEvent(event: RecordedEvent, nodes: Nodes): Html {
   if (!isKnownEvent(event)) return html`${genericText(event)}`;
-  const { level, message } = changeLines[event.kind];
+  const { level, message } = logFormatByKind[event.kind];
   const details = detailsOf(event, nodes);
   const text = details === "" ? message : `${message}: ${details}`;
   if (level === "error") return withToneSymbol("bad", text);

@@ -117,13 +117,13 @@ function apply(replay: Replay, change: KnownEvent): void {
       break;
     case "node-left":
       applyStateChange(replay, `node ${change.nodeId}`, false, when);
-      if (change.isTokenLost === true) blameDeparture(replay, atMs);
+      if (change.isTokenLost === true) discardLastNearMiss(replay, atMs);
       break;
     case "node-joined":
       applyStateChange(replay, `node ${change.nodeId}`, true, when);
       break;
     case "node-added":
-      startAnew(replay, `node ${change.nodeId}`, change.isMember, atMs);
+      forgetFormerNode(replay, `node ${change.nodeId}`, change.isMember, atMs);
       break;
     case "qdevice-vote-lost":
     case "qdevice-vote-gained":
@@ -136,7 +136,7 @@ function apply(replay: Replay, change: KnownEvent): void {
       break;
     case "link-down":
     case "link-up":
-      set(
+      setState(
         replay,
         `link ${change.link} to ${change.nodeId}`,
         change.kind === "link-up",
@@ -144,7 +144,7 @@ function apply(replay: Replay, change: KnownEvent): void {
       );
       break;
     case "token-lost":
-      set(replay, "token", false, sinceMs);
+      setState(replay, "token", false, sinceMs);
       delete replay.lastStall;
       break;
     case "token-back":
@@ -155,7 +155,7 @@ function apply(replay: Replay, change: KnownEvent): void {
       const { count, gapSeconds } = change;
       const endMs =
         count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
-      keep(replay, replay.nearMisses, { ...when, endMs, count });
+      addPeriod(replay, replay.nearMisses, { ...when, endMs, count });
       break;
     }
     case "corosync-lost":
@@ -168,9 +168,14 @@ function apply(replay: Replay, change: KnownEvent): void {
       break;
     case "observation-started":
       markUnobserved(replay, sinceMs, atMs);
-      set(replay, "quorum", change.quorate, atMs);
+      setState(replay, "quorum", change.quorate, atMs);
       for (const nodeId of replay.nodeIds) {
-        set(replay, `node ${nodeId}`, change.members.includes(nodeId), atMs);
+        setState(
+          replay,
+          `node ${nodeId}`,
+          change.members.includes(nodeId),
+          atMs,
+        );
       }
       break;
     case "expected-votes-changed":
@@ -191,7 +196,7 @@ function apply(replay: Replay, change: KnownEvent): void {
 }
 
 /** A new node that reuses an ID does not inherit the past of that ID. */
-function startAnew(
+function forgetFormerNode(
   replay: Replay,
   subject: TimelineSubject,
   isUp: boolean,
@@ -199,7 +204,7 @@ function startAnew(
 ): void {
   replay.periods.delete(subject);
   replay.states.delete(subject);
-  set(replay, subject, isUp, atMs);
+  setState(replay, subject, isUp, atMs);
 }
 
 /** Older versions do not record `node-added`. A node that was never a member may have been added just now. */
@@ -207,7 +212,7 @@ function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
   for (const nodeId of replay.nodeIds) {
     const subject: TimelineSubject = `node ${nodeId}`;
     if (!replay.wereUp.has(subject) && replay.states.has(subject))
-      startAnew(replay, subject, false, atMs);
+      forgetFormerNode(replay, subject, false, atMs);
   }
 }
 
@@ -215,14 +220,14 @@ function endStall(replay: Replay, endMs: number): void {
   const token = replay.states.get("token");
   if (token?.isUp === false) {
     replay.lastStall = { startMs: token.sinceMs, endMs, count: 1 };
-    keep(replay, replay.nearMisses, replay.lastStall);
+    addPeriod(replay, replay.nearMisses, replay.lastStall);
   }
-  set(replay, "token", true, endMs);
+  setState(replay, "token", true, endMs);
 }
 
 /** If a node left, the stall of the token before that was no near miss. */
-function blameDeparture(replay: Replay, atMs: number): void {
-  set(replay, "token", true, atMs);
+function discardLastNearMiss(replay: Replay, atMs: number): void {
+  setState(replay, "token", true, atMs);
   if (replay.nearMisses.at(-1) === replay.lastStall) replay.nearMisses.pop();
 }
 
@@ -238,7 +243,7 @@ function applyStateChange(
   // state.
   if (when.startMs < when.endMs && when.endMs !== replay.sinceMs)
     markUnobserved(replay, when.startMs, when.endMs);
-  set(replay, subject, isUp, when.endMs);
+  setState(replay, subject, isUp, when.endMs);
 }
 
 function inferFromStatus(
@@ -264,7 +269,7 @@ function inferState(
     states.set(subject, { isUp, sinceMs });
 }
 
-function set(
+function setState(
   replay: Replay,
   subject: TimelineSubject,
   isUp: boolean,
@@ -277,16 +282,20 @@ function set(
   if (state !== undefined && state.sinceMs > atMs) {
     replay.states.set(subject, { ...state, sinceMs: atMs });
   }
-  close(replay, subject, atMs);
+  closePeriod(replay, subject, atMs);
   if (replay.isObserving) replay.states.set(subject, { isUp, sinceMs: atMs });
 }
 
-function close(replay: Replay, subject: TimelineSubject, endMs: number): void {
+function closePeriod(
+  replay: Replay,
+  subject: TimelineSubject,
+  endMs: number,
+): void {
   const state = replay.states.get(subject);
   if (state === undefined) return;
   const periods = replay.periods.get(subject) ?? { up: [], down: [] };
   replay.periods.set(subject, periods);
-  keep(replay, state.isUp ? periods.up : periods.down, {
+  addPeriod(replay, state.isUp ? periods.up : periods.down, {
     startMs: state.sinceMs,
     endMs,
   });
@@ -294,7 +303,8 @@ function close(replay: Replay, subject: TimelineSubject, endMs: number): void {
 
 function stopObserving(replay: Replay, atMs: number): void {
   if (!replay.isObserving) return;
-  for (const subject of replay.states.keys()) close(replay, subject, atMs);
+  for (const subject of replay.states.keys())
+    closePeriod(replay, subject, atMs);
   replay.states.clear();
   replay.isObserving = false;
   replay.sinceMs = atMs;
@@ -309,13 +319,13 @@ function markUnobserved(replay: Replay, startMs: number, endMs: number): void {
   if (last !== undefined && sinceMs <= last.endMs && last.endMs <= endMs) {
     unobserved[unobserved.length - 1] = { startMs: last.startMs, endMs };
   } else if (sinceMs < endMs) {
-    keep(replay, unobserved, { startMs: sinceMs, endMs });
+    addPeriod(replay, unobserved, { startMs: sinceMs, endMs });
   }
   replay.isObserving = true;
   replay.sinceMs = endMs;
 }
 
-function keep<Kept extends TimeSpan>(
+function addPeriod<Kept extends TimeSpan>(
   { window }: Replay,
   list: Kept[],
   period: Kept,

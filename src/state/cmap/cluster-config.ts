@@ -69,7 +69,7 @@ const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 const COROSYNC_2_KEY = "runtime.totem.pg.mrp.srp.mtt_rx_token";
 
 /** Only these keys of `quorum` are read, because the commands of `quorum.device.heuristics` can contain secrets. */
-const quorumNames: readonly string[] = [
+const quorumKeys: readonly string[] = [
   "provider",
   "expected_votes",
   "expected_votes_tracking",
@@ -90,7 +90,7 @@ const quorumNames: readonly string[] = [
   "device.net.tie_breaker",
 ].map((name) => `quorum.${name}`);
 
-const votequorumNames: readonly string[] = [
+const votequorumKeys: readonly string[] = [
   "atb_type",
   "ev_barrier",
   "ev_tracking_barrier",
@@ -103,7 +103,7 @@ const votequorumNames: readonly string[] = [
 ].map((name) => `runtime.votequorum.${name}`);
 
 /** Whenever the running configuration changes, one of these keys does. */
-export const changeNames: readonly string[] = [
+export const changeIndicatorKeys: readonly string[] = [
   // Counts reloads, also those that fail.
   "runtime.services.cfg.3.rx",
   // These keys count what votequorum sends when a key of `quorum` or `nodelist` is set, and when votes are set.
@@ -117,14 +117,14 @@ export const changeNames: readonly string[] = [
   "runtime.votequorum.wait_for_all_status",
 ];
 
-/** The configuration keys with fixed names, other than `changeNames`. */
-export const settingNames: readonly string[] = [
+/** The configuration keys with fixed names, other than `changeIndicatorKeys`. */
+export const settingKeys: readonly string[] = [
   "totem.cluster_name",
   "totem.transport",
   "totem.secauth",
   "totem.crypto_hash",
-  ...quorumNames,
-  ...votequorumNames,
+  ...quorumKeys,
+  ...votequorumKeys,
   COROSYNC_2_KEY,
   "config.reload_in_progress",
   "config.reload_status",
@@ -202,11 +202,8 @@ export function transport(values: CmapValues): string {
   );
 }
 
-/** The key with the addresses that a node used when it first joined. Its name depends on the values of `settingNames`. */
-export function memberAddressesName(
-  values: CmapValues,
-  nodeId: number,
-): string {
+/** The key with the addresses that a node used when it first joined. Its name depends on the values of `settingKeys`. */
+export function memberAddressesKey(values: CmapValues, nodeId: number): string {
   const members = isCorosync2(values)
     ? "runtime.totem.pg.mrp.srp.members"
     : "runtime.members";
@@ -218,7 +215,7 @@ export function nodeIdName(position: number): string {
 }
 
 /** The keys of a node in the node list, other than its ID. */
-export function nodeNames(position: number): readonly string[] {
+export function nodeKeys(position: number): readonly string[] {
   return [
     "name",
     "quorum_votes",
@@ -227,13 +224,13 @@ export function nodeNames(position: number): readonly string[] {
 }
 
 /** Keys of the statistics that show which links knet has to a node. */
-export function knetLinkNames(nodeId: number): readonly string[] {
+export function knetLinkKeys(nodeId: number): readonly string[] {
   return LINK_NUMBERS.map(
     (link) => `stats.knet.node${nodeId}.link${link}.enabled`,
   );
 }
 
-/** The links to other nodes: those of the node list, and those that `knetLinkNames()` have shown. */
+/** The links to other nodes: those of the node list, and those that `knetLinkKeys()` have shown. */
 export function configuredLinks(values: CmapValues): readonly LinkId[] {
   if (transport(values) !== "knet") return [];
   const links = new Map<string, LinkId>();
@@ -270,7 +267,7 @@ export function pingTimeoutNames(values: CmapValues): readonly string[] {
 }
 
 /** Keys of the statistics, because only they show whether corosync was built to encrypt by default. */
-export function encryptionNames(values: CmapValues): readonly string[] {
+export function encryptionKeys(values: CmapValues): readonly string[] {
   return transport(values) === "knet" ? [ENCRYPTED_PACKETS] : [];
 }
 
@@ -334,7 +331,7 @@ function memberAddresses(
   values: CmapValues,
   nodeId: number,
 ): readonly string[] {
-  const addresses = text(values, memberAddressesName(values, nodeId));
+  const addresses = text(values, memberAddressesKey(values, nodeId));
   return addresses?.match(/(?<=ip\()[^)]+/g) ?? [];
 }
 

@@ -118,7 +118,7 @@ const PAUSES = Array.from(
   (_, index) => `stats.schedmiss.${index}`,
 );
 export const NEWEST_PAUSE = "stats.schedmiss.0.timestamp";
-export const pauseNames: readonly string[] = PAUSES.flatMap((pause) => [
+export const pauseKeys: readonly string[] = PAUSES.flatMap((pause) => [
   `${pause}.timestamp`,
   `${pause}.delay`,
 ]);
@@ -130,22 +130,22 @@ export function statsSource(config: CmapValues): StatsSource {
 }
 
 /** The key that counts the memberships that totem has formed. */
-export function membershipsName(config: CmapValues): string {
+export function membershipCountKey(config: CmapValues): string {
   return `${statsSource(config).totem}.operational_entered`;
 }
 
-export function linkNames(config: CmapValues): readonly string[] {
+export function linkStatKeys(config: CmapValues): readonly string[] {
   return configuredLinks(config)
     .map(linkPrefix)
     .flatMap((prefix) => LINK_KEYS.map((key) => `${prefix}.${key}`));
 }
 
 /** The keys of totem's statistics. */
-export function totemNames(config: CmapValues): readonly string[] {
+export function totemStatKeys(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [
     ...TOTEM_KEYS.map((key) => `${totem}.${key}`),
-    ...(isCorosync2(config) ? RING_NUMBERS.map(faultyName) : [NEWEST_PAUSE]),
+    ...(isCorosync2(config) ? RING_NUMBERS.map(faultyRingKey) : [NEWEST_PAUSE]),
   ];
 }
 
@@ -160,7 +160,7 @@ export function linkCounters(
   );
 }
 
-/** @param stats the values of `linkNames()` */
+/** @param stats the values of `linkStatKeys()` */
 export function knetLinks(
   config: CmapValues,
   stats: CmapValues,
@@ -168,7 +168,7 @@ export function knetLinks(
   return configuredLinks(config).flatMap((id) => knetLink(id, stats) ?? []);
 }
 
-/** @param stats the values of `totemNames()` and `pauseNames` */
+/** @param stats the values of `totemStatKeys()` and `pauseKeys` */
 export function cmapStats(
   links: readonly KnetLink[],
   config: CmapValues,
@@ -230,13 +230,13 @@ function knetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
   };
 }
 
-function faultyName(ring: number): string {
+function faultyRingKey(ring: number): string {
   return `runtime.totem.pg.mrp.rrp.${ring}.faulty`;
 }
 
 function redundantRings(stats: CmapValues): readonly RedundantRing[] {
   return RING_NUMBERS.flatMap((ring) => {
-    const isFaulty = flag(stats, faultyName(ring));
+    const isFaulty = flag(stats, faultyRingKey(ring));
     return isFaulty === undefined ? [] : [{ ring, isFaulty }];
   });
 }

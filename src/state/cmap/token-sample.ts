@@ -1,7 +1,11 @@
 // How the token is observed: by sampling the counter of received tokens. corosync's own
 // `time_since_token_last_received` is renewed only every 1.5 s, and is wrong after 49.7 days of uptime or a clear.
 import { type CmapValues, number } from "./cluster-config.ts";
-import { type CmapName, membershipsName, statsSource } from "./cmap-stats.ts";
+import {
+  type CmapName,
+  membershipCountKey,
+  statsSource,
+} from "./cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 
 /** What native/cmap.cc samples. It reports nothing while the first key keeps moving and the others stay the same. */
@@ -67,7 +71,7 @@ export function tokenSampling(config: CmapValues): Sampling | undefined {
     // The keys are read one by one. In this order, the end of a membership change is never seen before its beginning.
     names: [
       `${totem}.orf_token_rx`,
-      membershipsName(config),
+      membershipCountKey(config),
       `${totem}.gather_entered`,
       `${totem}.operational_token_lost`,
     ],
@@ -83,7 +87,7 @@ export function tokenSample(
   { values, movedAt, stillMs, isStalled }: RawTokenSample,
 ): TokenSample | undefined {
   const { totem, lagMs } = statsSource(config);
-  const memberships = number(values, membershipsName(config));
+  const memberships = number(values, membershipCountKey(config));
   const gathers = number(values, `${totem}.gather_entered`);
   const timeouts = number(values, `${totem}.operational_token_lost`);
   if (

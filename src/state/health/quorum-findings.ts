@@ -9,7 +9,7 @@ import {
 } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type Absence, isStopped } from "./redundancy-findings.ts";
-import { transportSteps } from "./transport.ts";
+import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import {
   adaptsExpectedVotes,
@@ -73,7 +73,7 @@ function noConsensus({ stats, config }: QuorumFacts): Detection {
       "corosync could not agree with the other nodes on a membership for a long time.",
     nextSteps: [
       "Check the firewall and the network interfaces.",
-      ...transportSteps(config?.transport),
+      ...transportAdvice(config?.transport),
     ],
   };
 }

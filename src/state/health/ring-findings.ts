@@ -11,7 +11,7 @@ import type { CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 import { type CurrentQuorum, currentStats } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import { transportSteps } from "./transport.ts";
+import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import { lossRatio } from "../ring/link-quality.ts";
 import { displayName } from "../quorum/names.ts";
@@ -137,7 +137,7 @@ function retransmits(state: State, now: Instant): Detection {
     code: "retransmits",
     message: `This node retransmitted ${count} messages in the last minute, because another node did not receive them.`,
     nextSteps: [
-      ...transportSteps(state.config?.transport),
+      ...transportAdvice(state.config?.transport),
       "Check the cluster network for packet loss, and that all nodes and switches use the same MTU.",
     ],
   };

@@ -1,5 +1,5 @@
 /** What to check, besides the usual, when packets of this transport do not arrive. */
-export function transportSteps(
+export function transportAdvice(
   transport: string | undefined,
 ): readonly string[] {
   return transport === "udp"

@@ -41,7 +41,7 @@ const noiseKinds: ReadonlySet<string> = new Set<ChangeKind>([
 ]);
 
 /** corosync drops a node within this time after its links have failed, even with the timeouts that clouds recommend. */
-const NEAR_MS = 120_000;
+const NEAR_INCIDENT_MS = 120_000;
 /** Noise is evicted down to this share of the limit, so that not every new event starts another search for it. */
 const SHARE_AFTER_EVICTION = 0.9;
 
@@ -53,19 +53,21 @@ export function evict<Event extends RecordedEvent>(
   if (events.length <= maxEvents) return events;
   const excess = events.length - maxEvents * SHARE_AFTER_EVICTION;
   const episodes = findEpisodes(events, events.length - newestKept);
-  const noise = oldest(
+  const noise = oldestEpisodeIndexes(
     episodes.filter(({ isNearIncident }) => !isNearIncident),
     excess,
   );
-  const rest = without(events, noise, "noise");
+  const rest = withoutEvicted(events, noise, "noise");
   if (rest.length <= maxEvents) return rest;
 
   const ofLinks = findEpisodes(rest, rest.length - newestKept).filter(
     ({ isOfLink }) => isOfLink,
   );
-  return without(rest, oldest(ofLinks, excess - noise.size), "links").slice(
-    -maxEvents,
-  );
+  return withoutEvicted(
+    rest,
+    oldestEpisodeIndexes(ofLinks, excess - noise.size),
+    "links",
+  ).slice(-maxEvents);
 }
 
 /** Whether a journal from which noise was evicted has also lost its beginning. */
@@ -143,11 +145,14 @@ function areNear(
   const monotonicMs =
     1000 *
     ((later.monotonicSeconds ?? Infinity) - (earlier.monotonicSeconds ?? 0));
-  return Math.abs(realtimeMs) < NEAR_MS || Math.abs(monotonicMs) < NEAR_MS;
+  return (
+    Math.abs(realtimeMs) < NEAR_INCIDENT_MS ||
+    Math.abs(monotonicMs) < NEAR_INCIDENT_MS
+  );
 }
 
 /** The positions of whole episodes, until there are at least `count`. */
-function oldest(
+function oldestEpisodeIndexes(
   episodes: readonly Episode[],
   count: number,
 ): ReadonlySet<number> {
@@ -160,7 +165,7 @@ function oldest(
 }
 
 /** Removes the events, and leaves one `events-evicted` marker for this scope, which replaces the earlier ones. */
-function without<Event extends RecordedEvent>(
+function withoutEvicted<Event extends RecordedEvent>(
   events: readonly Event[],
   evicted: ReadonlySet<number>,
   scope: EvictionScope,

@@ -125,12 +125,12 @@ interface Member extends Peer {
 export const RING_AGREEMENT_MS = 2_000;
 
 /** How the log and the status page show a change. */
-interface ChangeLine {
+interface ChangeLogFormat {
   readonly level: "debug" | "info" | "warn" | "error";
   readonly message: string;
 }
 
-export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
+export const logFormatByKind: Readonly<Record<ChangeKind, ChangeLogFormat>> = {
   "quorum-lost": { level: "error", message: "Quorum lost" },
   "quorum-gained": { level: "info", message: "Quorum gained" },
   "expected-votes-changed": {
@@ -170,10 +170,10 @@ export const changeLines: Readonly<Record<ChangeKind, ChangeLine>> = {
 };
 
 export const changeKinds: readonly ChangeKind[] =
-  Object.keys(changeLines).filter(isChangeKind);
+  Object.keys(logFormatByKind).filter(isChangeKind);
 
 export function isChangeKind(kind: string): kind is ChangeKind {
-  return Object.hasOwn(changeLines, kind);
+  return Object.hasOwn(logFormatByKind, kind);
 }
 
 /** What all recorded changes have, including those of a newer version. */

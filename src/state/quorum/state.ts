@@ -38,7 +38,7 @@ export interface MemberChange {
 }
 
 /** What is known about one corosync process. It is forgotten when corosync restarts. */
-interface LifeState {
+interface CorosyncProcessState {
   readonly known: LastKnown;
   /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the local node. */
   readonly infos: readonly NodeInfo[];
@@ -71,7 +71,7 @@ interface StateOptions {
   readonly freshForMs: number;
 }
 
-export interface State extends LifeState, StateOptions {
+export interface State extends CorosyncProcessState, StateOptions {
   readonly connection: Connection;
   /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
   readonly isLost: boolean;
@@ -126,7 +126,7 @@ export interface Transition {
 }
 
 /** What is known when corosync has just started. */
-export const nothingKnown: LifeState = {
+export const nothingKnown: CorosyncProcessState = {
   known: {},
   infos: [],
   isUndeclared: false,

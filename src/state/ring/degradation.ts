@@ -51,18 +51,18 @@ export const LOSS_WINDOW_MS = 300_000;
 /** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
 const LOSS_RATIO = 0.01;
 /** With a long token timeout, a single lost ping is more than 1%, so it takes at least this many. */
-const FEW_PINGS = 3;
+const MIN_LOST_PINGS = 3;
 /** Loss has to show in this many reads, because one short outage shows in up to two. */
-const SEPARATE_READS = 3;
+const MIN_LOSSY_READS = 3;
 /**
  * 5 ms is Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster does not count
  * as slow.
  */
-const SLOW_SECONDS = 0.005;
+const SLOW_LINK_MARGIN_SECONDS = 0.005;
 /** A busy ring resends a message now and then. */
-const FEW_RETRANSMITS = 10;
+const MIN_RETRANSMITS = 10;
 /** A message that never gets through is resent with every token. */
-const MANY_RETRANSMITS = 100;
+const MIN_BURST_RETRANSMITS = 100;
 /**
  * Retransmits as a share of the messages that a node receives, which include those that it has resent. Random loss stays
  * far below.
@@ -106,7 +106,7 @@ export function constantRetransmits(
     (read) => read.retransmits > 0,
   ).length;
   const limit =
-    affectedReads >= SEPARATE_READS ? FEW_RETRANSMITS : MANY_RETRANSMITS;
+    affectedReads >= MIN_LOSSY_READS ? MIN_RETRANSMITS : MIN_BURST_RETRANSMITS;
   return retransmits >= Math.max(limit, LOSS_RATIO * received)
     ? retransmits
     : 0;
@@ -122,7 +122,7 @@ export function isRetransmitStorm(
   );
   return (
     constantRetransmits(measurements, now) > 0 &&
-    retransmits >= Math.max(FEW_RETRANSMITS, STORM_RATIO * received)
+    retransmits >= Math.max(MIN_RETRANSMITS, STORM_RATIO * received)
   );
 }
 
@@ -156,15 +156,15 @@ export function judgeLinks(
 
 function isLossy(loss: PingLoss): boolean {
   return (
-    loss.lost >= FEW_PINGS &&
-    loss.lossyReads >= SEPARATE_READS &&
+    loss.lost >= MIN_LOST_PINGS &&
+    loss.lossyReads >= MIN_LOSSY_READS &&
     (lossRatio(loss) ?? 0) >= LOSS_RATIO
   );
 }
 
 function isSlow(quality: LinkQuality): boolean {
   const limitSeconds =
-    2 * (quality.usualLatency?.seconds ?? Infinity) + SLOW_SECONDS;
+    2 * (quality.usualLatency?.seconds ?? Infinity) + SLOW_LINK_MARGIN_SECONDS;
   return (sustainedLatencySeconds(quality) ?? 0) > limitSeconds;
 }
 

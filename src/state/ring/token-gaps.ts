@@ -1,7 +1,7 @@
 // Counts the gaps of the token that the cluster has survived, and reports the near misses.
 import type { TokenChange } from "./token-change.ts";
 import { earlier, type Instant } from "../../instant.ts";
-import { LATE_SHARE, type TokenGap } from "./token.ts";
+import { LATE_TOKEN_SHARE, type TokenGap } from "./token.ts";
 
 /** The gaps of the token since the exporter started. */
 export interface TokenGaps {
@@ -33,7 +33,10 @@ const LONGEST_GAP_WINDOW_MS = 5 * MINUTE_MS;
 const MAX_RECENT = 2_400;
 
 export const noTokenGaps: TokenGaps = {
-  counts: [0.25, LATE_SHARE, 0.75, 1].map((share) => ({ share, count: 0 })),
+  counts: [0.25, LATE_TOKEN_SHARE, 0.75, 1].map((share) => ({
+    share,
+    count: 0,
+  })),
   recent: [],
   unreported: undefined,
   reportedMs: -Infinity,
@@ -44,17 +47,21 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
   const kept = gaps.recent.filter((each) =>
     endedWithin(
       each,
-      reaches(each, LATE_SHARE) ? HOUR_MS : LONGEST_GAP_WINDOW_MS,
+      reachesShareOfTimeout(each, LATE_TOKEN_SHARE)
+        ? HOUR_MS
+        : LONGEST_GAP_WINDOW_MS,
       gap.endedAt,
     ),
   );
   // A lost token is not a near miss, because it is recorded as `token-lost`.
-  const isNearMiss = reaches(gap, LATE_SHARE) && !reaches(gap, 1);
+  const isNearMiss =
+    reachesShareOfTimeout(gap, LATE_TOKEN_SHARE) &&
+    !reachesShareOfTimeout(gap, 1);
   return {
     ...gaps,
     counts: gaps.counts.map(({ share, count }) => ({
       share,
-      count: reaches(gap, share) ? count + 1 : count,
+      count: reachesShareOfTimeout(gap, share) ? count + 1 : count,
     })),
     recent: [...kept, gap].slice(-MAX_RECENT),
     unreported: isNearMiss
@@ -105,7 +112,11 @@ export function lateInLastHour(
   now: Instant,
 ): NearMisses | undefined {
   return recent
-    .filter((gap) => reaches(gap, LATE_SHARE) && endedWithin(gap, HOUR_MS, now))
+    .filter(
+      (gap) =>
+        reachesShareOfTimeout(gap, LATE_TOKEN_SHARE) &&
+        endedWithin(gap, HOUR_MS, now),
+    )
     .reduce<NearMisses | undefined>(addNearMiss, undefined);
 }
 
@@ -123,7 +134,10 @@ function addNearMiss(known: NearMisses | undefined, gap: TokenGap): NearMisses {
   return { since: known.since, count: known.count + 1, longest };
 }
 
-function reaches({ gapMs, timeoutMs }: TokenGap, share: number): boolean {
+function reachesShareOfTimeout(
+  { gapMs, timeoutMs }: TokenGap,
+  share: number,
+): boolean {
   return gapMs >= share * timeoutMs;
 }
 

@@ -68,9 +68,9 @@ export const unseenToken: Token = {
 };
 
 /** Beyond this share of its timeout, the token is late. */
-export const LATE_SHARE = 0.5;
+export const LATE_TOKEN_SHARE = 0.5;
 /** A gathering that takes this share of the consensus timeout waits for a node that has failed. */
-const FAILED_SHARE = 0.75;
+const FAILED_GATHERING_SHARE = 0.75;
 
 export function tokenAfterSample(
   before: Token,
@@ -93,10 +93,11 @@ export function tokenAfterSample(
     token.loss !== undefined ||
     hasTimedOut(before, sample) ||
     token.awayMs >= timers.tokenMs ||
-    (token.gathering?.lastedMs ?? 0) >= FAILED_SHARE * timers.consensusMs;
+    (token.gathering?.lastedMs ?? 0) >=
+      FAILED_GATHERING_SHARE * timers.consensusMs;
   if (isLost) {
-    const lost = lose(token, timers, at);
-    return isCirculating ? regain(lost, at) : lost;
+    const lost = markLost(token, timers, at);
+    return isCirculating ? endLoss(lost, at) : lost;
   }
   const isSameRing = sample.memberships === before.sample?.memberships;
   if (!isCirculating || !isSameRing || before.awayMs === 0)
@@ -114,7 +115,7 @@ export function tokenAfterMembership(
 ): TokenStep {
   const isLost = wasWatched && hasWaitedForConsensus(before, timers, at);
   const step = isLost
-    ? lose(before, timers, at)
+    ? markLost(before, timers, at)
     : { token: before, changes: [] };
   const token: Token = {
     ...step.token,
@@ -125,7 +126,7 @@ export function tokenAfterMembership(
       ? at.monotonicMs
       : before.membersChangedMs,
   };
-  return regain({ token, changes: step.changes }, at);
+  return endLoss({ token, changes: step.changes }, at);
 }
 
 /** Callbacks come before any later poll, so now the members after a loss are known. */
@@ -156,7 +157,7 @@ export function describeToken(
   }
   // While totem gathers members, another node has probably missed the token for much longer.
   const isOverdue =
-    awayMs > (gathering === undefined ? LATE_SHARE * tokenMs : 0);
+    awayMs > (gathering === undefined ? LATE_TOKEN_SHARE * tokenMs : 0);
   return {
     state: isOverdue ? "overdue" : "circulating",
     ageSeconds: awayMs / 1e3,
@@ -203,14 +204,14 @@ function hasWaitedForConsensus(
 ): boolean {
   if (gathering === undefined || sample === undefined) return false;
   const limitMs = Math.max(
-    FAILED_SHARE * consensusMs - sample.lagMs,
+    FAILED_GATHERING_SHARE * consensusMs - sample.lagMs,
     consensusMs / 2,
   );
   return at.monotonicMs - gathering.since.monotonicMs >= limitMs;
 }
 
 /** Begins a loss of the token, or continues it. */
-function lose(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
+function markLost(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
   const seenAt = token.loss?.seenAt ?? lastSeen(token, tokenMs, at);
   const gapMs = Math.max(token.loss?.gapMs ?? tokenMs, token.awayMs);
   return {
@@ -238,7 +239,7 @@ function lastSeen(
 }
 
 /** Ends the loss, if there is one. */
-function regain({ token, changes }: TokenStep, at: Instant): TokenStep {
+function endLoss({ token, changes }: TokenStep, at: Instant): TokenStep {
   const { loss } = token;
   if (loss === undefined) return { token, changes };
   const gapMs = Math.max(0, at.monotonicMs - loss.seenAt.monotonicMs);

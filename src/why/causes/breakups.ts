@@ -20,7 +20,7 @@ const TRANSIENT_MEMBERSHIP_MS = 3_000;
 
 export function findBreakups(timeline: Timeline): readonly Breakup[] {
   return groupSeparations(timeline).map((group) =>
-    sortOut(withoutBystanders(group), timeline),
+    classifySeparations(withoutBystanders(group), timeline),
   );
 }
 
@@ -56,7 +56,7 @@ function withoutBystanders(
     : separations;
 }
 
-function sortOut(
+function classifySeparations(
   separations: readonly Separation[],
   timeline: Timeline,
 ): Breakup {

@@ -18,7 +18,7 @@ export interface KnownFaults {
 }
 
 /** When a node is back, votes and the quorum device can take this long to settle. */
-const AFTERMATH_MS = 18_000;
+const SETTLE_AFTER_RETURN_MS = 18_000;
 
 /** The fault to which a downtime belongs. */
 export function faultBehindDowntime(
@@ -146,7 +146,7 @@ function faultsAffectingVotes(
   lookBackMs = 0,
 ): readonly Fault[] {
   return faults
-    .during(atMs - lookBackMs - AFTERMATH_MS, atMs + SKEW_MS)
+    .during(atMs - lookBackMs - SETTLE_AFTER_RETURN_MS, atMs + SKEW_MS)
     .filter(({ cause }) => cause !== "link");
 }
 

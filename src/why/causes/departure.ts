@@ -83,7 +83,7 @@ export function departureExtent(
     ...seen,
     nodes: [node],
     startMs,
-    blockedMs: plausibleBlock(
+    blockedMs: plausibleBlockedMs(
       Math.min(seen.blockedMs, seen.noticedMs - startMs),
       timers,
     ),
@@ -92,6 +92,9 @@ export function departureExtent(
 }
 
 /** corosync waits at least a token timeout before it drops a node. A shorter wait only shows that two clocks differ. */
-function plausibleBlock(waitedMs: number, { tokenMs }: TotemTimers): number {
+function plausibleBlockedMs(
+  waitedMs: number,
+  { tokenMs }: TotemTimers,
+): number {
   return waitedMs < tokenMs ? 0 : waitedMs;
 }

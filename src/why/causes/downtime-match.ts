@@ -48,7 +48,7 @@ interface Objection {
 /** A node records its own failure late: a hang after the exporter's timeout, and by a clock that can be off. */
 export const OWN_RECORD_LAG_MS = 2 * SKEW_MS;
 /** In a shutdown, systemd stops the exporter right after corosync. */
-const NEXT_UNIT_MS = 3_000;
+const EXPORTER_STOP_DELAY_MS = 3_000;
 
 const objections: readonly Objection[] = [
   { name: "undated", holds: (downtime) => !isDated(downtime) },
@@ -120,7 +120,7 @@ export function isPartOfShutdown(
   if (shutdown === undefined) return false;
   // A clean stop removes the PID file. An exporter that ran on for long enough after the exit would have recorded that.
   return hasCrashed === undefined
-    ? shutdown.startMs < startMs + NEXT_UNIT_MS
+    ? shutdown.startMs < startMs + EXPORTER_STOP_DELAY_MS
     : !hasCrashed;
 }
 

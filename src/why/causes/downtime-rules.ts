@@ -151,7 +151,7 @@ export function undroppedCase(
   timeline: Timeline,
 ): DowntimeCase {
   const { kind, startMs } = downtime;
-  const stall = stallOfOthers(downtime, timeline);
+  const stall = firstStallOnOtherNode(downtime, timeline);
   const evidence: DowntimeEvidence = {
     record: kind,
     isDropped: false,
@@ -205,7 +205,7 @@ function exitEvidence(
 }
 
 /** The first stall of another node that began with the downtime. */
-function stallOfOthers(
+function firstStallOnOtherNode(
   { node, startMs, endMs }: Downtime,
   { stalls, timersAt }: Timeline,
 ): Stall | undefined {

@@ -6,12 +6,12 @@ import { withCircumstances } from "./circumstances.ts";
 import type { Fault } from "./fault.ts";
 import { withDowntimes } from "./history.ts";
 import { leftoverSearches } from "./leftovers.ts";
-import { missingNow } from "./missing-rules.ts";
+import { missingNodeFaults } from "./missing-rules.ts";
 import { networkFaults } from "./network-rules.ts";
 import { joinRepeated, joinSimultaneous } from "./repeats.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
 import { silentFaults } from "./silent-rules.ts";
-import { stayedApart } from "./stayed-apart.ts";
+import { stayedApartFaults } from "./stayed-apart.ts";
 import { withUndated } from "./undated.ts";
 
 export function findFaults(timeline: Timeline): readonly Fault[] {
@@ -26,7 +26,11 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
     extendUntilNodesReturn(fault, timeline),
   );
   let faults = withUndated(joined, timeline);
-  for (const search of [stayedApart, missingNow, ...leftoverSearches])
+  for (const search of [
+    stayedApartFaults,
+    missingNodeFaults,
+    ...leftoverSearches,
+  ])
     faults = [...faults, ...search({ faults: indexPeriods(faults), timeline })];
   return withCircumstances(faults, timeline);
 }

@@ -11,7 +11,7 @@ import {
   nodesOf,
   type Period,
   type PeriodIndex,
-  without,
+  subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { beginsInUndatedPause, downtimesAndGaps } from "../timeline/lookups.ts";
@@ -202,7 +202,7 @@ function qdevicesThatStayedAway(known: KnownFaults): readonly Fault[] {
 function expectedVotesChanges(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const changes = timeline.expectedVotes.all.filter(
-    (change) => !isRegistration(change, timeline),
+    (change) => !isRaisedByNewVoter(change, timeline),
   );
   return unexplained(changes, faultBehindExpectedVotes, known).map((group) =>
     conclude(
@@ -247,7 +247,7 @@ function outlastingItsFault<Item extends Period>(
     ...faults.of(node, startMs, endMs),
     ...downtimesAndGaps(timeline, node, startMs, endMs),
   ]);
-  const rest = without({ nodes, startMs, endMs }, explained).find(
+  const rest = subtractPeriods({ nodes, startMs, endMs }, explained).find(
     (part) => lengthOf(part) > recoveryMs,
   );
   return rest ? [{ ...loss, startMs: rest.startMs }] : [];
@@ -285,7 +285,7 @@ function mayNodeHaveLeft(
 }
 
 /** Expected votes rise by themselves when a node or the quorum device reports in. That never costs quorum for long. */
-function isRegistration(
+function isRaisedByNewVoter(
   { nodes, startMs, isDecrease }: VotesChange,
   timeline: Timeline,
 ): boolean {

@@ -15,7 +15,7 @@ interface MissingNode {
   readonly loss: LossPeriod;
 }
 
-export function missingNow(known: KnownFaults): readonly Fault[] {
+export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const missing = timeline.nodeIds.flatMap(
     (node) => asMissing(node, known) ?? [],

@@ -76,7 +76,7 @@ export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
     const isRepeat =
       previous !== undefined &&
       another === undefined &&
-      repeats(previous, fault);
+      isRepetition(previous, fault);
     const group: [Fault, ...Fault[]] = isRepeat ? previous : [fault];
     if (isRepeat) group.push(fault);
     else groups.push(group);
@@ -92,7 +92,7 @@ export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
   }));
 }
 
-function repeats(group: Group<Fault>, next: Fault): boolean {
+function isRepetition(group: Group<Fault>, next: Fault): boolean {
   const last = group.at(-1) ?? group[0];
   const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
   if (next.noticedMs > endMs + FLAP_MS || last.downtimes.some(isBoot))

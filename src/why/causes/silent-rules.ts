@@ -103,11 +103,14 @@ export function silentFaults(
   const keyOf = ({ ownJournal, appearance }: SilentNode) =>
     `${ownJournal} ${appearance}`;
   return groupSimultaneous(nodes, keyOf, beganTogether).map((group) =>
-    faultOfGroup(group, timeline),
+    faultOfSilentNodes(group, timeline),
   );
 }
 
-function faultOfGroup(group: Group<SilentNode>, timeline: Timeline): Fault {
+function faultOfSilentNodes(
+  group: Group<SilentNode>,
+  timeline: Timeline,
+): Fault {
   const extent = joinExtents(group);
   const evidence: SilentEvidence = {
     ownJournal: group[0].ownJournal,

@@ -10,7 +10,7 @@ import {
   minOf,
   nodesOf,
   type Period,
-  without,
+  subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { dateLinkFailure } from "../timeline/links.ts";
@@ -30,7 +30,7 @@ import { sideRules } from "./network-rules.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
 import { sidesByMembers, suspectsAmong } from "./sides.ts";
 
-export function stayedApart(known: KnownFaults): readonly Fault[] {
+export function stayedApartFaults(known: KnownFaults): readonly Fault[] {
   const { faults, timeline } = known;
   // A failure of the network, or a removal, explains its separations however long they last.
   const explained = new Set(
@@ -88,14 +88,16 @@ function firstUnexplainedPart(
   if (!outlastsLinkUp(loss, timeline) || !timers.areKnown) return undefined;
   if (!loss.nodes.every((node) => isWitness(node, loss, timeline)))
     return undefined;
-  const parts = without(loss, explainedParts(loss, known));
+  const parts = subtractPeriods(loss, explainedParts(loss, known));
   if (timers.links.length > 0)
     return parts.flatMap((part) => timesWithoutLinks(part, timeline))[0];
   // Without knet, only the length of the wait shows a failure. Stalls do not count, because totem lets nobody in during a
   // membership change.
   const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
   return parts.find((part) =>
-    without(part, stalls).some((idle) => outlastsLinkUp(idle, timeline)),
+    subtractPeriods(part, stalls).some((idle) =>
+      outlastsLinkUp(idle, timeline),
+    ),
   );
 }
 

@@ -3,7 +3,7 @@ import {
   getOrAdd,
   type Period,
   type PeriodIndex,
-  without,
+  subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
@@ -42,7 +42,7 @@ export function timesUnseen(
     );
   });
   const always = { nodes: [node], startMs: -Infinity, endMs: Infinity };
-  return without(always, sightings)
+  return subtractPeriods(always, sightings)
     .filter(({ startMs }, index, all) => startMs !== all[index + 1]?.startMs)
     .filter(({ endMs }, index, all) => endMs !== all[index - 1]?.endMs);
 }

@@ -47,7 +47,7 @@ export interface Stretch {
 }
 
 /** Events are recorded out of order by at most this time, unless the clock was set back. */
-const DISORDER_MS = 10_000;
+const MAX_OUT_OF_ORDER_MS = 10_000;
 
 /** The stretches of a journal, oldest first. */
 export function findStretches(
@@ -60,7 +60,10 @@ export function findStretches(
   );
   stretches.forEach((stretch, index) => {
     const next = stretches[index + 1]?.first;
-    undoSteps(stretch, next ? previousZero(next) : record.monotonicZeroMs);
+    undoClockSteps(
+      stretch,
+      next ? previousBootZeroMs(next) : record.monotonicZeroMs,
+    );
     const lastSignMs = next && isBootEntry(next) ? next.sinceMs : undefined;
     stretch.endMs =
       lastSignMs ?? (stretch.entries.at(-1) ?? stretch.first).atMs;
@@ -112,14 +115,14 @@ function belongsToStretch(
   const { wallMs } = entry;
   const isSetBack =
     !isBackdated(entry) &&
-    wallMs < (entries.at(-1) ?? first).wallMs - DISORDER_MS;
+    wallMs < (entries.at(-1) ?? first).wallMs - MAX_OUT_OF_ORDER_MS;
   const { sinceMs: lastSignMs = 0 } = first;
   const hasCaughtUp = first.wallMs < lastSignMs && wallMs > lastSignMs;
   return !isSetBack && !hasCaughtUp;
 }
 
 /** @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's clock at the end of the stretch */
-function undoSteps(
+function undoClockSteps(
   { first, entries }: Stretch,
   endZeroMs: number | undefined,
 ): void {
@@ -133,7 +136,7 @@ function undoSteps(
   }
 }
 
-function previousZero(boot: DraftEntry): number | undefined {
+function previousBootZeroMs(boot: DraftEntry): number | undefined {
   const { sinceMs } = boot;
   const seconds = previousUptimeSeconds(boot);
   return sinceMs === undefined || seconds === undefined

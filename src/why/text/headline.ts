@@ -26,7 +26,7 @@ function impactText(
       const length =
         reset.length > 0
           ? ` until the reset of ${names(reset)}`
-          : forText(lengthMs, isOnce ? "" : "up to ");
+          : durationSuffix(lengthMs, isOnce ? "" : "up to ");
       return `Split brain: ${names(nodes)} were separated, and both sides had quorum${length}`;
     }
     case "all-down":
@@ -46,7 +46,7 @@ function impactText(
         isOnce;
       const noneLeft =
         impact.wasNoneLeft && !impact.isEverywhere ? ", so no node had it" : "";
-      const lost = `${who} lost quorum${inTurn}${forText(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
+      const lost = `${who} lost quorum${inTurn}${durationSuffix(maxLostMs, isExact ? "" : "up to ")}${noneLeft}`;
       if (blockedMs === 0)
         return isKept ? `${lost}; other nodes kept it` : lost;
       const others = isKept
@@ -72,10 +72,10 @@ function blockedFor({ blockedMs, faults }: Incident): string {
   const isRepeated = faults.some(
     (fault) => fault.times > 1 || keepsRingUnstable(fault),
   );
-  return forText(blockedMs, isRepeated ? "at least " : "");
+  return durationSuffix(blockedMs, isRepeated ? "at least " : "");
 }
 
-function forText(ms: number, qualifier = ""): string {
+function durationSuffix(ms: number, qualifier = ""): string {
   // Events that were read together have the same time, however far apart they were.
   if (ms < 1) return "";
   return ms === Infinity ? ONGOING : ` for ${qualifier}${durationText(ms)}`;

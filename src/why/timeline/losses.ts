@@ -126,7 +126,7 @@ export function trackLosses(
         );
         if (isWatched && !isReportedBy(last, report.by)) {
           last.reports.push(report);
-          last.token = combine(last.token, token);
+          last.token = combineTokenStates(last.token, token);
           return;
         }
         last.endMs = hiddenEnd(last) ?? report.atMs;
@@ -198,11 +198,11 @@ export function allLosses(
 }
 
 export function tokenBefore(drops: readonly LossPeriod[]): TokenBefore {
-  return drops.map(({ token }) => token).reduce(combine, "unknown");
+  return drops.map(({ token }) => token).reduce(combineTokenStates, "unknown");
 }
 
 /** One node that lost the token is enough to rule out a clean stop. */
-function combine(a: TokenBefore, b: TokenBefore): TokenBefore {
+function combineTokenStates(a: TokenBefore, b: TokenBefore): TokenBefore {
   if (a === "lost" || b === "lost") return "lost";
   return a === "unknown" ? b : a;
 }
