@@ -78,7 +78,7 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly exit?: Exit | undefined;
   /** Whether corosync's PID file was there when the current connection was made. */
   readonly hadPidFile?: boolean;
-  /** Identifies the corosync process. */
+  /** Identifies one run of corosync, from its start to its exit. The journal stores it under this name. */
   readonly life: string | undefined;
   /** When no corosync was last found listening. */
   readonly absentAt: Instant | undefined;

@@ -2,79 +2,41 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { viewOf } from "../../../src/alerting/messages/view.ts";
-import { isOpen } from "../../../src/alerting/rules/alert.ts";
-import { evaluate, noAlerts } from "../../../src/alerting/rules/evaluation.ts";
 import { routeOf } from "../../../src/alerting/rules/routes.ts";
-import {
-  restoreEvaluation,
-  saveEvaluation,
-} from "../../../src/alerting/rules/saved.ts";
-import { apply } from "../../../src/state/quorum/apply.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { current } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import {
-  cmap,
-  config,
   disconnected,
-  healthy,
   membership,
   poll,
   quorum,
 } from "../../state/quorum/events.ts";
+import { ALL, scriptedNode } from "./scripted-node.ts";
 
-const ALL = [1, 2, 3];
 const VOTING = flagBits.qdevice_registered | flagBits.qdevice_cast_vote;
 
 function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
-  let state = healthy;
-  let evaluation = noAlerts;
-  const facts = {
-    externalLabels: {},
-    hasAlertmanagers: true,
-    explainer: { whyMissing: () => [], whyReset: () => [] },
-  };
-
-  /** Returns the open alerts. @param isTokenLost for the nodes that leave in these events */
-  function play(
-    events: readonly CorosyncEvent[],
-    isTokenLost = false,
-  ): readonly string[] {
-    for (const event of events) {
-      const applied = apply(state, event);
-      ({ state } = applied);
-      const changes = applied.changes.map((change) =>
-        change.kind === "node-left" ? { ...change, isTokenLost } : change,
-      );
-      ({ evaluation } = evaluate(evaluation, {
-        ...facts,
-        changes,
-        state,
-        now: event.at,
-      }));
-    }
-    return evaluation.alerts.filter(isOpen).map(({ name }) => name);
-  }
-
-  play([{ ...cmap(1_000), config: { ...config(ALL), hasQdevice } }]);
+  const node = scriptedNode({
+    settings: { hasQdevice },
+    flags: hasQdevice ? VOTING : 0,
+  });
   return {
-    play,
-    evaluation: () => evaluation,
-    restart(): void {
-      evaluation = restoreEvaluation(
-        saveEvaluation(evaluation),
-        state.countedUntil,
-      );
+    /** Returns the open alerts. */
+    play: (events: readonly CorosyncEvent[], isTokenLost = false) => {
+      node.play(events, isTokenLost);
+      return node.open();
     },
+    evaluation: node.evaluation,
+    restart: node.saveAndRestoreAlerts,
     symptoms() {
-      const now = state.countedUntil;
       const view = viewOf({
-        ...facts,
-        ...evaluation,
+        ...node.evaluation(),
+        externalLabels: {},
         changes: [],
-        state,
-        now,
-        quorum: current(state, now),
+        state: node.state(),
+        now: node.now(),
+        quorum: current(node.state(), node.now()),
       });
       return view?.symptoms.map(({ name, kind }) => `${name} ${kind}`);
     },

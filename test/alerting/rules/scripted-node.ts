@@ -75,8 +75,10 @@ export function scriptedNode(initial: Setup = {}) {
     resolvedKeys.push(...result.resolved.map(keyOf));
   }
 
+  /** Moves the clock to each event. @param isTokenLost for the nodes that leave in these events */
   function play(events: readonly CorosyncEvent[], isTokenLost = false): void {
     for (const event of events) {
+      ms = Math.max(ms, event.at.monotonicMs);
       const applied = apply(state, event);
       ({ state } = applied);
       update(
@@ -127,11 +129,15 @@ export function scriptedNode(initial: Setup = {}) {
     configure({});
   }
 
+  function saveAndRestoreAlerts(): void {
+    const json = JSON.stringify(saveEvaluation(evaluation));
+    evaluation = restoreEvaluation(JSON.parse(json), at(ms));
+  }
+
   function startExporter(bootId: string, wasStopped: boolean): void {
     const resumed = resume(started(ms, bootId), saved(state, ms, wasStopped));
-    const json = JSON.stringify(saveEvaluation(evaluation));
     ({ state } = resumed);
-    evaluation = restoreEvaluation(JSON.parse(json), at(ms));
+    saveAndRestoreAlerts();
     update(resumed.changes);
   }
 
@@ -152,6 +158,7 @@ export function scriptedNode(initial: Setup = {}) {
     hangInSync: () => play([nodelist(ms, members)]),
     configure,
     play,
+    saveAndRestoreAlerts,
     setCorosync(condition: typeof corosync): void {
       corosync = condition;
       play([answer()]);
@@ -189,6 +196,7 @@ export function scriptedNode(initial: Setup = {}) {
     alert,
     resolvedKeys,
     now: () => at(ms),
+    state: () => state,
     evaluation: () => evaluation,
     open: () => evaluation.alerts.filter(isOpen).map(keyOf),
     phase: (key: string) => alert(key).phase.kind,
