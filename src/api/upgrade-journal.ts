@@ -6,8 +6,8 @@ import type { KnownEvent } from "../state/quorum/change.ts";
 const MEMBERSHIP_DELAY_MS = 1_000;
 
 /**
- * Returns a function that upgrades the events of one journal. Call it in the order in which they were recorded, by any
- * mix of versions.
+ * Returns a function that upgrades the events of one journal. Pass it the events in the order in which they were
+ * recorded. They may come from any mix of versions.
  */
 export function journalUpgrade(): (change: KnownEvent) => KnownEvent {
   // Version 0.1.0 records neither the timeouts nor the token.

@@ -75,8 +75,8 @@ export function followAlerts(
 }
 
 /**
- * Correcting the clock can move the end of a resolved alert back. The end that Alertmanager accepted earlier may lie in
- * its future, which keeps the alert firing there, so it has to be sent again.
+ * Correcting the clock can move the end of a resolved alert back. The end that was accepted earlier may still be in the
+ * future by Alertmanager's clock, which keeps the alert firing, so the corrected end has to be sent.
  */
 function stillAccepted(
   known: RecordedAlert | undefined,

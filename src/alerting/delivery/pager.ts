@@ -212,8 +212,8 @@ export function createPager(
   }
 
   /**
-   * Whether all receivers keep failing. An error counts only while a message is waiting, because otherwise no request
-   * renews it.
+   * Whether all receivers except heartbeats keep failing. At least one must have a message waiting, because otherwise no
+   * request renews the errors.
    */
   function isMute(): boolean {
     const paging = statuses().filter(({ kind }) => kind !== "heartbeat");

@@ -1,6 +1,6 @@
-// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the member with the next
-// higher ID, and also the following ones until it finds one that watches in turn. So it usually watches one member, in a
-// cluster of any size.
+// Notices a member whose exporter has stopped answering, or cannot page. Each node watches the next member by ID,
+// wrapping from the highest to the lowest, and also the following ones until it finds one that watches in turn. So it
+// usually watches one member, in a cluster of any size.
 import type { StatusDocument } from "../../api/status.ts";
 import { exporterSilent } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";

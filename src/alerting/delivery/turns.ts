@@ -44,8 +44,8 @@ const normalTiming: Timing = {
 const ASK_HIGHER_ID_AGAIN_MS = 200;
 const ASK_LOWER_ID_AGAIN_MS = 1_000;
 /**
- * Only this node may have lost its route to the receiver, so its claim to send expires unless it connects within this
- * time.
+ * This node may be the only one that cannot reach the receiver, so its claim to send expires unless it connects within
+ * this time.
  */
 const CLAIM_TIMEOUT_MS = 5_000;
 

@@ -201,7 +201,7 @@ function symptomsOf(
 }
 
 /**
- * CorosyncQuorumLost stays open while an outage changes its form, as from no quorum to a crash. A message names the
+ * One alert stays open while an outage changes its form, for example from no quorum to a crash. A message has to name the
  * present form.
  */
 function outageOf(

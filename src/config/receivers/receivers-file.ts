@@ -169,8 +169,8 @@ export async function readReceiversFile(
     relabelRules:
       (await part(() => readRelabelRules(alerting?.alert_relabel_configs))) ??
       [],
-    // Copy the map, because receivers add their secrets to it when they read them again, and it has to keep the validated
-    // files.
+    // Copy the map to keep the files as they were validated, because receivers overwrite its entries when they read their
+    // secrets again.
     files: new Map(root.files),
   };
 }

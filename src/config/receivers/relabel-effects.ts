@@ -31,7 +31,8 @@ const sampleAlerts: readonly LabelSet[] = [
 
 /**
  * Returns the first label by which alerts can no longer be told apart after relabelling. Alertmanager identifies an alert
- * by its labels, so if two nodes' alerts got the same ones, a healthy node would resolve the page of the other.
+ * by its labels, and a node resolves each of its own alerts that is no longer true. If two alerts got the same labels,
+ * resolving one would resolve the other, even another node's page.
  */
 export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
   // A rule that selects by the name of the cluster would drop the samples, but not the real alerts.

@@ -1,4 +1,4 @@
-// The phone, chat and mail services, and how their URLs are recognised.
+// The phone and chat services, and how their URLs are recognised.
 
 export const webServices = [
   "ntfy",

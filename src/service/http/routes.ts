@@ -12,8 +12,8 @@ export interface RouteDeps extends PageDeps {
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
   /**
-   * The delivered messages. They are served with the status, from which a peer also learns that it has reached the right
-   * node.
+   * The message log of each receiver, and what this node is about to send. These are served with the status, from which a
+   * peer also learns that it has reached the right node.
    */
   readonly reports?: () => readonly Report[];
 }

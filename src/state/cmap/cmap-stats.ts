@@ -140,7 +140,7 @@ export function linkStatKeys(config: CmapValues): readonly string[] {
     .flatMap((prefix) => LINK_KEYS.map((key) => `${prefix}.${key}`));
 }
 
-/** The keys of totem's statistics. */
+/** The keys of totem's statistics, plus the newest scheduling pause or, in corosync 2, whether each ring is faulty. */
 export function totemStatKeys(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [

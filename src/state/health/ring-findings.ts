@@ -24,7 +24,7 @@ type Detection = DetectedFinding | undefined;
  * This is the threshold of the alert CorosyncTokenLate. Fewer late tokens can come from the failover of a redundant link.
  */
 const LATE_TOKENS_TO_WARN = 3;
-/** Only this many links are named, because a fault on this node affects all of them. */
+/** At most this many links are named, because a fault on this node affects all its links. */
 const MAX_NAMED_LINKS = 3;
 
 export function ringFindings(

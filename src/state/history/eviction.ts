@@ -134,7 +134,10 @@ function indexIncidents(
   };
 }
 
-/** Compares both clocks, because the wall clock can be set and the monotonic one starts anew with each boot. */
+/**
+ * Two events are near if either clock says so, because the wall clock can be set and the monotonic one starts anew with
+ * each boot.
+ */
 function areNear(
   earlier: RecordedEvent | undefined,
   later: RecordedEvent | undefined,

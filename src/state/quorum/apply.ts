@@ -314,8 +314,8 @@ function observationChanges(
 }
 
 /**
- * Without knet, a corosync that starts can join others before the exporter connects. Its ring must then have formed since
- * that start.
+ * Without knet, a corosync that starts can join others before the exporter connects. Its ring is no older than the
+ * process, so the ring ID is recorded only if the process has just started.
  */
 function ringOfStart(
   { ringId, startedAfter }: State,

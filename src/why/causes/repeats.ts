@@ -1,4 +1,4 @@
-// Merges faults that are reported as one: the same cause on several nodes at once, or on one node again and again.
+// Merges faults that are reported as one: the same cause on several nodes at once, or on the same nodes again and again.
 import type { Cause } from "../../api/incidents.ts";
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf, type Period, sortByStart } from "../periods.ts";

@@ -1,4 +1,5 @@
-// Dates the stretches of a journal in which the node shared no ring with another, so that their clock cannot be compared.
+// Dates the stretches of a journal whose clock cannot be compared with another, because the node shared no ring with
+// other nodes.
 import { countStarted, minOf, sortByStart } from "../periods.ts";
 import { SKEW_MS } from "../tolerances.ts";
 import {
@@ -33,7 +34,7 @@ export function placeLoneBoots(
 
 /**
  * Guesses the error of the clock in an earlier stretch. It may have been as wrong as in the next stretch, correct at the
- * end, or correct at the beginning. The guess wins under which this node's failures coincide with those that others
+ * end, or correct at the beginning. The best guess makes this node's failures coincide with those that other nodes
  * recorded.
  */
 export function guessEarlierClocks(

@@ -63,7 +63,7 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
 
 /**
  * A node that was found missing may have been off for days. Its fault only has the time at which another node started, so
- * it is grouped with no other fault.
+ * it is grouped only with other faults of this kind.
  */
 function isFoundMissing({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";
