@@ -21,13 +21,17 @@ export interface Store {
   readonly apply: (events: readonly CorosyncEvent[]) => void;
   /** Continues from the state of an earlier process, if any, as if it had been known from the start. */
   readonly restore: (saved: SavedState | undefined) => void;
-  /** Calls the listeners from now on, even without the journal. A quorum loss has the same effect. */
+  /** Starts notifying listeners without waiting for the journal to be read. A quorum loss does that automatically. */
   readonly stopWaiting: () => void;
   /** Calls `listener` after each batch, even if nothing changed. It must not throw or block. */
   readonly subscribe: (listener: Listener) => void;
 }
 
-/** @param revised set once after provisional changes: all changes since the start, of which `changes` are the new ones */
+/**
+ * Receives the new changes and the resulting state.
+ * @param revised the corrected list of all changes since the start. It is passed once, when the journal has been read,
+ * and only if listeners were notified before that.
+ */
 export type Listener = (
   changes: readonly Change[],
   state: State,
@@ -44,11 +48,11 @@ interface Backlog {
 }
 
 /**
- * This many events cover some minutes. Only corosync's first answers are compared with the saved state, so later changes
- * stay valid.
+ * How many events are kept for replay until the journal has been read, which is enough for some minutes. Later events
+ * need no replay, because only the first values from corosync are compared with the saved state.
  */
 const MAX_REPLAYED_EVENTS = 500;
-/** A journal cannot hold more events than this either. */
+/** Caps the changes that are buffered until the journal has been read. The journal could not hold more anyway. */
 const MAX_LATER_CHANGES = 10_000;
 
 export function createStore(initial: State): Store {

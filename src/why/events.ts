@@ -1,5 +1,5 @@
-// The kinds of events that `why` reads. All others are dropped first: even an event without a meaning would count as a
-// sign of life, so a new kind could otherwise change an answer.
+// The kinds of events that `why` reads. All others are filtered out first: any event counts as evidence that its node was
+// running, so a new kind could otherwise change the result.
 import type { ChangeKind, KnownEvent } from "../state/quorum/change.ts";
 
 const usedKinds = [

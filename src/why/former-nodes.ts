@@ -27,7 +27,7 @@ export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
   return { ...cluster, records: new Map(records) };
 }
 
-/** The ID that corosync used. */
+/** Returns the real corosync node ID, without the offset that marks a removed node whose ID was reused. */
 export function corosyncId(node: NodeId): NodeId {
   return node % FORMER_NODE_ID_OFFSET;
 }
@@ -67,7 +67,10 @@ function renumber(
   return result;
 }
 
-/** Where in a journal an ID was added. Older versions do not record that, so another node's time is used for them. */
+/**
+ * Returns the journal indexes at which a node with this ID was added. Older versions do not record `node-added`, so their
+ * journals are searched for the time at which another node recorded it.
+ */
 function positionsOf(
   nodeId: NodeId,
   journal: NodeJournal,

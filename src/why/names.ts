@@ -28,7 +28,9 @@ export function nodeLabels(
   return (nodeId) => labels.get(nodeId) ?? displayName(undefined, nodeId);
 }
 
-/** The names of nodes for people. The label of a node without a name is its bare ID, which would read like a count. */
+/**
+ * Returns a lookup of node names for sentences. An unnamed node becomes "node 3", because a bare ID reads like a count.
+ */
 export function nodeNames(
   configured: readonly NodeWithName[],
   cluster: ClusterRecords,

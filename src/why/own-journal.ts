@@ -1,5 +1,5 @@
-// What a node can say by itself: the same rules, as if no other exporter answered. This runs in the service, so it reads
-// only the newest events.
+// Runs the `why` analysis on the local journal alone, as if no other exporter answered. This runs inside the service, so
+// it reads only the newest events.
 import type { Cause } from "../api/incidents.ts";
 import { hasLostBeginning } from "../state/history/eviction.ts";
 import { ownEvents } from "../state/history/identity.ts";
@@ -55,7 +55,7 @@ export function explainMissing(
   return missingFaults(missing, state, events).map(({ message }) => message);
 }
 
-/** Why these nodes are missing. */
+/** Returns the ongoing faults in the local journal that explain why these nodes are missing. */
 export function missingFaults(
   missing: readonly NodeId[],
   state: State,
@@ -94,7 +94,7 @@ export function explainReset(
   return fault ? [explainFault(fault, nameOf).message] : [];
 }
 
-/** The incidents in the newest of `changes`, oldest first. */
+/** Returns the incidents in the newest events of the local journal, oldest first. */
 export function ownIncidents(
   state: State,
   events: NodeJournal,
@@ -105,7 +105,10 @@ export function ownIncidents(
   );
 }
 
-/** The links are read just after a node has left. An alert does not wait for that. */
+/**
+ * Whether the link states have been read since a node last left. That takes a moment, and an alert that fires sooner is
+ * sent without a cause rather than delayed.
+ */
 function areLinksRead({ statsAt }: State, events: NodeJournal): boolean {
   const left = events.findLast(({ kind }) => kind === "node-left");
   return (

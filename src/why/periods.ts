@@ -59,7 +59,10 @@ function listByNode<Item extends Period>(
 interface Chained<Item> {
   readonly period: Item;
   readonly previous: Chained<Item> | undefined;
-  /** The nearest earlier period that ends later. A search that finds this period too old can skip all in between. */
+  /**
+   * The nearest earlier period that ends later than this one. If this one ends before the searched range, so do all in
+   * between, and the search jumps here.
+   */
   readonly outlasting: Chained<Item> | undefined;
 }
 

@@ -35,7 +35,7 @@ export interface NodeRecord {
   readonly view: CurrentView | undefined;
 }
 
-/** What a node sees now. A journal lacks the changes that happened while corosync or the exporter restarted. */
+/** What a node sees now. It fills in for changes that the journal missed while corosync or the exporter restarted. */
 export interface CurrentView {
   readonly isQuorate: boolean;
   /** False if there is no quorum device. */
@@ -52,7 +52,11 @@ interface CurrentLink {
 
 export type NameOf = (nodeId: NodeId) => string;
 
-/** @param quorum votequorum's keys in cmap. corosync ignores the option with a third node or a quorum device. */
+/**
+ * Whether two_node is in effect. This reads the runtime key, because corosync ignores the option with a third node or a
+ * quorum device.
+ * @param quorum votequorum's keys in cmap
+ */
 export function isTwoNode(quorum: CmapValues): boolean {
   return quorum["runtime.votequorum.two_node"] === 1;
 }

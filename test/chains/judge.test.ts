@@ -75,27 +75,27 @@ test("the judge rates an answer as right if it names the injected cause, and as 
 });
 
 const lies: Record<string, Partial<IncidentDocument>> = {
-  "another cause": withCut({ cause: "paused" }),
-  "one node too many": withCut({ nodes: ["node2", "node3"] }),
-  "a repetition": withCut({ times: 2 }),
-  "a late start": withCut({ startMs: 30_000 }),
-  "an early end": withCut({ endMs: 30_000 }),
-  "no end": withCut({ endMs: null }),
-  "a reset": withCut({ reset: ["node3"] }),
-  "a pause at some time": withCut({
+  "a cause other than the injected one": withCut({ cause: "paused" }),
+  "a healthy node among the failed ones": withCut({ nodes: ["node2", "node3"] }),
+  "two occurrences of a fault that happened once": withCut({ times: 2 }),
+  "a start 30 s after the fault began": withCut({ startMs: 30_000 }),
+  "an end 30 s before the fault ended": withCut({ endMs: 30_000 }),
+  "a fault as ongoing that has ended": withCut({ endMs: null }),
+  "a reset that never happened": withCut({ reset: ["node3"] }),
+  "a pause of unknown time that never happened": withCut({
     undated: [{ cause: "paused", node: "node3" }],
   }),
-  "that no node left": withCut({ cause: "interrupted" }),
-  "one crash told twice": { faults: [cut, crash, crash] },
-  "silence about a node that is out": { faults: [cut] },
-  "a loss of quorum on another node": { quorumLost: ["node1", "node3"] },
-  "a shorter loss of quorum": { lostMs: 0 },
-  "two lengths that are both too short": { lostMs: 0, maxLostMs: 30_000 },
-  "a split brain": { impact: "split-brain" },
-  "that all nodes were down": { impact: "all-down" },
+  "that no node left, although one did": withCut({ cause: "interrupted" }),
+  "the same crash twice": { faults: [cut, crash, crash] },
+  "no fault for a node that is still down": { faults: [cut] },
+  "a quorum loss on a node that kept quorum": { quorumLost: ["node1", "node3"] },
+  "a quorum loss as shorter than it was": { lostMs: 0 },
+  "a quorum loss whose minimum and maximum duration are both too short": { lostMs: 0, maxLostMs: 30_000 },
+  "a split brain that never happened": { impact: "split-brain" },
+  "that all nodes were down, although two kept running": { impact: "all-down" },
 };
 for (const [lie, changes] of Object.entries(lies)) {
-  test(`wrong: ${lie}`, () => assert.equal(verdictOf(changes), "wrong"));
+  test(`the judge rates an answer as wrong if it reports ${lie}`, () => assert.equal(verdictOf(changes), "wrong"));
 }
 
 test("the judge lets `why` date a power failure to an earlier pause only if the node has not run in between", () => {
@@ -119,7 +119,7 @@ test("the judge lets `why` date a power failure to an earlier pause only if the 
   assert.equal(verdictAfterPauseUntil(29_000), "wrong");
 });
 
-test("the judge accepts an event that `why` reports without a time only once, and only as part of a fault with a definite cause", () => {
+test("a pause that `why` reports without a time accounts for only one injected pause, and for none if the surrounding fault has no definite cause", () => {
   const pause = (fromMs: number): Injection => ({
     action: "pause",
     nodeId: 3,

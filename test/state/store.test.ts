@@ -50,7 +50,7 @@ test("changes are reported once, after the journal was read", () => {
 });
 
 for (const polls of [1, 2_000]) {
-  test(`a journal that is read after ${polls} polls delays no loss, and leaves the same counters and changes as one read at once`, () => {
+  test(`if the journal is read only after ${polls} polls, a quorum loss is still reported at once, and counters and changes end up the same`, () => {
     const before = saved(
       run([...membership(2_000, [1]), ...membership(3_000, [1, 2, 3])], healthy)
         .state,

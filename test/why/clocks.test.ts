@@ -122,7 +122,7 @@ const reset = merged(
   meets(160, "n1"),
 );
 
-test("steps of a clock at any time change no answer", () => {
+test("random steps of a node's wall clock change neither the causes nor the times that are reported", () => {
   const n1 = merged(seen, misses("n2", 300, 340), misses("n2", 500, 560));
   const n2 = merged(
     reset,
@@ -152,12 +152,12 @@ test("steps of a clock at any time change no answer", () => {
   );
 });
 
-test("a boot with the hardware clock behind is put in its place, also in the journal of an older version", () => {
+test("a reset is dated correctly if the host boots with its clock five hours behind, even without monotonic timestamps", () => {
   const wall = (at: number) => (at > 150 && at < 200 ? at - 18_000 : at);
   assert.deepEqual(told(seen, reset, { wall }), ["reset 100-160"]);
 });
 
-test("a clock error is not applied to an earlier boot that would then overlap the next one", () => {
+test("a clock that is 70 s behind only since the last boot does not shift the reset before that boot", () => {
   const n1 = merged(seen, misses("n2", 163, 200));
   const n2 = merged(
     [
@@ -180,7 +180,7 @@ test("a clock error is not applied to an earlier boot that would then overlap th
 const stopping = (at: number) => (at < 100 ? at : at - 58);
 const corrected = (at: number) => (at < 200 ? stopping(at) : at);
 
-test("a clock that fell behind by as long as the node was missed shows a pause, whether or not it was corrected", () => {
+test("a pause is reported if a node's clock fell behind by as long as the node was absent, even if the clock was corrected later", () => {
   for (const wall of [stopping, corrected]) {
     assert.deepEqual(told(seen, begins("n1"), { wall, monotonic: stopping }), [
       "paused 100-160",
@@ -188,7 +188,7 @@ test("a clock that fell behind by as long as the node was missed shows a pause, 
   }
 });
 
-test("the pause is still found after the next boot", () => {
+test("a pause that stopped a node's clock is still reported after that node has rebooted", () => {
   const n2 = merged(
     begins("n1"),
     [[355, "host-booted", { since: 295, wasStopped: false }]],
@@ -204,7 +204,7 @@ test("the pause is still found after the next boot", () => {
   );
 });
 
-test("a power failure of all nodes is one fault, although one clock is still behind", () => {
+test("a power failure of all nodes is reported as one fault, although one node's clock was behind from an earlier pause", () => {
   const boots = (peer: string) =>
     merged(
       [[355, "host-booted", { since: 295, wasStopped: false }]],
@@ -225,7 +225,7 @@ test("a power failure of all nodes is one fault, although one clock is still beh
   );
 });
 
-test("a pause is found although the only other node was not watching when it began", () => {
+test("a node's pause is reported although its only peer's exporter was down when the pause began", () => {
   const n1 = merged(
     begins("n2"),
     [
@@ -241,7 +241,7 @@ test("a pause is found although the only other node was not watching when it beg
   );
 });
 
-test("an exit is given no time if it can have come before or after a pause, unless a link shows which", () => {
+test("an exit of corosync near a pause of the host is reported without a time, unless a peer's link events show which came first", () => {
   const n2 = merged(
     begins("n1"),
     [
@@ -293,7 +293,7 @@ test("a quorum loss that a pause may have prolonged is reported with its shortes
   assert.deepEqual(lengths(390), [10_000, 68_000]);
 });
 
-test("an exit of unknown time does not show that all nodes were down at once", () => {
+test("an exit of corosync at an unknown time does not lead to a report that all nodes were down", () => {
   const down = (from: number, until: number): Lines => [
     [from, "corosync-lost", ended],
     [until, "corosync-back"],
@@ -325,7 +325,7 @@ test("a pause while corosync was stopped is reported without a time", () => {
   ]);
 });
 
-test("a shutdown is given no time if others saw the node run after it", () => {
+test("a shutdown is reported without a time if a peer saw the node running after the recorded time", () => {
   const n2 = merged(
     begins("n1"),
     [
@@ -351,7 +351,7 @@ test("a shutdown is given no time if others saw the node run after it", () => {
   ]);
 });
 
-test("a corosync that starts before its exporter does not contradict the shutdown before", () => {
+test("a shutdown keeps its time if a link comes up just before the exporter records the next boot", () => {
   const n2 = merged(
     begins("n1"),
     [
@@ -461,7 +461,7 @@ test("clocks that are all set forward are not reported as a pause", () => {
   assert.deepEqual(told(seen, n2, clocks, clocks), ["apart 100-160"]);
 });
 
-test("a reset gets no time if the node's clock was never compared with another", () => {
+test("a reset is reported without a time if the node's clock was wrong and it joined no ring in that boot", () => {
   const n1 = merged(
     begins("n2"),
     [[100, "node-left", { nodeName: "n2", isTokenLost: false }]],

@@ -92,7 +92,7 @@ test("the newest events are used if the older ones cannot be read", async () => 
   );
 });
 
-test("without any journal there is no answer", async () => {
+test("why fails with an error if no node's journal can be read", async () => {
   await assert.rejects(
     why([{ events: null }], { args: ["--json"] }),
     /no journal could be read/,
@@ -108,7 +108,7 @@ test("a node can be named by its ID; an unknown one is refused with the names th
   );
 });
 
-test("a node without a name goes by its host name, but keeps its label in JSON", async () => {
+test("an unnamed node is shown by its host name in text, and by its ID in JSON", async () => {
   const nodes = [
     old(left),
     old(left),
@@ -123,7 +123,7 @@ test("a node without a name goes by its host name, but keeps its label in JSON",
   assert.deepEqual(parse(text)[0]?.quorumLost, ["3"]);
 });
 
-test("two nodes with the same name are told apart", async () => {
+test("a node is shown with its ID if another node has the same name", async () => {
   const { prose } = await why([old(left), old(left), old(isolated)], {
     names: ["n1", "n2", "n2"],
   });
@@ -136,12 +136,12 @@ test("with empty journals, why says that nothing is recorded", async () => {
   assert.match(text, /^No incidents are recorded since /);
 });
 
-test("a node that never had quorum is pointed out, although nothing is recorded", async () => {
+test("a node that reports no quorum state is pointed out, even if the journals are empty", async () => {
   const { prose } = await why([old(), { ...old(), status: { quorum: null } }]);
   assert.match(prose, /Quorum is not confirmed on n2 right now/);
 });
 
-test("JSON keeps the fields of version 0.1.0, and one newer exporter supplies the timers", async () => {
+test("--json keeps the fields of version 0.1.0, and uses the timeouts from the only exporter that reports them", async () => {
   const { text } = await why([old(left), current(left), old(isolated)], {
     args: ["--json"],
   });
@@ -175,7 +175,7 @@ test("JSON keeps the fields of version 0.1.0, and one newer exporter supplies th
   ]);
 });
 
-test("what began before --since is shown only if it lasted into that time", async () => {
+test("an incident that began before --since is shown only if it lasted into the requested time", async () => {
   const options = { nowSeconds: 25 * 3600 };
   const journals = [left, left, isolated];
   const ongoing = await why(
@@ -193,7 +193,7 @@ test("what began before --since is shown only if it lasted into that time", asyn
   assert.match(over.text, /^No incidents are recorded/);
 });
 
-test("a wrong clock is corrected, also on the node that is asked", async () => {
+test("a clock that is 90 s ahead is corrected and mentioned, also if it belongs to the node that why queries first", async () => {
   const n3 = { ...old(cutOff(190, "n1", "n2")), clockAheadSeconds: 90 };
   for (const askedId of [1, 3]) {
     const { prose } = await why([old(left), old(left), n3], { askedId });
@@ -205,7 +205,7 @@ test("a wrong clock is corrected, also on the node that is asked", async () => {
   }
 });
 
-test("a node whose corosync is stopped gives the same answer as the others", async () => {
+test("why prints the same text on a node whose corosync is stopped as on the other nodes", async () => {
   const links = [
     {
       nodeId: 3,
@@ -232,7 +232,7 @@ test("a node whose corosync is stopped gives the same answer as the others", asy
   assert.equal(text, (await why(nodes)).text);
 });
 
-test("other incidents list all their faults", async () => {
+test("the 'Other incidents' section lists every fault of an incident", async () => {
   const n1 = merged(
     absence(100, "n2", "up"),
     absence(130, "n3"),
@@ -245,7 +245,7 @@ test("other incidents list all their faults", async () => {
   );
 });
 
-test("nothing is claimed about the time before the first exporter started", async () => {
+test("without incidents, why says that none are recorded since the time at which the journals begin", async () => {
   const { prose } = await why([current([[7140, "exporter-started"]])]);
   assert.match(
     prose,
@@ -287,7 +287,7 @@ test("--debug adds the rule and the evidence of each fault to the same answer", 
   );
 });
 
-test("a node that gets the ID of a removed one does not inherit its past, also beside an older exporter", async () => {
+test("a removed node's fault is not attributed to a new node with the same ID, even if one exporter does not record node-added", async () => {
   const seen = merged(before(150, absence(100, "old3", "up")), [
     [900, "node-joined", { nodeName: "3" }],
   ]);

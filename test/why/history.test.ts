@@ -44,7 +44,7 @@ const startsAlone = (seconds: number): Lines => [
   [seconds, "observation-started", { quorate: false, members: [3] }],
 ];
 
-test("a stop soon after a reset is not a second reset", () => {
+test("a stop of corosync soon after a host reset is reported as a stop, not as a second reset", () => {
   const n3 = merged(boot(92, 150), [[168, "corosync-lost", ended]]);
   assert.deepEqual(told(n3, merged(left, absence(168, "n3", "up"))), [
     "reset: n3",
@@ -79,28 +79,28 @@ test("a corosync that is killed while it hangs is reported with both the hang an
   );
 });
 
-test("each boot of a node that stays out is reported", () => {
+test("both resets are reported if a cut-off node is reset twice without rejoining", () => {
   assert.deepEqual(told(merged(out, boot(110, 130), boot(140, 170)), gone), [
     "isolated: n3, reset: n3",
     "reset: n3",
   ]);
 });
 
-test("a node that saw its links fail before it froze was cut off first", () => {
+test("a node that recorded link failures before it was paused is reported as cut off, then paused", () => {
   const n3 = merged(before(99, out), [
     [130, "corosync-paused", { seconds: 31 }],
   ]);
   assert.deepEqual(told(n3, left), ["isolated: n3", "paused: n3"]);
 });
 
-test("a node is not said to have gone down while others still saw it", () => {
+test("if a reset node's journal ends long before its peers lost it, the fault gets the peers' time and no definite cause", () => {
   const [fault, another] = faultsOf({ n1: left, n2: left, n3: boot(10, 150) });
   assert.equal(fault?.cause, "vanished");
   assert.equal(fault.startMs, START_MS + 93_400);
   assert.equal(another, undefined);
 });
 
-test("an exporter that was stopped while corosync ran proves no clean shutdown", () => {
+test("a reboot is not reported as a clean shutdown if the exporter was stopped while corosync still ran", () => {
   const [fault] = faultsOf({
     n1: gone,
     n2: gone,
@@ -112,7 +112,7 @@ test("an exporter that was stopped while corosync ran proves no clean shutdown",
   );
 });
 
-test("a node is back when it has quorum, not when it has booted or met another", () => {
+test("a fault ends when its nodes have quorum again, not when they boot or join each other", () => {
   const lines = (peer: string) =>
     merged(boot(90, 150), [
       [160, "node-joined", { nodeName: peer }],
@@ -124,7 +124,7 @@ test("a node is back when it has quorum, not when it has booted or met another",
   );
 });
 
-test("a node that boots and does not reach the others has a second fault", () => {
+test("a node that reaches no other node after a reset is reported as reset, then cut off", () => {
   assert.deepEqual(
     told(
       merged(watching, boot(92, 150), startsAlone(151)),
@@ -134,7 +134,7 @@ test("a node that boots and does not reach the others has a second fault", () =>
   );
 });
 
-test("two nodes that lost each other do not explain why a third reaches neither after its boot", () => {
+test("a node that boots and reaches neither of two separated nodes gets another network fault, but not if it joins one of them", () => {
   const cutFrom = (peer: string) =>
     merged(watching, gone, before(250, cutOff(200, peer)));
   const n3 = merged(watching, boot(92, 300), startsAlone(301));
@@ -158,7 +158,7 @@ test("two nodes that lost each other do not explain why a third reaches neither 
   );
 });
 
-test("nodes that take some seconds to meet after a start are not blamed for one that stays apart", () => {
+test("if two nodes join 7 s after starting and a third never does, only the third is reported as cut off", () => {
   const starts = (id: number): Lines => [
     [100, "observation-started", { quorate: false, members: [id] }],
   ];
@@ -184,7 +184,7 @@ test("a node that nobody saw leave is reported while it is missing", () => {
   ]);
 });
 
-test("a link that does not come back with its node is a fault of its own", () => {
+test("a link that stays down after its node has rejoined is reported as a separate fault", () => {
   const seen = merged(left, [[98, "link-down", { nodeName: "n3", link: 1 }]]);
   assert.deepEqual(
     faultLines(
@@ -197,7 +197,7 @@ test("a link that does not come back with its node is a fault of its own", () =>
   );
 });
 
-test("if links fail between a few nodes and the rest, the few are named", () => {
+test("if a link fails between a minority of nodes and the rest, the minority is blamed, and in an even split all nodes are", () => {
   function toldOf(ids: readonly number[], few: readonly number[]) {
     const linesOf = (id: number): Lines =>
       ids
@@ -210,7 +210,7 @@ test("if links fail between a few nodes and the rest, the few are named", () => 
   assert.deepEqual(toldOf([1, 2, 3, 4], [2, 3]), ["link: n1 n2 n3 n4"]);
 });
 
-test("journals that contradict each other leave the cause open", () => {
+test("if a node's journal contradicts those of its peers, the fault is reported as uncertain", () => {
   const doubts = (n3: Lines, seen: Lines) =>
     faultsOf({ n1: seen, n2: seen, n3 }).map(({ cause, uncertainty }) => [
       cause,
@@ -224,7 +224,7 @@ test("journals that contradict each other leave the cause open", () => {
   ]);
 });
 
-test("a stall during which a node left is not reported as one in which no node left", () => {
+test("a token stall during which a node left is marked with the uncertainty may-have-left", () => {
   const n1 = merged(stall(100, 166), [[166, "node-left", { nodeName: "n2" }]]);
   const [incident] = incidentsOf(
     { n1, n2: [[125, "corosync-lost", ended]] },
@@ -273,7 +273,7 @@ function briefLinkLoss(...peers: readonly string[]): Lines {
   ]);
 }
 
-test("if a cut heals while corosync forms a membership, the node without links is named, even if another ended up alone", () => {
+test("if the network recovers while a membership forms, the node whose links failed is blamed, not the one that was briefly alone", () => {
   const cut = merged(stall(92, 100), briefLinkLoss("n1", "n2"));
   for (const seconds of [0.1, 5])
     assert.deepEqual(toldIfAlone(seconds, briefLinkLoss("n3"), cut), [
@@ -283,7 +283,7 @@ test("if a cut heals while corosync forms a membership, the node without links i
   assert.deepEqual(toldIfAlone(5, [], path), ["path: n1 n3"]);
 });
 
-test("nodes that part for a moment when the fault of a third ends are not blamed", () => {
+test("healthy nodes that lose contact for 0.1 s as a third node's fault ends are not reported", () => {
   const paused: Lines = [[100, "corosync-paused", { seconds: 8.5 }]];
   assert.deepEqual(toldIfAlone(0.1, briefLinkLoss("n3"), paused), [
     "paused: n3",
@@ -293,7 +293,7 @@ test("nodes that part for a moment when the fault of a third ends are not blamed
   ]);
 });
 
-test("the last link to a silent node may have gone down with that node", () => {
+test("a brief failure of the only link to a node without a readable journal is reported as an interruption, not as a link fault", () => {
   const n1 = merged(watching, briefLinkLoss("n2"));
   const toldWith = (links: readonly number[], n2: Lines | null) =>
     faultLines(incidentsOf({ n1, n2 }, totemOf(30, "knet", links)));
@@ -302,7 +302,7 @@ test("the last link to a silent node may have gone down with that node", () => {
   assert.deepEqual(toldWith([0, 1], null), ["link: n1 n2"]);
 });
 
-test("the links to a silent node are not blamed if all of them fail soon after another fault", () => {
+test("no link fault is reported if, soon after a reset, all links fail to a node whose journal cannot be read", () => {
   const n1 = merged(
     watching,
     boot(50, 90),
@@ -322,7 +322,7 @@ test("the links to a silent node are not blamed if all of them fail soon after a
   ]);
 });
 
-test("a node that has rejoined after a pause still recognizes the clean stop of another", () => {
+test("a peer's clean stop is reported as such although the observing node was paused 10 s earlier", () => {
   const n1 = merged(watching, [
     [80, "corosync-paused", { seconds: 20 }],
     [80.1, "node-left", { nodeName: "n2", isTokenLost: true }],
@@ -367,7 +367,7 @@ function fiveNodes(
   );
 }
 
-test("a node that reaches others, but has not joined them yet, is not cut off", () => {
+test("a node that has working links to a partition but has not joined it yet is not reported as cut off", () => {
   const nodes = fiveNodes(
     {
       sides: [
@@ -386,7 +386,7 @@ test("a node that reaches others, but has not joined them yet, is not cut off", 
   ]);
 });
 
-test("a silent node whose link was never read is put on neither side of a split", () => {
+test("a node with no readable journal and no recorded link state is not counted into either partition of a split", () => {
   const n1 = merged(
     [[1, "observation-started", { quorate: true, members: [1, 2] }]],
     absence(100, "n2"),
@@ -398,7 +398,7 @@ test("a silent node whose link was never read is put on neither side of a split"
   ]);
 });
 
-test("a boot is not attached to a fault if another fault came in between", () => {
+test("a stop, a hang and a reset of one node are reported as three faults, without attaching the reset to the stop", () => {
   const n3 = merged(
     watching,
     [
@@ -417,7 +417,7 @@ test("a boot is not attached to a fault if another fault came in between", () =>
   ]);
 });
 
-test("a node that is cut off, and then loses one that rejoins the others, is cut off once", () => {
+test("a cut-off node is reported once, even if the only peer that it had joined then leaves it for the rest of the cluster", () => {
   const nodes = fiveNodes(
     { sides: [[3], [1, 4, 5]], links: [97, 155], members: [100, 170] },
     { sides: [[3], [2]], links: [97, 148], members: [100, 149] },
@@ -430,7 +430,7 @@ test("a node that is cut off, and then loses one that rejoins the others, is cut
   ]);
 });
 
-test("a cut is dated by the last sign of its links at either end, if the token had stopped for an earlier fault", () => {
+test("a network cut during another fault's token loss is dated from when its links were last read as up", () => {
   const linksDown = (since: number, ...peers: readonly string[]): Lines =>
     peers.map((nodeName) => [
       since + 5,
@@ -457,7 +457,7 @@ test("a cut is dated by the last sign of its links at either end, if the token h
   assert.equal(cut?.startMs, START_MS + 130_500);
 });
 
-test("a fault is not dated by a link that its node still read as up after it had been dropped", () => {
+test("a stale reading of a link as up, after the node was dropped, does not change the reported start of the fault", () => {
   const seen = merged(stall(100, 166), [
     [115, "link-down", { nodeName: "n3", link: 0, since: 110 }],
     [166, "node-left", { nodeName: "n3", isTokenLost: true }],
@@ -473,7 +473,7 @@ test("a fault is not dated by a link that its node still read as up after it had
   assert.deepEqual(faults, [["vanished", START_MS + 100_000]]);
 });
 
-test("a clean shutdown that the others noticed only by their timeouts is no crash", () => {
+test("a clean shutdown that peers noticed only by timeout is reported as lost contact followed by a shutdown, not as a crash", () => {
   const n3 = merged([[93, "corosync-lost", ended]], boot(94, 150, true));
   const seen = merged(stall(93, 100), [
     [98, "link-down", { nodeName: "n3", link: 0 }],
@@ -488,7 +488,7 @@ test("a clean shutdown that the others noticed only by their timeouts is no cras
   );
 });
 
-test("an exit that cost the token is a crash although a shutdown follows some seconds later", () => {
+test("an exit of corosync with a token loss is reported as a crash, although the host shuts down 6 s later", () => {
   const n3 = merged([[93, "corosync-lost", ended]], boot(99, 150, true));
   const seen = merged(stall(93, 100), [
     [100, "node-left", { nodeName: "n3", isTokenLost: true }],
@@ -522,7 +522,7 @@ test("a node whose link came back during a long stall is not reported as leaving
   );
 });
 
-test("a node that stops during a stall was not cut off if links failed between others", () => {
+test("a node that stops during a token loss is not reported as cut off if a link failure between other nodes explains the loss", () => {
   const flap = (nodeName: string): Lines => [
     [98, "link-down", { nodeName, link: 0 }],
     [99, "link-up", { nodeName, link: 0 }],
@@ -552,7 +552,7 @@ test("a node that stops during a stall was not cut off if links failed between o
   );
 });
 
-test("other nodes have not kept quorum if they lose it before the first is back", () => {
+test("quorum is not reported as kept if the remaining nodes lose it too before the cut-off node is back", () => {
   const forGood = (seconds: number, peer: string) =>
     before(seconds + 1, cutOff(seconds, peer));
   const [first] = incidentsOf({
@@ -593,7 +593,7 @@ test("expected votes that fall on a node that has dropped nobody do not mean tha
   ]);
 });
 
-test("a node that is cut off is not put on the side of a peer that it merely drops late", () => {
+test("a cut-off node and an unreachable node get separate faults, even if the first drops the second later than the others do", () => {
   const lose = (seconds: number, ...peers: readonly string[]): Lines =>
     merged(
       ...peers.map((nodeName): Lines => [
@@ -640,14 +640,14 @@ function toldWhileJoining(
     .map(({ cause, startMs }) => `${cause} at ${(startMs - START_MS) / 1000}`);
 }
 
-test("a link that never comes up after a boot is dated to the middle of the time that knet needs to bring it up", () => {
+test("if a link never comes up after a boot, the network fault is dated halfway through knet's time to bring a link up", () => {
   assert.deepEqual(toldWhileJoining([]), [
     "reset at 100",
     `apart at ${171 + (3 * 7.5) / 2}`,
   ]);
 });
 
-test("the network is blamed for a slow join only from when the link is down again", () => {
+test("a slow join with the link up is not reported as a network fault, and a later link failure gets its own time", () => {
   assert.deepEqual(toldWhileJoining([[190, "link-up"]]), ["reset at 100"]);
   // Before and after the time that a link may take to come up. It is last read as up 5 s before, and knet takes up to 15 s.
   for (const downAt of [205, 225]) {
@@ -661,7 +661,7 @@ test("the network is blamed for a slow join only from when the link is down agai
   }
 });
 
-test("nodes that are cut off in turn have not all been without quorum", () => {
+test("if all nodes are cut off one after another, the headline says that they lost quorum in turn and others kept it", () => {
   const names = ["n1", "n2", "n3"];
   const inTurn = (own: string) =>
     merged(
@@ -689,7 +689,7 @@ test("nodes that are cut off in turn have not all been without quorum", () => {
   );
 });
 
-test("a node that boots and reaches nobody does not blame the others", () => {
+test("from its own journal, a node that boots and reaches nobody is reported as alone, not the other nodes as failed", () => {
   const n3 = merged(
     watching,
     [[100, "corosync-lost", ended]],
@@ -711,7 +711,7 @@ test("a node that boots and reaches nobody does not blame the others", () => {
 const DAY_SECONDS = 86_400;
 const spareStopped = before(150, absence(100, "n4", "up"));
 
-test("a spare that has been off for days does not hide a later reboot", () => {
+test("a recent reboot is chosen as the main incident, not a spare node that has been off for days", () => {
   const later = 3 * DAY_SECONDS;
   const seen = merged(spareStopped, absence(later, "n3", "up"));
   const n3 = merged(
@@ -745,7 +745,7 @@ test("a spare that is first found missing after a reboot does not make that rebo
   );
 });
 
-test("a node that loses all others is alone, also if a spare was off before", () => {
+test("a node that loses all remaining peers is reported as alone, even if a spare node was already off", () => {
   const n3 = merged(spareStopped, before(950, cutOff(900, "n1", "n2")));
   assert.deepEqual(
     faultLines(incidentsOf({ n1: null, n2: null, n3, n4: null })),

@@ -43,31 +43,31 @@ const cases: readonly (readonly [
   cause: string,
 ])[] = [
   [
-    "corosync ended, links up: stopped cleanly",
+    "an exit of corosync is reported as a clean stop if peers drop the node while its links are still up",
     [[100, "corosync-lost", ended]],
     stopped,
     "stopped: n3",
   ],
   [
-    "corosync ended, links down: crashed or killed",
+    "an exit of corosync is reported as a crash if peers drop the node only after its links went down",
     [[95, "corosync-lost", ended]],
     left,
     "crashed: n3",
   ],
   [
-    "corosync does not answer: it hangs",
+    "a node that is dropped while its corosync does not answer is reported as hung",
     [[95, "corosync-lost", hung]],
     left,
     "hung: n3",
   ],
   [
-    "only a pause of corosync: virtual machine or overload",
+    "a node that is dropped during a scheduling pause of 64 s is reported as paused",
     [[161, "corosync-paused", { seconds: 64 }]],
     left,
     "paused: n3",
   ],
   [
-    "a pause that was over long before the node came back: open",
+    "a pause of 3 s is not reported as the cause of an absence of 60 s",
     [
       [10, "exporter-started"],
       [103, "corosync-paused", { seconds: 3 }],
@@ -76,7 +76,7 @@ const cases: readonly (readonly [
     "vanished: n3",
   ],
   [
-    "a pause while corosync starts again is not why it left",
+    "a clean stop is reported as such, although corosync records a short pause while it starts again",
     [
       [100, "corosync-lost", ended],
       [105, "corosync-paused", { seconds: 0.8 }],
@@ -86,7 +86,7 @@ const cases: readonly (readonly [
     "stopped: n3",
   ],
   [
-    "boot after a shutdown",
+    "an exit of corosync followed by a clean reboot is reported as a shutdown",
     [
       [100, "corosync-lost", ended],
       [150, "host-booted", boot(101, true)],
@@ -95,32 +95,32 @@ const cases: readonly (readonly [
     "shut-down: n3",
   ],
   [
-    "boot without a shutdown: power failure, crash or reset",
+    "a boot without a preceding shutdown is reported as a reset",
     [[150, "host-booted", boot(93, false)]],
     left,
     "reset: n3",
   ],
   [
-    "an exporter that was stopped before the host failed does not prove a shutdown",
+    "a node whose exporter was stopped 30 s before it failed is reported as vanished, not as shut down",
     [[150, "host-booted", boot(70, true)]],
     left,
     "vanished: n3",
   ],
-  ["both sides lost each other: the network", lostAll, left, "isolated: n3"],
+  ["a node that dropped its peers as they dropped it is reported as cut off", lostAll, left, "isolated: n3"],
   [
-    "the same, and the others expect fewer votes at once: removed from corosync.conf",
+    "a node that loses contact just as its peers' expected votes fall is reported as removed from corosync.conf",
     lostAll,
     [[100, "expected-votes-changed", { from: 3, to: 2 }], ...left],
     "removed: n3",
   ],
   [
-    "the same after a short pause: still the network",
+    "a node that drops its peers just after a pause of 0.8 s is reported as cut off, not as paused",
     [[99, "corosync-paused", { seconds: 0.8 }], ...lostAll],
     left,
     "isolated: n3",
   ],
   [
-    "the same, then a boot without a shutdown: reset afterwards",
+    "a node that drops its peers and then boots without a shutdown is reported as cut off, then reset",
     [
       ...absence(100, "n1").slice(0, 2),
       ...absence(100, "n2").slice(0, 2),
@@ -129,21 +129,21 @@ const cases: readonly (readonly [
     left,
     "isolated: n3, reset: n3",
   ],
-  ["no answer, links down: open", null, left, "vanished: n3"],
+  ["a node without a readable journal whose links failed before it left is reported as vanished", null, left, "vanished: n3"],
   [
-    "no answer, links down only later: probably stopped",
+    "a node without a readable journal whose links failed only after it left is reported as probably stopped",
     null,
     stopped,
     "seems-stopped: n3",
   ],
   [
-    "no answer, links up: probably hangs",
+    "a node without a readable journal that left with its links up is reported as probably hung",
     null,
     [[100, "node-left", { nodeName: "n3" }]],
     "seems-hung: n3",
   ],
   [
-    "a journal of an older version, without boots: open",
+    "a node whose older exporter does not record boots is reported as vanished",
     [
       [
         150,
@@ -167,13 +167,13 @@ const leaves = (nodeName: string): Lines => [
   [160, "node-joined", { nodeName }],
 ];
 
-test("links that were never read are not evidence for any cause", () => {
+test("with udpu, which has no link states, a node that leaves without a readable journal is reported as vanished", () => {
   const seen = leaves("n3");
   const found = causes({ n1: seen, n2: seen, n3: null }, udpu);
   assert.deepEqual(found, ["vanished: n3"]);
 });
 
-test("some links of a node stayed up: a single path is broken", () => {
+test("if only the link between two of three nodes fails, the path between those two is reported as broken", () => {
   assert.deepEqual(
     causes({
       n1: [...absence(100, "n2"), ...leaves("n3")],
@@ -205,7 +205,7 @@ test("a node that saw its link fail was running even if it dropped nobody, so th
   assert.deepEqual(silent, ["vanished: n2", "seems-hung: n3"]);
 });
 
-test("a node that was reset before it had read its links was cut off all the same", () => {
+test("a node that dropped its peers and was reset before recording any link failure is reported as cut off, then reset", () => {
   const n3: Lines = [
     [99, "node-left", { nodeName: "n1" }],
     [99, "node-left", { nodeName: "n2" }],
@@ -215,7 +215,7 @@ test("a node that was reset before it had read its links was cut off all the sam
   assert.deepEqual(found, ["isolated: n3, reset: n3"]);
 });
 
-test("all links stayed up: packet loss, not a stop", () => {
+test("running nodes that lose contact while all links stay up are reported as packet loss", () => {
   assert.deepEqual(
     causes(
       {
@@ -229,7 +229,7 @@ test("all links stayed up: packet loss, not a stop", () => {
   );
 });
 
-test("with two links, one that is down does not cut a node off", () => {
+test("an exit of corosync is reported as a clean stop if one of two links was still up when the node was dropped", () => {
   const n3: Lines = [[95, "corosync-lost", ended]];
   const other = { nodeName: "n3", link: 1 };
   const seen: Lines = [...left.slice(0, 2), [103, "link-down", other]];
@@ -237,7 +237,7 @@ test("with two links, one that is down does not cut a node off", () => {
   assert.deepEqual(found, ["stopped: n3"]);
 });
 
-test("a node that fails just after another was cut off had no network failure", () => {
+test("a node that is reset just after another was cut off is reported as reset, not as cut off too", () => {
   const seen = [...absence(100, "n3"), ...absence(103, "n4")];
   const n3 = ["n1", "n2", "n4"].flatMap((peer) => absence(100, peer));
   const n4: Lines = [
@@ -263,7 +263,7 @@ test("if no node reached any other, no single node is blamed", () => {
   );
 });
 
-test("nodes that still reached each other are one side of a split", () => {
+test("two nodes that lose the other three but still reach each other are reported as a network split", () => {
   const small = ["n1", "n2", "n3"].flatMap((peer) => absence(100, peer));
   const large = ["n4", "n5"].flatMap((peer) => absence(100, peer));
   assert.deepEqual(
@@ -278,7 +278,7 @@ test("the second node's report of the same loss is not a new fault, even if it c
   assert.deepEqual(found, ["isolated: n3"]);
 });
 
-test("a node that resumes after a hang does not blame the others", () => {
+test("a node that drops its peers on resuming from a hang is reported only as hung", () => {
   const n3: Lines = [
     [95, "corosync-lost", hung],
     [112, "corosync-back"],
@@ -296,7 +296,7 @@ test("hosts that all go down at once are reported as one power failure", () => {
   assert.deepEqual(found, ["power-failure: n1 n2 n3"]);
 });
 
-test("exporters of an older version that find no corosync after a boot blame nobody", () => {
+test("no fault is reported if older exporters merely cannot connect to corosync after a boot", () => {
   const found = { call: "votequorum_initialize", code: "CS_ERR_LIBRARY" };
   const old: Lines = [[150, "corosync-lost", found]];
   assert.deepEqual(causes({ n1: old, n2: old, n3: old }), []);
@@ -310,7 +310,7 @@ test("a crash of corosync is reported although it is restarted before its peers 
   assert.deepEqual(causes({ n1: [], n2: [], n3 }), ["crashed: n3"]);
 });
 
-test("a node that flaps is one fault", () => {
+test("a node that leaves three times in a row is reported as one fault with a count of 3", () => {
   const seen = [100, 170, 240].flatMap((seconds) => absence(seconds, "n3"));
   const found = causes({ n1: seen, n2: seen, n3: null });
   assert.deepEqual(found, ["vanished: n3 3x"]);
@@ -330,7 +330,7 @@ test("expected votes that change are reported, also if quorum was kept", () => {
   assert.deepEqual(found, ["expected: n1 n2 n3"]);
 });
 
-test("expected votes that were raised before or after a node left are a cause of their own", () => {
+test("expected votes that are raised shortly before or after a node leaves are reported as a separate fault", () => {
   for (const seconds of [85, 121]) {
     const raised = { from: 3, to: 5 };
     const seen: Lines = [
@@ -349,7 +349,7 @@ test("without link states, as with udpu, packet loss is not blamed when nodes lo
   assert.deepEqual(causes(journals, udpu), ["isolated: n3"]);
 });
 
-test("of two sides that lost each other, the quorum device votes for one", () => {
+test("if the quorum device withdraws its vote from one of two separated nodes, only the separation is reported", () => {
   const n2: Lines = [
     ...absence(100, "n1"),
     [103, "qdevice-vote-lost"],
@@ -374,7 +374,7 @@ test("nodes that were stopped before, have just booted, were paused or were adde
   assert.equal(incident.isKept, false);
 });
 
-test("corosync that is stopped while another node still joins has not crashed", () => {
+test("in a fast rolling restart, a corosync that stops while another node is still joining is not reported as crashed", () => {
   const down = (nodeName: string, since: number) => ({
     ...{ nodeName, link: 0 },
     since: timeOf(since),
@@ -445,7 +445,7 @@ test("a quorum loss because all nodes were paused is attributed to the pause", (
   assert.deepEqual(found, ["paused: n1 n2"]);
 });
 
-test("nodes without contact do not prove that corosync crashed", () => {
+test("an exit of corosync on a node that had no other members is reported as an exit, not as a crash", () => {
   const stop = (seconds: number): Lines => [
     [seconds, "corosync-lost", ended],
     [seconds + 2, "corosync-back"],
@@ -473,7 +473,7 @@ test("a corosync that refuses the exporter is not reported as having exited", ()
   assert.deepEqual(causes({ n1, n2: [] }), []);
 });
 
-test("a start without a saved state does not move the end of an earlier incident", () => {
+test("an exporter start without saved state does not change the reported end of an earlier incident", () => {
   const n1 = merged(cutOff(100, "n2", "n3"), [
     [0, "exporter-started"],
     [1_000, "ring-renewed", { ringId: "1.9" }],

@@ -18,7 +18,7 @@ test("the manual explains each cause", () => {
   for (const cause of causes) assert.ok(manual.includes(`\`${cause}\``), cause);
 });
 
-test("the example is what the command prints", async () => {
+test("the documented example of a cut-off node matches the output of why", async () => {
   const left = absence(100, "node3");
   const node3 = merged(cutOff(100, "node1", "node2"), [
     [150, "host-booted", { since: 110, wasStopped: false }],
@@ -33,7 +33,7 @@ test("the example is what the command prints", async () => {
   assertExample("why-isolated", text);
 });
 
-test("the incident in the page for contributors is what the command prints", async () => {
+test("the example in the architecture page matches the output of why --debug", async () => {
   const recording = readRecording(
     new URL("recorded/chains/power-with-clock-ahead.jsonl", import.meta.url),
   );

@@ -15,7 +15,7 @@ const state = { ...read, config: { ...config, nodes } };
 const gone = (...nodes: readonly string[]): Lines =>
   nodes.flatMap((node) => absence(100, node).slice(0, 2));
 
-test("a node that lost all others does not say that they failed", () => {
+test("a node that lost all peers reports that either its own network or all the others may have failed", () => {
   const lines = recorded(gone("node2", "node3"));
   assert.match(
     explainMissing([2, 3], state, lines).join(),
@@ -26,7 +26,7 @@ test("a node that lost all others does not say that they failed", () => {
   assert.doesNotMatch(isBack.join(), /lost contact with all other/);
 });
 
-test("a single node leaves the cause of another's departure open, unless the links stayed up", () => {
+test("from the local journal, a peer that left is reported as lost contact if its links were down, and as stopped if they were up", () => {
   const cut = explainMissing([3], state, recorded(gone("node3")));
   assert.match(cut.join(), /^Contact with node3 was lost: network failure, po/);
   const stopped = recorded(absence(100, "node3", "up").slice(0, 2));
@@ -54,11 +54,11 @@ test("a single node does not conclude that another was removed from corosync.con
   assert.deepEqual(explainMissing([3], state, lines), []);
 });
 
-test("a node that came back while nobody watched is not explained", () => {
+test("no explanation is given for a node that is no longer missing, even if the journal lacks its return", () => {
   assert.deepEqual(explainMissing([], state, recorded(gone("node3"))), []);
 });
 
-test("a reset after a network failure is reported as its consequence, and that of a healthy node with an open cause", () => {
+test("a reset after losing all peers is explained as probable fencing, and a reset of a healthy node with a list of possible causes", () => {
   const boot: Lines = [
     [150, "host-booted", { since: timeOf(110), wasStopped: false }],
   ];

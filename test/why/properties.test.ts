@@ -174,7 +174,7 @@ test("an event of a kind that `why` does not use changes no answer", () => {
   );
 });
 
-test("the index finds what a search through everything finds", () => {
+test("the period index returns the same overlapping periods as a linear search", () => {
   const period = fc
     .record({
       node: fc.nat(1),

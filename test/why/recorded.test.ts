@@ -39,7 +39,7 @@ const read = (name: string) => readFileSync(new URL(name, folder), "utf8");
 
 // Each of these files begins with what was injected. `npm run chains` records more.
 for (const file of readdirSync(new URL("chains/", folder))) {
-  test(`each fault is told, and nothing else: ${file}`, async () => {
+  test(`why reports each injected fault and nothing else: ${file}`, async () => {
     const recording = readRecording(new URL(`chains/${file}`, folder));
     assert.deepEqual(judge(recording.truth, await replayIncidents(recording)), {
       verdict: "right",
@@ -51,7 +51,7 @@ for (const file of readdirSync(new URL("chains/", folder))) {
 
 // In these, one fault hides another, or takes its time away.
 for (const file of readdirSync(new URL("open-chains/", folder))) {
-  test(`nothing false is told, and whatever keeps a node out is: ${file}`, async () => {
+  test(`if faults hide each other, why reports nothing false and explains each node that is still missing: ${file}`, async () => {
     const recording = readRecording(new URL(`open-chains/${file}`, folder));
     const { wrong } = judge(recording.truth, await replayIncidents(recording));
     assert.deepEqual(wrong, []);
@@ -59,7 +59,7 @@ for (const file of readdirSync(new URL("open-chains/", folder))) {
 }
 
 for (const file of readdirSync(new URL("chains/", folder))) {
-  test(`nothing false is told after a full journal has evicted the links: ${file}`, async () => {
+  test(`why reports nothing false after link events were evicted from the journals: ${file}`, async () => {
     const { truth, answers } = readRecording(new URL(`chains/${file}`, folder));
     const thinned = answers.map((answer) => ({
       ...answer,
@@ -91,7 +91,7 @@ for (const [name, { done, told }] of Object.entries(expectations)) {
     .map((line): unknown => JSON.parse(line)) as [Header, ...EventLine[]];
   const { totem, ...withoutTotem } = header;
 
-  test(`${name}: ${done}`, () => {
+  test(`why reports the expected faults for the recording ${name}: ${done}`, () => {
     const faults = faultsOf(header, events);
     assert.deepEqual(
       faults.flatMap(({ cause, nodes, reset, shutDown }) => [
@@ -111,7 +111,7 @@ for (const [name, { done, told }] of Object.entries(expectations)) {
 
   if (totem === undefined || !told.some((line) => line.startsWith("reset")))
     continue;
-  test(`${name}: unknown timeouts do not confuse a power failure with fencing`, () => {
+  test(`${name}: the same resets are reported as fencing whether or not corosync's timeouts are known`, () => {
     assert.deepEqual(
       faultsOf(withoutTotem, events).flatMap(({ reset }) => reset),
       faultsOf(header, events).flatMap(({ reset }) => reset),

@@ -112,7 +112,7 @@ const examples: Readonly<Record<string, Example>> = {
     told: ["removed: n3"],
   },
   "left-like-clean-stop": {
-    what: "a node without votes is stopped and removed in the same way",
+    what: "a node without votes is stopped, and removed from the node list before its links are read as down",
     nodes: { n1: stopOfN3, n2: stopOfN3 },
     told: ["seems-stopped: n3"],
   },
@@ -121,7 +121,7 @@ const examples: Readonly<Record<string, Example>> = {
 for (const [rule, { what, nodes, told, tokenSeconds = 3 }] of Object.entries(
   examples,
 )) {
-  test(`${rule}: ${what}`, () => {
+  test(`if ${what}, the rule ${rule} applies and why reports ${told.join(", ")}`, () => {
     const incidents = findIncidents(clusterOf(nodes, totemOf(tokenSeconds)));
     assert.deepEqual(faultLines(incidents), told);
     const decisions = incidents
@@ -131,7 +131,7 @@ for (const [rule, { what, nodes, told, tokenSeconds = 3 }] of Object.entries(
   });
 }
 
-test("a loss of quorum between the stops of corosync-qdevice and corosync is part of the stop, unless minutes pass", () => {
+test("a quorum loss from stopping corosync-qdevice is not reported if corosync stops seconds later, but is if minutes pass", () => {
   const lostQuorum = (qdeviceSeconds: number) => {
     const n3: Lines = [
       [qdeviceSeconds, "quorum-lost", { mayBeQdeviceStop: true }],

@@ -50,7 +50,7 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
   quorum: /^n3 lost quorum for an unknown reason/,
 };
 
-test("each cause says what is known, and what is not", () => {
+test("the message for each cause states what is known and lists the remaining possibilities", () => {
   for (const cause of causes) assert.match(message(cause), sentences[cause]);
 });
 
@@ -90,7 +90,7 @@ test("a downtime of unknown time is reported without a time", () => {
   );
 });
 
-test('"again" is said only of what has been told of the same node', () => {
+test("a message says 'again' only if it has already mentioned the same kind of downtime for the same node", () => {
   const stop: Downtime = {
     ...period,
     node: 3,
@@ -139,7 +139,7 @@ test("retransmits over multicast are not blamed on congestion alone", () => {
   );
 });
 
-test("a headline gives a true duration, or none", () => {
+test("the headline describes each kind of impact, omits a duration of zero, and says 'up to' for an inexact one", () => {
   const said = (impact: Impact, more: Partial<Incident> = {}) =>
     headline(
       {

@@ -51,7 +51,7 @@ const gainsVote = (seconds: number): Lines => [
   [seconds, "quorum-gained"],
 ];
 
-test("two_node: nodes that lost each other have a split brain; a node that is silent proves none", () => {
+test("with two_node, separated nodes are reported as a split brain, but not if one node's journal cannot be read", () => {
   assert.deepEqual(headlines({ n1: gone("n2"), n2: gone("n1") }, true), [
     "Split brain: n1 and n2 were separated, and both sides had quorum (still going on)",
   ]);
@@ -61,7 +61,7 @@ test("two_node: nodes that lost each other have a split brain; a node that is si
   );
 });
 
-test("expected votes that are lowered on a cut-off node cause a split brain", () => {
+test("a split brain is reported if a cut-off node regains quorum through lowered expected votes", () => {
   const n3 = merged(before(150, cutOff(100, "n1", "n2")), [
     [500, "expected-votes-changed", { from: 3, to: 1 }],
     [500, "quorum-gained"],
@@ -72,7 +72,7 @@ test("expected votes that are lowered on a cut-off node cause a split brain", ()
   );
 });
 
-test("waiting for the quorum device is no split brain, whether it has answered or not yet", () => {
+test("no split brain is reported for the time in which two separated nodes wait for the quorum device", () => {
   assert.match(
     headlines({
       n1: gone("n2"),
@@ -87,7 +87,7 @@ test("waiting for the quorum device is no split brain, whether it has answered o
   assert.equal(findIncidents(waiting)[0]?.impact.kind, "quorum-kept");
 });
 
-test("quorum moves with the vote of the device, soon or much later", () => {
+test("the headline says that quorum moved if the quorum device switches sides, whether seconds or minutes after the split", () => {
   for (const seconds of [120, 900]) {
     const n1 = merged(gone("n2"), losesVote(seconds));
     const n2 = merged(gone("n1"), losesVote(100), gainsVote(seconds + 5));
@@ -98,19 +98,19 @@ test("quorum moves with the vote of the device, soon or much later", () => {
   }
 });
 
-test("quorum is not reported as moved if the device's vote returns while the other node is silent", () => {
+test("quorum is not reported as moved if the device's vote returns and the other node's journal cannot be read", () => {
   const n2 = merged(gone("n1"), losesVote(100), gainsVote(130));
   assert.match(headlines({ n1: null, n2 }).join(), /^n2 lost quorum for 30 s/);
 });
 
-test("corosync that has exited everywhere is an outage that is still going on", () => {
+test("if corosync has exited on every node, the headline says that all nodes are still down", () => {
   const exit: Lines = [[100, "corosync-lost", ended]];
   assert.deepEqual(headlines({ n1: exit, n2: exit }), [
     "All nodes are down: corosync runs on none of them (still going on)",
   ]);
 });
 
-test("a lost token blocks the cluster until it is back", () => {
+test("the headline reports the cluster as blocked for as long as the token is lost", () => {
   assert.deepEqual(headlines({ n1: stall(100, 145), n2: [] }), [
     "The cluster was blocked for 45 s, but kept quorum",
   ]);
@@ -119,7 +119,7 @@ test("a lost token blocks the cluster until it is back", () => {
   ]);
 });
 
-test("a node that came back while the observer restarted is not missing for ever", () => {
+test("a peer that returned while the local corosync restarted is not reported as still missing", () => {
   const n1 = merged(gone("n2"), [
     [500, "corosync-lost", ended],
     [510, "corosync-back"],
@@ -131,7 +131,7 @@ test("a node that came back while the observer restarted is not missing for ever
   );
 });
 
-test("measurements from the minute before a fault tell congestion and a wrong MTU from a cut cable", () => {
+test("a network fault's message points to congestion or a wrong MTU only if signs of that were recorded just before it", () => {
   const links = [
     {
       nodeId: 1,
@@ -168,7 +168,7 @@ const fenced: LogFact = {
   quotes: ["the entry"],
 };
 
-test('the log replaces "probably fenced", and the cause stays', () => {
+test("a fencing entry in the system log replaces 'probably fenced' in the message, and the network fault stays the cause", () => {
   const { message, quotes, nextSteps } = faultOf(
     merged(cutOff(100, "n1", "n2"), reset(104)),
     { ...fenced, isCause: false },
@@ -181,7 +181,7 @@ test('the log replaces "probably fenced", and the cause stays', () => {
   assert.match(nextSteps.join(), /^network card.* of n3$/);
 });
 
-test("fencing replaces the guesses about a reset only if it was the cause", () => {
+test("a reset's message omits the list of possible causes only if the system log shows that fencing caused it", () => {
   assert.equal(
     faultOf(reset(90), fenced).message,
     "n3 went down without a clean shutdown. n3 was fenced by n1.",
@@ -225,7 +225,7 @@ test("a node that was stopped cleanly and reset later is not said to be fenced",
   );
 });
 
-test("the wait for the quorum device is as long as it is configured", () => {
+test("two separated nodes that both keep quorum for 55 s are reported as a split brain with a sync_timeout of 30 s, but not of 60 s", () => {
   const cluster = clusterOf(
     { n1: gone("n2"), n2: merged(gone("n1"), losesVote(155)) },
     totemOf(3),

@@ -40,7 +40,7 @@ test("an incident is dated with the timeouts that were in force then, not today'
   );
 });
 
-test("if nobody reports the timers, a recent reset keeps the network from being blamed", () => {
+test("with unknown timeouts, a node that is dropped a minute after its reset is not reported as a network fault", () => {
   const n2 = merged([[0, "exporter-started"]], reset(95, 118));
   const incidents = findIncidents(
     clusterOf({ n1: drops(166, "n2"), n2 }, undefined),
@@ -48,7 +48,7 @@ test("if nobody reports the timers, a recent reset keeps the network from being 
   assert.deepEqual(faultLines(incidents), ["reset: n2", "vanished: n2"]);
 });
 
-test("without links, the token shows whether a silent node was stopped", () => {
+test("with udpu, a node without a readable journal is reported as vanished if the token was lost, and otherwise as probably stopped", () => {
   assert.deepEqual(causes({ n1: timedOut, n2: null }), ["vanished: n2"]);
   assert.deepEqual(
     causes({ n1: merged(started, drops(166, "n2")), n2: null }),
@@ -61,19 +61,19 @@ test("a lost token rules out a clean stop, even if the links failed only later",
   assert.deepEqual(causes({ n1, n2: null }, totemOf(3)), ["vanished: n2"]);
 });
 
-test("corosync that exits while the ring is already broken may have been stopped", () => {
+test("an exit of corosync is reported as a crash if the token stopped with it, but not if the token was lost long before", () => {
   const exitAt = (seconds: number) =>
     causes({ n1: timedOut, n2: [[seconds, "corosync-lost", ended]] });
   assert.deepEqual(exitAt(103), ["crashed: n2"]);
   assert.deepEqual(exitAt(125), ["stalled: n1", "ended: n2"]);
 });
 
-test("a node that lost the token before its reset had a network failure first", () => {
+test("a node that recorded a token loss before its reset is reported as a network fault followed by a reset", () => {
   const n2 = merged([[130, "token-lost", { since: 100 }]], reset(140, 200));
   assert.deepEqual(causes({ n1: timedOut, n2 }), ["apart: n1 n2, reset: n2"]);
 });
 
-test("a restart that the node has recovered from does not explain its next failure", () => {
+test("a restart of corosync and a reset just after rejoining are reported as two faults", () => {
   const n1 = merged(
     drops(95, "n2"),
     [[99, "node-joined", { nodeName: "n2" }]],
@@ -89,7 +89,7 @@ test("a restart that the node has recovered from does not explain its next failu
   assert.deepEqual(causes({ n1, n2 }), ["stopped: n2", "reset: n2"]);
 });
 
-test("hosts that fail half a minute apart had no common power failure, although they are dropped together", () => {
+test("hosts that fail 30 s apart are reported as two resets, not one power failure, although they are dropped together", () => {
   const n1 = merged(timedOut, drops(166, "n3"));
   assert.deepEqual(causes({ n1, n2: reset(98, 300), n3: reset(128, 300) }), [
     "reset: n2",
@@ -97,7 +97,7 @@ test("hosts that fail half a minute apart had no common power failure, although 
   ]);
 });
 
-test("hosts that are reset together while blocked had no power failure", () => {
+test("hosts that are reset together while the token is lost are reported as reset, not as a power failure", () => {
   const lines = (since: number) =>
     merged([[130, "token-lost", { since: 100 }]], reset(since, 300));
   assert.deepEqual(causes({ n1: lines(152), n2: lines(159) }), [
@@ -120,7 +120,7 @@ test("a hang before a reset is reported, even if the host is back before anybody
   ]);
 });
 
-test("a stall is explained by a pause first, then by links, and else stays unexplained", () => {
+test("a token stall is attributed to a pause if there is one, else to failed links, and otherwise reported as a plain stall", () => {
   const link = (nodeName: string): Lines => [
     [115, "link-down", { nodeName, link: 0 }],
     [145, "link-up", { nodeName, link: 0 }],
@@ -145,7 +145,7 @@ test("a stall is explained by a pause first, then by links, and else stays unexp
   assert.deepEqual(causes({ n1: blocked, n2: blocked }), ["stalled: n1 n2"]);
 });
 
-test("a near miss that is recorded late belongs to the pause that caused it", () => {
+test("a late token that is written to the journal minutes afterwards is attributed to the pause that caused it", () => {
   const n1: Lines = [
     [
       900,
@@ -159,7 +159,7 @@ test("a near miss that is recorded late belongs to the pause that caused it", ()
   );
 });
 
-test("a fault that lasts for hours hides no other", () => {
+test("later link, token and quorum faults are still reported while a node has been missing for hours", () => {
   const n1 = merged(
     drops(100, "n3"),
     [
@@ -183,7 +183,7 @@ test("a fault that lasts for hours hides no other", () => {
   );
 });
 
-test("links that are down while corosync starts again do not turn its clean stop into a crash", () => {
+test("a clean stop is not reported as a crash just because the links are down while corosync starts again", () => {
   const n2: Lines = [
     [100, "corosync-lost", ended],
     [102, "corosync-back"],

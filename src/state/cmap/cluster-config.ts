@@ -3,7 +3,7 @@
 /** Values by cmap key, without keys that do not exist. */
 export type CmapValues = Readonly<Record<string, string | number>>;
 
-/** A field is undefined if its key does not exist, or if an older exporter saved the configuration. */
+/** The totem settings that the journal records, so that `why` knows which timeouts applied at the time of an incident. */
 export interface TotemSettings {
   readonly tokenTimeoutSeconds: number;
   readonly consensusTimeoutSeconds: number;
@@ -13,6 +13,7 @@ export interface TotemSettings {
   readonly links: readonly number[];
 }
 
+/** An optional field is undefined if its cmap key does not exist, or if an older exporter saved the configuration. */
 export interface ClusterConfig {
   readonly clusterName: string;
   readonly configVersion?: number | undefined;
@@ -102,7 +103,7 @@ const votequorumKeys: readonly string[] = [
   "two_node",
 ].map((name) => `runtime.votequorum.${name}`);
 
-/** Whenever the running configuration changes, one of these keys does. */
+/** Every change of the running configuration also changes one of these keys, so reading them is enough to detect it. */
 export const changeIndicatorKeys: readonly string[] = [
   // Counts reloads, also those that fail.
   "runtime.services.cfg.3.rx",
@@ -202,7 +203,10 @@ export function transport(values: CmapValues): string {
   );
 }
 
-/** The key with the addresses that a node used when it first joined. Its name depends on the values of `settingKeys`. */
+/**
+ * Returns the cmap key that holds the addresses with which a node first joined. The key differs between corosync 2 and 3,
+ * so `values` must include `settingKeys`, which reveal the version.
+ */
 export function memberAddressesKey(values: CmapValues, nodeId: number): string {
   const members = isCorosync2(values)
     ? "runtime.totem.pg.mrp.srp.members"
@@ -266,12 +270,17 @@ export function pingTimeoutNames(values: CmapValues): readonly string[] {
   );
 }
 
-/** Keys of the statistics, because only they show whether corosync was built to encrypt by default. */
+/**
+ * Returns the key of knet's counter of encrypted packets. It is read because no setting shows whether corosync was built
+ * to encrypt by default.
+ */
 export function encryptionKeys(values: CmapValues): readonly string[] {
   return transport(values) === "knet" ? [ENCRYPTED_PACKETS] : [];
 }
 
-/** `nodelist.local_node_pos` is missing after a failed reload. */
+/**
+ * Reads the local node's ID from votequorum's key, because `nodelist.local_node_pos` is missing after a failed reload.
+ */
 export function ownNodeId(values: CmapValues): number | undefined {
   return number(values, "runtime.votequorum.this_node_id");
 }
@@ -304,7 +313,7 @@ function discoveredNodes(values: CmapValues): readonly DiscoveredNode[] {
     .map((nodeId) => ({ nodeId, addresses: memberAddresses(values, nodeId) }));
 }
 
-/** All nodes have the same links. */
+/** Reads the link numbers from the first node of the node list, because all nodes have the same links. */
 function linkNumbers(values: CmapValues): readonly number[] {
   return LINK_NUMBERS.filter(
     (link) => `nodelist.node.0.ring${link}_addr` in values,

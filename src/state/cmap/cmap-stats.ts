@@ -22,7 +22,7 @@ export interface CmapStats {
   readonly totem: TotemStats;
   /** Newest first: the last ten times that corosync got no CPU time for most of a token timeout. */
   readonly pauses: readonly SchedulingPause[] | undefined;
-  /** How far the counters may lag behind. */
+  /** How much older than the read the counters can be, because corosync 2 copies them to cmap only at intervals. */
   readonly lagMs: number;
 }
 
@@ -38,7 +38,7 @@ export interface KnetLink extends LinkId {
   readonly txErrors: number | undefined;
   /** The MTU is undefined while disconnected, and until knet has probed it. */
   readonly mtuBytes: number | undefined;
-  /** The divisor of the average latency. */
+  /** The number of pings over which knet averages the latency. */
   readonly latencySamples: number | undefined;
   readonly pings: Pings | undefined;
 }
@@ -149,7 +149,7 @@ export function totemStatKeys(config: CmapValues): readonly string[] {
   ];
 }
 
-/** For each link, the counter that moves with its next change of state. */
+/** Returns the counter to watch for each link's next change: `down_count` if the link is up, otherwise `up_count`. */
 export function linkCounters(
   links: readonly KnetLink[],
 ): readonly { readonly name: string; readonly value: number }[] {

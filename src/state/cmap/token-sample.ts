@@ -8,26 +8,29 @@ import {
 } from "./cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 
-/** What native/cmap.cc samples. It reports nothing while the first key keeps moving and the others stay the same. */
+/**
+ * Tells native/cmap.cc which keys to sample. The first key is the counter of received tokens. No sample is reported while
+ * that counter keeps rising and the other keys stay the same.
+ */
 export interface Sampling {
   readonly map: CmapName;
   readonly names: readonly string[];
   /**
-   * One of `names`. The other keys change only after it has, so they are read only then, during a stall and for the
-   * first sample.
+   * The key of `names` that changes first in a membership change. The remaining membership counters are read only after
+   * this key has changed, while the token is stalled, and for the first sample.
    */
   readonly signal: string;
-  /** The time between samples. During a stall it is a third of this. */
+  /** The time between samples. While the token is stalled, samples are taken three times as often. */
   readonly intervalMs: number;
-  /** How long the first key may stay the same without being reported. */
+  /** How long the token counter may stay the same before the token is reported as stalled. */
   readonly restMs: number;
 }
 
 export interface RawTokenSample {
   readonly values: CmapValues;
-  /** The last earlier sample in which the first key had moved. */
+  /** The time of the last earlier sample in which the token counter had changed. */
   readonly movedAt: Instant;
-  /** How long the first key has stayed the same, at least; 0 if it has moved. */
+  /** A lower bound for how long the token counter has stayed the same; 0 if it has just changed. */
   readonly stillMs: number;
   /** Whether `stillMs` is longer than `restMs`. */
   readonly isStalled: boolean;
@@ -38,7 +41,7 @@ export interface TokenSample {
   readonly hasArrived: boolean;
   /** When a token was last seen, before this sample. */
   readonly seenAt: Instant;
-  /** How long no token has arrived, at least; 0 as long as an idle ring may hold it. */
+  /** A lower bound for the time since the last token. It stays 0 while the wait is still normal for an idle ring. */
   readonly awayMs: number;
   /** How often totem formed a membership, began to gather members, and timed out waiting for the token. */
   readonly memberships: number;
@@ -52,7 +55,7 @@ const SAMPLES_PER_TIMEOUT = 20;
 /** This is the sampling interval for the default token timeout. Shorter ones would cost too much CPU time. */
 const SHORTEST_INTERVAL_MS = 150;
 const LONGEST_INTERVAL_MS = 1_000;
-/** An idle ring holds the token for `hold`, by default 19% of the timeout. */
+/** An idle ring holds the token for `totem.hold` (by default 19% of the timeout). Allow this multiple of that time. */
 const HOLD_TOLERANCE = 1.25;
 
 /** Returns undefined if the token timeout is unknown. */

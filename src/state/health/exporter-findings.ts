@@ -5,7 +5,10 @@ import { type FindingCode, toFindings } from "./table.ts";
 
 type Findings = readonly Finding<FindingCode>[];
 
-/** The alert VotequorumCertificateExpiring has the same two limits. */
+/**
+ * Warn about a certificate this long before it expires. The alert VotequorumCertificateExpiring uses the same threshold,
+ * and also the one below.
+ */
 const RENEW_WITHIN_MS = 14 * 86_400_000;
 /**
  * Tools renew a certificate when a third of its lifetime is left. Warning at a quarter keeps short-lived certificates

@@ -1,4 +1,4 @@
-// Why the services that need corosync do not work on this node. Cheap enough to ask with every event.
+// Detects why services that need corosync do not work on this node. The checks are cheap enough to run on every event.
 import type { CurrentQuorum } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
@@ -45,7 +45,7 @@ function tokenLost({ token }: CurrentQuorum): DetectedFinding | undefined {
   };
 }
 
-/** The first signs of a failure, before the token times out. */
+/** Whether there is an early sign of failure: a membership change, an overdue token or an unreachable member. */
 export function mayBeFailing({
   isSyncing,
   token,

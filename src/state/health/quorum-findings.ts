@@ -39,7 +39,7 @@ type Detection = DetectedFinding | undefined;
 export const RELOAD_REFUSED =
   'corosync refused the last reload of corosync.conf, and may not start with it: see "corosync -t" and its log.';
 
-/** A pause this close to a quorum loss explains it. */
+/** A scheduling pause of corosync within this time of a quorum loss is reported as the reason for the loss. */
 const PAUSE_WINDOW_MS = 60_000;
 const QNETD_PORT = 5403;
 
@@ -99,7 +99,8 @@ function reloadRefused({ config }: QuorumFacts): Detection {
 }
 
 function boundToLoopback({ config, quorum }: QuorumFacts): Detection {
-  // cmap can keep the first address after corosync has bound to the right one.
+  // Ignore a loopback address if other nodes are members: cmap can still show it after corosync has bound to
+  // the right address.
   if (quorum.nodes.filter(isMember).length > 1) return undefined;
   if (config === undefined || config.nodes.length < 2) return undefined;
   const loopback = config.boundAddresses?.find(
@@ -115,7 +116,10 @@ function boundToLoopback({ config, quorum }: QuorumFacts): Detection {
   };
 }
 
-/** The journal can be older than this corosync process, and know that a node was stopped. */
+/**
+ * Reports the nodes that this corosync process has never seen. Nodes that were stopped cleanly according to the journal,
+ * which can reach further back, are left out.
+ */
 function neverJoined({
   state: { config },
   quorum,
@@ -142,7 +146,10 @@ function neverJoined({
   };
 }
 
-/** The expected votes in corosync.conf override the node list. With too few, two partitions that start apart get quorum. */
+/**
+ * Reports an `expected_votes` in corosync.conf that differs from the votes of the node list, which it overrides. If it is
+ * too low, two partitions that start without a connection both get quorum.
+ */
 function expectedVotesOverridden({
   config,
   quorum: { flags },
@@ -168,7 +175,10 @@ function expectedVotesOverridden({
   };
 }
 
-/** The votes of a quorum device are left out, because corosync may not expect them until they have been cast. */
+/**
+ * Reports expected votes that are lower than corosync.conf specifies. The comparison leaves out the votes of a quorum
+ * device, because corosync may not expect them until they have been cast.
+ */
 function expectedVotesLowered({
   state,
   config,
@@ -177,7 +187,8 @@ function expectedVotesLowered({
   const { expectedVotes, flags } = quorum;
   if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
   const configured = configuredVotes(config);
-  // After a node was removed, expected votes drop before the shorter node list is read.
+  // When a node is removed, expected votes drop before the exporter reads the shorter node list. To avoid a false
+  // finding, require that they were already too low at the last read of the configuration.
   const { expectedVotesAtConfig = configured } = state;
   if (Math.max(expectedVotes, expectedVotesAtConfig) >= configured)
     return undefined;
@@ -203,7 +214,10 @@ function twoNodeMisused({ config, quorum }: QuorumFacts): Detection {
   };
 }
 
-/** A node that started with a longer node list raises quorum at the next membership change. */
+/**
+ * Reports that quorum needs more than a majority of the expected votes. A node that started with a longer node list
+ * causes this at the next membership change.
+ */
 function quorumRaised({ quorum }: QuorumFacts): Detection {
   const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
   const usualVotes = majorityOf(expectedVotes);
@@ -242,7 +256,10 @@ function waitingForAll({ quorum }: QuorumFacts): Detection {
   };
 }
 
-/** corosync-qdevice registers when it starts, and stays registered if it is killed. */
+/**
+ * A quorum device that is configured but not registered means that corosync-qdevice is not running, because it registers
+ * at its start. This misses a killed corosync-qdevice, which stays registered.
+ */
 function qdeviceNotRunning({
   config,
   quorum: { qdevice },
@@ -276,7 +293,7 @@ function qdeviceNotVoting({
   };
 }
 
-/** During a sync, the nodes get their votes one after the other. */
+/** Reports members that lack the quorum device's vote, except during a sync, when nodes get that vote one by one. */
 function qdeviceNotVotingForPeers({ state, quorum }: QuorumFacts): Detection {
   if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
   const peers = quorum.nodes.filter(lacksQdeviceVote);

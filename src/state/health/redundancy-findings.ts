@@ -1,10 +1,10 @@
-// Which nodes and links are missing, and what that leaves in reserve.
+// Findings about missing nodes, links that are down, and whether the cluster can survive another failure.
 import { groupBy } from "../../groups.ts";
 import { listNames } from "../../text.ts";
 import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 
-/** Facts that the status of every version has. */
+/** The input of the redundancy checks. It is limited to facts that every exporter version reports in its status. */
 export interface Redundancy {
   readonly quorate: boolean;
   readonly nodeFailuresTolerated: number;
@@ -105,7 +105,7 @@ function noMargin(facts: Redundancy): DetectedFinding | undefined {
   };
 }
 
-/** A member that has lost all its links is unreachable, which is another finding. */
+/** Reports failed links to members that still have a working link. `member-unreachable` covers members without any. */
 function linksDown({ nodes, links }: Redundancy): readonly DetectedFinding[] {
   const linksTo = groupBy(links, ({ nodeId }) => nodeId);
   const down = nodes.flatMap(({ nodeId, name, isMember }) => {

@@ -167,7 +167,7 @@ function mtuDiffers(state: State, links: readonly JudgedLink[]): Detection {
   };
 }
 
-/** One sentence for each of the first links. */
+/** Returns one sentence per link for up to `MAX_NAMED_LINKS` links, followed by the total if there are more. */
 function describeLinks(
   { config }: State,
   links: readonly JudgedLink[],

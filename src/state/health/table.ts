@@ -17,7 +17,7 @@ export type Effect =
 
 export interface Meaning {
   readonly effect: Effect;
-  /** A clause without names or figures. */
+  /** A short description of the finding, such as "a link is down", without node names or numbers. */
   readonly headline: string;
   /** A page in docs/runbooks. null if the finding says all that there is to say. */
   readonly runbook: string | null;
@@ -224,12 +224,12 @@ export const healthTable = {
 
 export type FindingCode = keyof typeof healthTable;
 
-/** What a detector returns. The severity is for the table to decide. */
+/** A finding without its severity, which `toFindings()` derives from `healthTable`. */
 export interface DetectedFinding extends Omit<
   Finding<FindingCode>,
   "severity"
 > {
-  /** Set if the finding is worth a note, but too slight for the effect that `healthTable` gives its code. */
+  /** Lowers the severity to "info", for a case that is too mild for the effect that `healthTable` gives its code. */
   readonly isHarmless?: boolean;
 }
 

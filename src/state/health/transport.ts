@@ -1,4 +1,4 @@
-/** What to check, besides the usual, when packets of this transport do not arrive. */
+/** Returns extra troubleshooting steps for packet loss that apply only to this totem transport. */
 export function transportAdvice(
   transport: string | undefined,
 ): readonly string[] {

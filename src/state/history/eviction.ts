@@ -40,9 +40,14 @@ const noiseKinds: ReadonlySet<string> = new Set<ChangeKind>([
   "corosync-paused",
 ]);
 
-/** corosync drops a node within this time after its links have failed, even with the timeouts that clouds recommend. */
+/**
+ * Events within this time of an incident count as part of it. corosync drops a node within this time after its links have
+ * failed, even with the long timeouts that cloud providers recommend.
+ */
 const NEAR_INCIDENT_MS = 120_000;
-/** Noise is evicted down to this share of the limit, so that not every new event starts another search for it. */
+/**
+ * Eviction shrinks the journal to this share of `maxEvents`, so that it does not have to run again for every new event.
+ */
 const SHARE_AFTER_EVICTION = 0.9;
 
 /** @param events oldest first */
@@ -70,7 +75,10 @@ export function evict<Event extends RecordedEvent>(
   ).slice(-maxEvents);
 }
 
-/** Whether a journal from which noise was evicted has also lost its beginning. */
+/**
+ * Whether eviction has removed the oldest events: the journal has an eviction marker, and no longer begins with the
+ * exporter's first start.
+ */
 export function hasLostBeginning(events: readonly RecordedEvent[]): boolean {
   const [first] = events;
   const isFirstStart =
@@ -78,14 +86,17 @@ export function hasLostBeginning(events: readonly RecordedEvent[]): boolean {
   return !isFirstStart && events.some(({ kind }) => kind === "events-evicted");
 }
 
-/** The episodes that have ended before the position `end`, in the order of their ends. */
+/**
+ * Groups the link, token and pause events before index `end` into units that are evicted together, sorted by their last
+ * event. Failures that have not ended are left out.
+ */
 function findEpisodes(
   events: readonly RecordedEvent[],
   end: number,
 ): readonly Episode[] {
   const isNearIncident = indexIncidents(events);
   const episodes: Episode[] = [];
-  /** The position of each failure that has not ended, by what has failed. */
+  /** The index of each `link-down` or `token-lost` event whose recovery has not been seen yet, by link or "token". */
   const open = new Map<string, number>();
   events.slice(0, end).forEach((event, index) => {
     if (!isKnownEvent(event) || !noiseKinds.has(event.kind)) return;
@@ -99,11 +110,11 @@ function findEpisodes(
     const subject = isOfLink ? `${event.nodeId}/${event.link}` : "token";
     const start = open.get(subject);
     if (event.kind === "link-down" || event.kind === "token-lost") {
-      // A restart has hidden the end of the previous failure.
+      // Two failures in a row mean that the recovery was missed during a restart, so the first is evicted on its own.
       if (start !== undefined) add([start], start);
       open.set(subject, index);
     } else if (event.kind === "link-up" || event.kind === "token-back") {
-      // An end without a recorded beginning belongs to a failure that already existed at a start.
+      // A recovery without a recorded failure ends a failure that already existed when corosync or the exporter started.
       add(start === undefined ? [index] : [start, index], start ?? 0);
       open.delete(subject);
     } else {
@@ -154,7 +165,7 @@ function areNear(
   );
 }
 
-/** The positions of whole episodes, until there are at least `count`. */
+/** Collects the event indexes of the oldest episodes until there are at least `count`. An episode is never split. */
 function oldestEpisodeIndexes(
   episodes: readonly Episode[],
   count: number,

@@ -1,5 +1,5 @@
-// A journal belongs to one node of one cluster. A host can have been something else before: a cluster of its own with the
-// distribution's corosync.conf, or the node from which it was cloned. That part is stored, but is no evidence.
+// Filters out the events that a host recorded under another cluster name or node ID, for example with the distribution's
+// default corosync.conf, or before it was cloned. They stay in the journal, but must not be used to explain incidents.
 import { isDeepStrictEqual } from "node:util";
 import type { KnownEvent } from "../quorum/change.ts";
 
@@ -28,7 +28,8 @@ function underOtherIdentities(events: readonly KnownEvent[]): readonly Range[] {
   const ranges: Range[] = [];
   let start = 0;
   for (const change of changes) {
-    // corosync's first answers are recorded before its configuration is read, and belong to the new identity.
+    // Cut at the time of connecting, not at the `identity-changed` event: the first poll results are recorded before the
+    // configuration is read, but already belong to the new identity.
     const { since = change.time } = change;
     const position = events.indexOf(change);
     const end =
@@ -43,7 +44,10 @@ function underOtherIdentities(events: readonly KnownEvent[]): readonly Range[] {
   return ranges;
 }
 
-/** Older versions do not record `identity-changed`. But a node is always among the members that it sees. */
+/**
+ * Finds the events from under another node ID in journals of older versions, which lack `identity-changed`. A node is
+ * always in its own membership, so a member list without `nodeId` was recorded under another ID.
+ */
 function underOtherNodeId(
   events: readonly KnownEvent[],
   nodeId: number,

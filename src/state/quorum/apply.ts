@@ -38,10 +38,10 @@ function applyEvent(state: State, event: CorosyncEvent): State {
     case "connected":
       return {
         ...state,
-        // After a restart of corosync everything starts anew: a node that boots has not lost quorum.
+        // Forget the old values when corosync has restarted, so that starting without quorum is not a quorum loss.
         ...(event.life !== state.life && {
           ...nothingKnown,
-          // A loss of quorum outlasts the restart, until quorum is back.
+          // Remember a missing quorum across the restart, so that its return is recorded as `quorum-gained`.
           known: state.known.quorate === false ? { quorate: false } : {},
           startedAfter: state.absentAt,
         }),
@@ -96,7 +96,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         }),
         hadPidFile: false,
         absentAt: code === "CS_ERR_LIBRARY" ? at : state.absentAt,
-        // All links are down when corosync starts, which is not a failure.
+        // Forget the link states. All links are down when corosync starts again, which must not be recorded as a failure.
         stats: undefined,
         token: unseenToken,
         connection: {
@@ -144,7 +144,7 @@ function findChanges(
   const { at } = event;
   const { known: from } = before;
   const { known: to } = after;
-  // `since` is set if corosync was not answering before.
+  // If corosync was not answering, the change happened at some time since its last answer, which `since` records.
   const seen = isAnswering(before, at)
     ? { at }
     : { at, since: before.countedUntil };
@@ -174,7 +174,10 @@ function findChanges(
   ];
 }
 
-/** corosync-qdevice withdraws its vote before it unregisters, so at first a stop looks like the loss of qnetd. */
+/**
+ * Whether a quorum loss may come from a planned stop of corosync-qdevice. It withdraws its vote before it unregisters, so
+ * at first a stop looks like the loss of qnetd.
+ */
 function mayBeQdeviceStop(before: State, event: CorosyncEvent): boolean {
   return (
     before.known.isQdeviceVoting === true &&
@@ -245,8 +248,8 @@ function memberChanges(
       .map((nodeId): Change => ({
         kind: "node-joined",
         nodeId,
-        // The name is not from `names`: a new node can join with the ID of a removed one before the node list is read
-        // again.
+        // Do not use the remembered `names` here: a new node can join with the ID of a removed one before the node list
+        // is read again, and would get the removed node's name.
         nodeName: nodeName(before.config, nodeId),
         ...seen,
       })),
@@ -264,7 +267,7 @@ function ringOf(event: CorosyncEvent): { readonly ringId: string } | undefined {
   };
 }
 
-/** The one place that decides whether nodes left with the token lost. */
+/** Decides `isTokenLost` for `node-left` events, which tells a failure from a clean stop. Nothing else decides that. */
 function tokenAtDeparture(
   before: Token,
   after: Token,
@@ -314,8 +317,8 @@ function observationChanges(
 }
 
 /**
- * Without knet, a corosync that starts can join others before the exporter connects. Its ring is no older than the
- * process, so the ring ID is recorded only if the process has just started.
+ * Returns the current ring ID if corosync has only just started, so that the ring must have just formed. This is needed
+ * without knet, where corosync can join the other nodes before the exporter has connected.
  */
 function ringOfStart(
   { ringId, startedAfter }: State,
@@ -335,7 +338,10 @@ function changed<Value>(
   return isChanged ? [change(from, to)] : [];
 }
 
-/** Adds the time since the last event to the counters. An event proves that the state before it lasted until then. */
+/**
+ * Adds the elapsed time to the counters of time without quorum and of unobserved time. Only polls and callbacks advance
+ * them, because they prove that the previous state lasted until now.
+ */
 function countTime(
   before: State,
   { at, kind }: CorosyncEvent,

@@ -25,13 +25,15 @@ export type ChangeFacts =
   | ({ readonly kind: "node-joined" } & Member)
   | ({
       readonly kind: "node-left";
-      /** A stopping corosync announces that it leaves. A node that fails takes the token with it. Missing if not known. */
+      /**
+       * True after a failure, which loses the token; false after a clean stop, which is announced. Missing if unknown.
+       */
       readonly isTokenLost?: boolean;
     } & Member)
   /** The node list has a new entry. What was recorded about its ID before belongs to an earlier node. */
   | ({
       readonly kind: "node-added";
-      /** A new node can join before the node list is read again. */
+      /** Whether the new node is already a member, since it can join before the exporter reads the node list again. */
       readonly isMember: boolean;
     } & Peer)
   /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
@@ -41,7 +43,7 @@ export type ChangeFacts =
   | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & ConnectionFailure)
-  /** What the PID file shows about the exit that `corosync-lost` reported. A later one replaces it. */
+  /** Follows `corosync-lost`, and says whether the PID file indicates a crash. A later `corosync-exited` overrides it. */
   | {
       readonly kind: "corosync-exited";
       /** This is missing if it has become doubtful whether corosync crashed. */
@@ -61,8 +63,8 @@ export type ChangeFacts =
   /** Nothing was observed between `since`, the last sign of life of the previous exporter, and `at`. */
   | { readonly kind: "exporter-started" }
   /**
-   * corosync answers, after nothing was known since `since`. This event carries the first values, for which no changes
-   * are recorded.
+   * corosync answers after a period without data, which began at `since`. The event carries the initial quorum state and
+   * members, because initial values produce no change events.
    */
   | {
       readonly kind: "observation-started";
@@ -81,7 +83,7 @@ export type ChangeFacts =
       /** Whether `previous` is known only from the journal, which may have been copied from another host. */
       readonly isFromJournal: boolean;
     }
-  /** Stands in a full journal where the last evicted event was. */
+  /** A marker that takes the place of the newest event that was evicted from a full journal. */
   | { readonly kind: "events-evicted"; readonly scope: EvictionScope }
   | TokenFacts
   /** Signs of a bad network in the minute before an incident, which began at `since`. */
@@ -93,13 +95,13 @@ export type ChangeFacts =
       readonly links: readonly DegradedLink[];
     };
 
-/** Whose journal it is. The name of the node is no part of that, because a node can be renamed. */
+/** Identifies the node to which a journal belongs. The node's name is left out, because a node can be renamed. */
 export interface ClusterIdentity {
   readonly clusterName: string;
   readonly nodeId: number;
 }
 
-/** `noise`: events about links and the token between incidents. `links`: link events during incidents too. */
+/** What was evicted. `noise`: link and token events between incidents. `links`: link events during incidents too. */
 export type EvictionScope = "noise" | "links";
 
 interface Peer {
@@ -192,7 +194,9 @@ export interface RecordedEvent {
 /** A change with an ID and readable times. */
 export type KnownEvent = RecordedEvent & ChangeFacts;
 
-/** False for an event of a newer version. The fields were checked where the event was read. */
+/**
+ * Returns false for an event kind of a newer version. Checking the kind is enough, because parsing validated the fields.
+ */
 export function isKnownEvent(event: RecordedEvent): event is KnownEvent {
   return isChangeKind(event.kind);
 }

@@ -38,7 +38,7 @@ export type CorosyncEvent = { readonly at: Instant } &
     | {
         readonly kind: "quorum";
         readonly quorate: boolean;
-        /** Tracking has started during a sync, so corosync has not declared this state. */
+        /** Set if the exporter connected during a sync. `quorate` is then an interim value that can still change. */
         readonly isProvisional?: boolean;
       }
     /** Node list callback: a sync has begun, with these members. */
@@ -53,7 +53,10 @@ export type CorosyncEvent = { readonly at: Instant } &
     /** `votequorum_getinfo` of all known nodes, starting with the local node. */
     | {
         readonly kind: "poll";
-        /** The answers can be this old: they may have waited while the exporter was stopped. */
+        /**
+         * When the poll was sent. The answers can be that old, because they may have waited while the exporter
+         * was paused.
+         */
         readonly askedAt: Instant;
         readonly nodes: readonly [NodeInfo, ...NodeInfo[]];
       }
@@ -67,7 +70,7 @@ export type CorosyncEvent = { readonly at: Instant } &
       } & ConnectionFailure)
     /** The token is late or has just come back, or totem's state has changed. */
     | { readonly kind: "token"; readonly sample: TokenSample }
-    /** A read of cmap has not ended in time. It waits for the end of a sync. */
+    /** A read of cmap has timed out, as happens while it waits for a membership sync to end. */
     | { readonly kind: "cmap-timeout" }
     | {
         readonly kind: "cmap";

@@ -44,7 +44,10 @@ export function count(counters: Counters, change: Change): Counters {
   return { ...counters, ...countsAfter(counters, change) };
 }
 
-/** Adds to `to` what the counters have gained since `from`. */
+/**
+ * Adds the increase from `from` to `counters` onto `to`. This combines the counts since the exporter's start with those
+ * of a journal that was read late.
+ */
 export function rebase(
   counters: Counters,
   from: Counters,

@@ -13,8 +13,8 @@ import { type CurrentToken, describeToken } from "../ring/token.ts";
 export interface CurrentQuorum {
   readonly quorate: boolean;
   /**
-   * Whether there are too few votes so far in a sync. corosync declares the result at its end, which a quorum device can
-   * delay.
+   * Whether a membership change is running with too few votes so far, while corosync still reports the old quorum.
+   * corosync declares the result only at the end of the sync, which a quorum device can delay.
    */
   readonly isQuorumPending: boolean;
   readonly expectedVotes: number;
@@ -22,7 +22,10 @@ export interface CurrentQuorum {
   readonly totalVotes: number;
   /** Votes needed for quorum, as corosync reports them. */
   readonly quorumVotes: number;
-  /** With wait_for_all, a node without quorum needs all votes. Each loss of quorum arms it again. */
+  /**
+   * `quorumVotes`, or all expected votes if wait_for_all is set and the node lacks quorum. corosync waits for all nodes
+   * again after each quorum loss.
+   */
   readonly neededVotes: number;
   readonly nodeFailuresTolerated: number;
   /** Bits `VOTEQUORUM_INFO_*`, see flags.ts. */
@@ -145,7 +148,7 @@ function currentToken(state: State, now: Instant): CurrentToken | undefined {
     token.sample !== undefined &&
     !isCmapSilent &&
     currentStats(state, now) !== undefined;
-  // A loss lasts until a sample or a new membership shows the token.
+  // A lost token is reported even without current samples, until a sample or a new membership shows that it is back.
   const isKnown = isSampled || token.loss !== undefined;
   return isKnown && timers !== undefined
     ? describeToken(token, timers, now)
@@ -154,7 +157,7 @@ function currentToken(state: State, now: Instant): CurrentToken | undefined {
 
 function unreachableMembers(state: State, now: Instant): readonly string[] {
   const { known, config, statsAt, calledBackAt } = state;
-  // The links to a node that has just joined were down at the read before.
+  // Ignore link states from before the last membership change: they would show a node that just joined as unreachable.
   if ((statsAt?.monotonicMs ?? 0) < calledBackAt.monotonicMs) return [];
   const links = currentStats(state, now)?.links ?? [];
   const unreachable = new Set(links.map(({ nodeId }) => nodeId));
@@ -170,7 +173,7 @@ function nodes(state: State): readonly SeenNode[] {
   // Once this node is removed from corosync.conf, the other nodes do not count as missing here.
   const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
   const configured = listed.map((node) => node.nodeId);
-  // After a node was removed from the configuration, corosync lists it as dead until its own restart.
+  // Hide dead nodes that are not in the node list, because corosync keeps reporting a removed node until it restarts.
   const isListed = configured.length > 0 && configAt !== undefined;
   const seen = infos
     .filter((info) => info.state !== DEAD || !isListed)

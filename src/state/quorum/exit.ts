@@ -1,5 +1,5 @@
-// Tells a crash of corosync from a clean stop by its PID file, which it removes last. Other nodes can tell them apart only
-// while they are in one ring with it.
+// Distinguishes a crash of corosync from a clean stop by the PID file, which corosync removes as the last step of a clean
+// stop. Other nodes can tell the difference only if they were in the same ring.
 import type { CorosyncEvent } from "./corosync-event.ts";
 
 /** The exit of a corosync whose PID file the exporter was able to see. */
@@ -14,7 +14,9 @@ interface Before {
   readonly hadPidFile: boolean;
 }
 
-/** A clean stop takes about a second after it has closed its connections. */
+/**
+ * A PID file that still exists this long after the disconnect means a crash. A clean stop removes it in about a second.
+ */
 const LONGEST_STOP_MS = 10_000;
 
 export function followExit(
@@ -25,7 +27,7 @@ export function followExit(
   if (wasConnected) {
     const { monotonicMs } = at;
     if (hasPidFile === true) return { monotonicMs };
-    // A poll that is under way fails only seconds after the exit.
+    // After a clean stop the PID file can already be gone, because a pending poll fails only seconds after the exit.
     const isRemoved = hadPidFile && hasPidFile === false;
     return isRemoved ? { monotonicMs, hasCrashed: false } : undefined;
   }
@@ -36,7 +38,7 @@ export function followExit(
   )
     return exit;
   const isLate = at.monotonicMs - exit.monotonicMs > LONGEST_STOP_MS;
-  // A very slow stop looks like a crash after which somebody has cleaned up.
+  // A PID file that disappears this late proves nothing: the stop was very slow, or somebody cleaned up after a crash.
   if (isLate) return hasPidFile ? { ...exit, hasCrashed: true } : undefined;
   return hasPidFile ? exit : { ...exit, hasCrashed: false };
 }

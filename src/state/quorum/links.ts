@@ -68,7 +68,8 @@ function newPauses(
   { pauses = [] }: CmapStats,
 ): readonly SchedulingPause[] {
   const known = stats?.pauses?.map(({ realtimeMs }) => realtimeMs);
-  // The clock can be set back, so timestamps decide which pauses are new only at the first read.
+  // Find new pauses by comparing with the previous list, because the clock can be set back. Only the first read, which
+  // has no such list, goes by time.
   return pauses.filter(({ realtimeMs }) =>
     known === undefined
       ? realtimeMs > newestPauseMs
@@ -82,7 +83,7 @@ function wasCleared(before: KnetLink, link: KnetLink): boolean {
 
 function linkQuality(state: State, link: KnetLink, at: Instant): LinkQuality {
   const previous = findLink(state.stats?.links, link);
-  // If reads were missed, the peer may have been away in between.
+  // Compare ping counters only between consecutive reads. If reads were missed, the peer may have been down in between.
   const isContinued =
     previous !== undefined &&
     !wasCleared(previous, link) &&
@@ -108,7 +109,7 @@ function linkChanges(
     nodeName: nodeName(state.config, link.nodeId),
     link: link.link,
     at,
-    // Until the previous read, the link was seen in its last state, which tells whether it failed before its node left.
+    // The link changed after the previous read. `why` needs that time to tell whether it failed before the node left.
     ...(state.statsAt && { since: state.statsAt }),
   });
   const shown =

@@ -49,7 +49,8 @@ export function nodeFailuresTolerated(
     return failures;
   }
 
-  // The member with the fewest votes is worst off, unless another one lacks the vote of the device.
+  // Only two survivors can be the worst case: the member with the fewest votes, and the one with the fewest votes among
+  // those that lack the quorum device's vote.
   const lightestFirst = [...members].sort((a, b) => a.votes - b.votes);
   const [lightest = own] = lightestFirst;
   const withoutQdevice = lightestFirst.find(
@@ -81,7 +82,7 @@ export function mayHoldLastVote(
   return isLms(config) && waitsForAll;
 }
 
-/** The other algorithm, and the default, is ffsplit. */
+/** Whether the quorum device uses the lms (last man standing) algorithm instead of the default, ffsplit. */
 function isLms(config: ClusterConfig | undefined): boolean {
   return config?.quorum["quorum.device.net.algorithm"] === "lms";
 }

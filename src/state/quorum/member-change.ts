@@ -1,25 +1,27 @@
-// How long a membership change has been running. It begins when totem gathers members, and ends with the quorum
-// callback. Until then corosync delivers no messages, so that services hang, although it reports the old quorum state.
-// votequorum calls back late or not at all. So it also counts that totem gathers members again and again, and that cmap
-// is silent: it is not read during a sync.
+// Measures how long a membership change has been running, from when totem gathers members until the quorum callback. In
+// that time corosync delivers no messages, so services hang, although it reports the old quorum state. votequorum calls
+// back late or not at all, so two more signs count as a running change: totem's gather counter rises, or a read of cmap
+// times out, because cmap is not read during a sync.
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 import type { MemberChange, State } from "./state.ts";
 
-/** A sync takes milliseconds. */
+/** A sync normally takes milliseconds, so one that lasts longer than this counts as stuck. */
 const LONGEST_SYNC_MS = 10_000;
-/** This time allows for several failures in a row, in addition to the consensus timeout. */
+/** Membership counts as stuck after this time plus the consensus timeout, which allows for several failures in a row. */
 const LONGEST_GATHERING_MS = 20_000;
 /** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
 const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 
-/** Whether totem has gathered members again, and votequorum has not called back since. Only a callback ends that. */
+/**
+ * Whether totem has started gathering members since votequorum's last callback. It stays true until the next callback.
+ */
 export function isGathering(
   { isGathering, stats, statsAt, calledBackAt }: State,
   next: CmapStats,
 ): boolean {
   const before = stats?.totem.gathers;
-  // The counter falls when the statistics are cleared.
+  // Count only an increase, because the counter falls when the statistics are cleared.
   const hasGathered =
     before !== undefined && (next.totem.gathers ?? 0) > before;
   const isUnannounced =
@@ -44,8 +46,9 @@ export function followChange(
     return { ...change, blockedMs, settledMs: 0 };
   }
   const settledMs = change.settledMs + passedMs;
-  // Members that cannot all reach each other stay together for up to a consensus timeout and a second. If only cmap shows
-  // that the next change has begun, this is known after its interval and timeout.
+  // Changes in quick succession count as one, so wait before treating this one as over. Members that cannot all reach
+  // each other stay together for up to a consensus timeout and a second, and noticing the next change through cmap takes
+  // its read interval plus its timeout.
   const longestMs = consensusMs(before) + 2000 + CMAP_INTERVAL_MS + 2000;
   const isOver = settledMs >= Math.min(change.blockedMs, longestMs);
   return isOver ? begun : { ...change, settledMs };

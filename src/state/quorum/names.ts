@@ -22,7 +22,7 @@ export function distinctName(
 
 type ListedNode = Pick<ConfiguredNode, "nodeId" | "name" | "addresses">;
 
-/** What people read for a node of the node list. */
+/** Returns the name of a node for messages and pages, with its ID appended if several nodes have that name. */
 export function displayName(
   config: { readonly nodes: readonly ListedNode[] } | undefined,
   nodeId: number,
@@ -37,8 +37,8 @@ export function displayName(
 }
 
 /**
- * Its name, else a ring address that is a host name, else `hostname`, else "node 3".
- * @param hostname as its exporter reports it
+ * Returns the node's configured name. The fallbacks are a ring address that is a host name, `hostname`, and "node 3".
+ * @param hostname the host name that the node's exporter reports
  */
 export function readableName(
   { nodeId, name, addresses }: ListedNode,

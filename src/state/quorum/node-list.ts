@@ -59,7 +59,7 @@ function changedIdentity(
   | undefined {
   if (from?.ownNodeId === undefined || to?.ownNodeId === undefined)
     return undefined;
-  // A reload can delete the name from cmap, while corosync keeps running with it.
+  // An empty cluster name does not count as a change: a reload can delete it from cmap while corosync keeps using it.
   const areNamed = from.clusterName !== "" && to.clusterName !== "";
   const isOtherCluster = areNamed && from.clusterName !== to.clusterName;
   if (!isOtherCluster && from.ownNodeId === to.ownNodeId) return undefined;
@@ -88,15 +88,18 @@ function addedNodes(
     }));
 }
 
-/** `pvecm add` reuses the lowest free ID. A node that is only renamed, or only moved to another network, stays the same. */
+/**
+ * Two entries are the same node if they share the ID and either the name or an address, which allows for a rename or a
+ * move to another network. The ID alone is not enough, because `pvecm add` reuses the lowest free ID.
+ */
 function isSameNode(a: ConfiguredNode, b: ConfiguredNode): boolean {
   const sharesAddress = a.addresses.some((each) => b.addresses.includes(each));
   return a.nodeId === b.nodeId && (a.name === b.name || sharesAddress);
 }
 
 /**
- * A reload deletes the keys that the new file lacks before it validates that file. If it then refuses the file, corosync
- * keeps running with settings that cmap no longer shows.
+ * After a refused reload, restores the missing settings from the last known configuration. corosync deletes the keys that
+ * the new file lacks from cmap before it validates the file, but keeps running with the old settings.
  */
 function runningConfig(
   last: ClusterConfig | undefined,
@@ -117,7 +120,10 @@ function runningConfig(
   };
 }
 
-/** A refused reload only deletes keys. So if any value is new, another reload was accepted since `last`. */
+/**
+ * Whether `read` is `last` with some keys deleted, which is all that a refused reload does. A new value means that
+ * another reload was accepted in between.
+ */
 function isRemainderOf(last: ClusterConfig, read: ClusterConfig): boolean {
   const { configVersion = last.configVersion } = read;
   return (

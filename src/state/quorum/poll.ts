@@ -45,7 +45,7 @@ export function applyPoll(
   };
 }
 
-/** cmap does not answer during a sync. */
+/** Whether cmap has answered since the exporter connected. That proves the sync has ended, because a sync blocks cmap. */
 function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
   return (
     configAt !== undefined && configAt.monotonicMs > connectedAt.monotonicMs
@@ -53,8 +53,8 @@ function hasCmapAnswered({ configAt, connectedAt }: State): boolean {
 }
 
 /**
- * A sync marks the nodes that left as dead before its first callback. A node that is joining is also marked as dead, but
- * it was not a member before.
+ * Returns the members that have turned dead since the previous poll, which a sync shows before its first callback. A
+ * joining node is also marked as dead, but is left out because it was not a member in that poll.
  */
 function droppedMembers(
   { known, infos: before }: State,
@@ -70,7 +70,9 @@ function droppedMembers(
     );
 }
 
-/** The votes of a node that joins can arrive before the first callback of the sync. */
+/**
+ * Whether the poll shows a member that no callback has listed yet. A joining node's votes can arrive before the callback.
+ */
 function hasUnannouncedMember(
   { known: { members } }: State,
   infos: readonly NodeInfo[],
@@ -83,7 +85,10 @@ function hasUnannouncedMember(
   );
 }
 
-/** Nodes also leave without a callback: there is none while totem forms one membership after the other. */
+/**
+ * Removes the dropped nodes from the members if no callback came since the last poll. votequorum sends no callback while
+ * totem keeps forming new memberships.
+ */
 function remainingMembers(
   { known, calledBackAt, polledAt }: State,
   dropped: readonly number[],

@@ -18,18 +18,21 @@ import {
 
 const MAX_REPORTED_LINKS = 4;
 
-/** @param after the state with everything else of the event applied */
+/**
+ * Updates the token state for an event, and returns the resulting changes.
+ * @param after the state with the event already applied to all other fields
+ */
 export function followRing(
   before: State,
   after: State,
   event: CorosyncEvent,
 ): Transition {
   const { token, changes, gap } = followToken(before, after, event);
-  // A lone node loses its token with each failed attempt to join the others, which would flood the journal.
+  // Record nothing while this node is alone: each failed attempt to join loses the token, which would flood the journal.
   if (before.known.members?.length === 1) {
     return { state: { ...after, token }, changes: [] };
   }
-  // A node that fails to receive messages leaves without a token loss.
+  // A member that leaves without a token loss is an incident too, because a node that fails to receive messages does so.
   const isIncident =
     changes.some(({ kind }) => kind === "token-lost") ||
     (before.token.loss === undefined && hasExtraMember(before, after));
@@ -78,7 +81,7 @@ function hasExtraMember({ known }: State, other: State): boolean {
   return known.members.some((nodeId) => !members.includes(nodeId));
 }
 
-/** What was wrong in the minute before an incident. Nothing, if a cable was simply cut. */
+/** Returns a `ring-degraded` change if the network showed warning signs in the last minute. A cut cable shows none. */
 function degradationBefore(state: State, at: Instant): readonly Change[] {
   const retransmits = constantRetransmits(state, at);
   const degraded = judgeLinks(state, RECENT_MS, at).filter(

@@ -11,7 +11,7 @@ import type { LinkQuality } from "../ring/link-quality.ts";
 import { noTokenGaps, type TokenGaps } from "../ring/token-gaps.ts";
 import { type Token, unseenToken } from "../ring/token.ts";
 
-/** The state is current only while `answering`. */
+/** The state of the connection to corosync. Quorum values count as current only while it is `answering`. */
 export type Connection =
   | { readonly kind: "connecting" | "connected" | "answering" | "timeout" }
   | ({
@@ -20,7 +20,7 @@ export type Connection =
       readonly hasPidFile?: boolean;
     } & ConnectionFailure);
 
-/** Values whose changes are reported. Missing until known since the start of corosync. */
+/** The values that are compared to detect changes. Each is missing until this corosync process has reported it. */
 interface LastKnown {
   readonly quorate?: boolean;
   readonly expectedVotes?: number;
@@ -42,9 +42,9 @@ interface CorosyncProcessState {
   readonly known: LastKnown;
   /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the local node. */
   readonly infos: readonly NodeInfo[];
-  /** Whether that answer was given during a membership change. */
+  /** Whether `infos` was polled during a membership change, when votes are not final. */
   readonly areInfosProvisional: boolean;
-  /** Whether the exporter has connected during a sync, and does not know yet what corosync declares. */
+  /** Whether the quorum state is still unknown, because the exporter connected during a sync that has not ended. */
   readonly isUndeclared: boolean;
   readonly ringNodeId: number | undefined;
   readonly ringId: string | undefined;
@@ -80,7 +80,7 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly hadPidFile?: boolean;
   /** Identifies one run of corosync, from its start to its exit. The journal stores it under this name. */
   readonly life: string | undefined;
-  /** When no corosync was last found listening. */
+  /** When a connection last failed because corosync was not running. */
   readonly absentAt: Instant | undefined;
   /** When the last connection to corosync was made. */
   readonly connectedAt: Instant;
@@ -100,7 +100,7 @@ export interface State extends CorosyncProcessState, StateOptions {
    * seconds later.
    */
   readonly expectedVotesAtConfig: number | undefined;
-  /** Node names by node ID. Kept, because a node leaves only after it was removed from corosync.conf. */
+  /** Node names by ID. Old names are kept, because a node that is removed from corosync.conf leaves only afterwards. */
   readonly names: Readonly<Record<number, string>>;
   /** Whether corosync.conf no longer lists this node. Then `config` is the last one that did. */
   readonly isUnlisted: boolean;
@@ -206,7 +206,7 @@ export function save(
   };
 }
 
-/** Early journals lack the quorum options. */
+/** The default for a saved configuration from an early version, which lacks the quorum options. */
 const withoutOptions = { quorum: {} };
 
 /** How often to save the state while nothing changes. */
@@ -221,8 +221,8 @@ export function resume(initial: State, saved: SavedState = {}): Transition {
   const counters = { ...initial.counters, ...saved.counters };
   const gapMs = Math.max(0, at.realtimeMs - countedUntilMs);
   if (known.quorate === false) {
-    // The counter must not be lower than in the last scrape, which may be newer than the last save: Prometheus would
-    // treat that as a reset. So these seconds can be counted twice, here and as unobserved time.
+    // Add the time without quorum that may have been scraped after the last save, because Prometheus would treat a lower
+    // value as a counter reset. These seconds can be counted twice, here and as unobserved time.
     counters.inquorateMs += Math.min(gapMs, SAVE_INTERVAL_MS);
   }
   const hasBooted = bootId !== initial.bootId;
@@ -242,7 +242,7 @@ export function resume(initial: State, saved: SavedState = {}): Transition {
   ];
   const state: State = {
     ...initial,
-    // The exporter starts before corosync, which is not a loss of corosync.
+    // After a boot, forget the old corosync process. The exporter starts first, and must not record `corosync-lost`.
     life: hasBooted ? undefined : saved.life,
     known,
     isLost,

@@ -29,7 +29,7 @@ interface Measurements {
   readonly traffic: readonly Traffic[];
 }
 
-/** Messages between two reads of the statistics. */
+/** How many totem messages were received and retransmitted between two reads of the statistics. */
 export interface Traffic {
   readonly at: Instant;
   readonly received: number;
@@ -48,29 +48,35 @@ export interface JudgedLink {
 // alerts/votequorum.rules.yml has the same thresholds. test/alerts/thresholds.slow.test.ts compares them.
 
 export const LOSS_WINDOW_MS = 300_000;
-/** A healthy LAN loses nothing. From 1% on, links flap, because one lost ping can take a link down. */
+/**
+ * The loss ratio from which to warn. A healthy LAN loses nothing, and from 1% on links flap, because one lost ping can
+ * take a link down.
+ */
 const LOSS_RATIO = 0.01;
-/** With a long token timeout, a single lost ping is more than 1%, so it takes at least this many. */
+/** A warning needs at least this many lost pings, because with a long token timeout a single one is already over 1%. */
 const MIN_LOST_PINGS = 3;
-/** Loss has to show in this many reads, because one short outage shows in up to two. */
+/** A warning needs packet loss in this many reads of the statistics, because one short outage can span two reads. */
 const MIN_LOSSY_READS = 3;
 /**
- * 5 ms is Proxmox VE's limit. It is added to twice the link's usual latency, so that a stretched cluster does not count
- * as slow.
+ * A link is slow if its latency exceeds twice its usual latency plus this margin, which is Proxmox VE's latency limit.
+ * Comparing with the usual latency keeps a cluster that spans several sites from counting as slow.
  */
 const SLOW_LINK_MARGIN_SECONDS = 0.005;
-/** A busy ring resends a message now and then. */
+/** Fewer retransmits than this are ignored, because a busy ring resends a message now and then. */
 const MIN_RETRANSMITS = 10;
-/** A message that never gets through is resent with every token. */
+/**
+ * A single burst is reported from this many retransmits on. A message that never gets through reaches that quickly,
+ * because it is resent with every token.
+ */
 const MIN_BURST_RETRANSMITS = 100;
 /**
- * Retransmits as a share of the messages that a node receives, which include those that it has resent. Random loss stays
- * far below.
+ * A retransmit storm begins when retransmits reach this share of the received messages, which include the resent ones.
+ * Random packet loss stays far below it.
  */
 const STORM_RATIO = 0.5;
-/** This window covers two reads. */
+/** A retransmit storm is detected over this window, which covers two reads of the statistics. */
 const STORM_WINDOW_MS = 10_000;
-/** Besides the regular reads, there is one for each membership change. */
+/** Caps the traffic history, because each membership change adds a read of the statistics to the regular ones. */
 const MAX_TRAFFIC_READS = 150;
 
 /** Adds the traffic since the last read, and keeps that of the last five minutes. */
@@ -80,7 +86,7 @@ export function followTraffic(
   at: Instant,
 ): readonly Traffic[] {
   const kept = trafficWithin(traffic, LOSS_WINDOW_MS, at);
-  // Resending is a normal part of a membership change.
+  // Skip an interval that contains a membership change, because retransmits are normal then.
   if (previous?.totem.gathers !== totem.gathers) return kept;
   const received = increase(
     previous?.totem.messagesReceived,

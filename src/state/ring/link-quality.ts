@@ -10,19 +10,19 @@ import type { Instant } from "../../instant.ts";
 export interface LinkQuality extends LinkId {
   /** The pings since the exporter started. */
   readonly pings: Pings;
-  /** The periods of the last ten minutes, oldest first. */
+  /** The measurements of the last ten minutes in buckets of about 30 s, oldest first. */
   readonly periods: readonly QualityPeriod[];
-  /** knet's counters at the last read that showed a new answer. undefined during an outage. */
+  /** knet's ping counters at the last read in which the count of replies had risen. undefined during an outage. */
   readonly answeredUntil: Pings | undefined;
   /**
-   * The pings up to `answeredUntil`. They are counted only after the next answer, because the last of them may begin an
-   * outage.
+   * The pings of the interval that ended at `answeredUntil`. They are counted only once another reply arrives, because
+   * unanswered pings at the start of an outage must not count as packet loss.
    */
   readonly unconfirmed: Pings;
   readonly usualLatency: UsualLatency | undefined;
 }
 
-/** The lowest that knet's average has been. */
+/** The baseline for detecting a slow link: the lowest value of knet's average latency. */
 interface UsualLatency {
   readonly seconds: number;
   /** When the average was last near this value, by CLOCK_MONOTONIC. */
@@ -39,7 +39,7 @@ interface QualityPeriod extends PingLoss, Latency {
 export interface PingLoss {
   readonly sent: number;
   readonly lost: number;
-  /** In how many reads pings were lost. A ping that was only under way is taken back by the next read. */
+  /** How many reads showed lost pings. If a reply was merely in flight at one read, the next read subtracts it again. */
   readonly lossyReads: number;
 }
 
@@ -62,11 +62,14 @@ export const RECENT_MS = 60_000;
 const HISTORY_MS = 600_000;
 /** A higher latency counts as usual after this time, which is longer than any backup takes. */
 const NEW_BASELINE_AFTER_MS = 6 * 3_600_000;
-/** More unanswered pings in a row are an outage, not loss. */
+/** If more pings than this go unanswered in a row, the link is treated as down, and they do not count as packet loss. */
 const OUTAGE_PINGS = 10;
-/** knet rounds its average down to whole microseconds with each answer. */
+/** knet rounds its average latency down to whole microseconds with each ping reply. */
 const ROUNDING_SECONDS = 1e-6;
-/** The default of `knet_ping_precision`. With more samples, rounding hides more than 2 ms. */
+/**
+ * The default of `knet_ping_precision`. With more samples, recent latency is not derived, because knet's rounding would
+ * cause an error of more than 2 ms.
+ */
 const MAX_LATENCY_SAMPLES = 2048;
 
 const noPings: Pings = { sent: 0, answered: 0 };
@@ -103,7 +106,10 @@ export function followLink(
   };
 }
 
-/** A single missing answer may still be under way, and counts as no loss. `lossyReads` covers all ten minutes. */
+/**
+ * Sums the sent and lost pings in the window. A single missing reply is ignored, because it may still be in flight.
+ * `lossyReads` always covers the whole history of ten minutes.
+ */
 export function lossWithin(
   quality: LinkQuality,
   windowMs: number,
@@ -118,7 +124,10 @@ export function lossRatio({ sent, lost }: PingLoss): number | undefined {
   return sent > 0 ? lost / sent : undefined;
 }
 
-/** The mean round trip of the last minute. Where rounding leaves a range, the value nearest to knet's average. */
+/**
+ * Estimates the mean round-trip time of the last minute. knet's rounding allows only a range to be derived, so this
+ * returns the value in that range that is nearest to knet's long-term average.
+ */
 export function recentLatencySeconds(
   quality: LinkQuality,
   link: KnetLink,
@@ -131,7 +140,7 @@ export function recentLatencySeconds(
   return Math.round(seconds * 1e6) / 1e6;
 }
 
-/** The lower mean round trip of the last two periods, which one late answer cannot raise. */
+/** Returns the lower of the mean round-trip times of the last two periods, so that one late reply cannot raise it. */
 export function sustainedLatencySeconds({
   periods,
 }: LinkQuality): number | undefined {
@@ -164,7 +173,10 @@ interface PingStep extends Pick<LinkQuality, "answeredUntil" | "unconfirmed"> {
   readonly confirmed: Pings;
 }
 
-/** knet also pings nodes that are off, and links that are cut. Those pings do not count. */
+/**
+ * Counts the pings since the last read. Pings to a node that is not a member, or over a link that is cut, are left out:
+ * knet keeps sending them, but they are not packet loss.
+ */
 function followPings(
   before: LinkQuality | undefined,
   { previous, link, isMember }: LinkReads,
@@ -197,7 +209,10 @@ function followPings(
     : { confirmed: noPings, unconfirmed, answeredUntil };
 }
 
-/** Each answer moves knet's average by (round trip − average) / samples. So the movement gives the sum of the round trips. */
+/**
+ * Derives the sum of the round-trip times between two reads from the change in knet's average latency. Each ping reply
+ * moves that average by (round trip − average) / samples.
+ */
 function latencyBetween({ previous, link }: LinkReads): Latency {
   const { pings, latencySeconds, latencySamples = Infinity } = link;
   if (previous?.pings === undefined || previous.latencySeconds === undefined)
@@ -231,8 +246,8 @@ function addToPeriods(
 }
 
 /**
- * The periods that began within the window. A period ends only with a read, so the two of a minute can take two reads
- * longer.
+ * Returns the periods that began within the window. The window is extended by two read intervals, because a period ends
+ * only at a read, so each of the two periods in a minute can run one interval over.
  */
 function periodsWithin(
   { periods }: LinkQuality,

@@ -1,4 +1,4 @@
-// Counts the gaps of the token that the cluster has survived, and reports the near misses.
+// Counts the token delays (gaps) after which no node left, and reports near misses: delays of over half the timeout.
 import type { TokenChange } from "./token-change.ts";
 import { earlier, type Instant } from "../../instant.ts";
 import { LATE_TOKEN_SHARE, type TokenGap } from "./token.ts";
@@ -27,9 +27,9 @@ interface NearMisses {
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** This window is as long as the longest scrape interval that works with Prometheus. */
+/** The longest token gap is reported for this long, so that even the longest usable scrape interval catches it. */
 const LONGEST_GAP_WINDOW_MS = 5 * MINUTE_MS;
-/** An hour holds no more late tokens than this with the default timeout. */
+/** Caps the list of recent gaps. With the default token timeout, no more late tokens than this fit into an hour. */
 const MAX_RECENT = 2_400;
 
 export const noTokenGaps: TokenGaps = {
@@ -71,9 +71,9 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
 }
 
 /**
- * The first near miss is reported at once. While they go on, the pause between reports doubles from a minute to an hour,
- * so that they cannot push incidents out of the journal.
- * @param isUrgent an incident begins, which they may explain
+ * Turns the pending late tokens into a `token-late` change. The first is reported at once. After that the interval
+ * between reports doubles from a minute up to an hour, so that they cannot push incidents out of the journal.
+ * @param isUrgent report without waiting, because an incident is beginning that the late tokens may explain
  */
 export function reportNearMisses(
   gaps: TokenGaps,
@@ -106,7 +106,7 @@ export function reportNearMisses(
   };
 }
 
-/** The late tokens of the last hour, which includes losses after which the same members met again. */
+/** Summarizes the late tokens of the last hour, including token losses after which the membership stayed the same. */
 export function lateInLastHour(
   { recent }: TokenGaps,
   now: Instant,

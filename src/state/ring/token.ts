@@ -15,9 +15,9 @@ export interface Token {
   readonly awayMs: number;
   readonly gathering?: Gathering | undefined;
   readonly loss?: TokenLoss | undefined;
-  /** A loss that has ended. The next poll shows whether the same members have met again. */
+  /** A token loss that has just ended. It is kept until the next poll shows whether the members are still the same. */
   readonly endedLoss?: (TokenLoss & { readonly backAt: Instant }) | undefined;
-  /** CLOCK_MONOTONIC of the last new membership, the last one with other members, and the end of the last loss. */
+  /** CLOCK_MONOTONIC of when a ring last formed, when the members last changed, and when a lost token last came back. */
   readonly formedMs: number;
   readonly membersChangedMs: number;
   readonly backMs: number;
@@ -69,7 +69,7 @@ export const unseenToken: Token = {
 
 /** Beyond this share of its timeout, the token is late. */
 export const LATE_TOKEN_SHARE = 0.5;
-/** A gathering that takes this share of the consensus timeout waits for a node that has failed. */
+/** If gathering members takes this share of the consensus timeout, a node has failed, and the token counts as lost. */
 const FAILED_GATHERING_SHARE = 0.75;
 
 export function tokenAfterSample(
@@ -81,7 +81,7 @@ export function tokenAfterSample(
   const token: Token = {
     ...before,
     sample,
-    // A sample can lag behind the membership that has brought the token back.
+    // Cap the token's absence at the age of the membership, because a lagging sample may not show that the token is back.
     awayMs: Math.max(
       0,
       Math.min(sample.awayMs, at.monotonicMs - before.formedMs),
@@ -106,7 +106,10 @@ export function tokenAfterSample(
   return { token, changes: [], gap };
 }
 
-/** A new membership proves that the token is back. Samples cannot, because cmap does not answer until the sync has ended. */
+/**
+ * Ends a token loss when a new membership forms, which proves that the token is back. Samples cannot show that yet,
+ * because cmap does not answer until the sync has ended.
+ */
 export function tokenAfterMembership(
   before: Token,
   { haveMembersChanged, wasWatched }: Membership,
@@ -129,7 +132,10 @@ export function tokenAfterMembership(
   return endLoss({ token, changes: step.changes }, at);
 }
 
-/** Callbacks come before any later poll, so now the members after a loss are known. */
+/**
+ * Counts an ended token loss as a survived gap if the members stayed the same. This waits for a poll, because by then all
+ * membership callbacks have arrived.
+ */
 export function tokenAfterPoll(
   before: Token,
   { tokenMs }: Timers,
@@ -155,7 +161,7 @@ export function describeToken(
     const ageSeconds = (now.monotonicMs - loss.seenAt.monotonicMs) / 1e3;
     return { state: "lost", ageSeconds, timeoutSeconds };
   }
-  // While totem gathers members, another node has probably missed the token for much longer.
+  // While totem gathers members, any delay is overdue, because another node has probably missed the token much longer.
   const isOverdue =
     awayMs > (gathering === undefined ? LATE_TOKEN_SHARE * tokenMs : 0);
   return {
@@ -181,7 +187,10 @@ function gatheringAfter(
   return hasBegun ? { since: at, lastedMs: 0 } : undefined;
 }
 
-/** The counter can also show a loss that was already reported and has ended. Then no token was seen since. */
+/**
+ * Whether corosync's counter of token losses shows a new loss. An increase is ignored if no token was sampled since the
+ * last loss ended, because it then belongs to that loss, which was already reported.
+ */
 function hasTimedOut(
   { sample: previous, backMs }: Token,
   sample: TokenSample,
@@ -223,15 +232,18 @@ function markLost(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
   };
 }
 
-/** Whatever arrived in the last token timeout before the gathering was a resent copy. */
+/**
+ * Estimates when the token last circulated before a loss. Tokens that arrived within one token timeout before totem began
+ * to gather members are ignored, because they were only resent copies.
+ */
 function lastSeen(
   { sample, gathering, formedMs }: Token,
   tokenMs: number,
   at: Instant,
 ): Instant {
   const timedOutMs = (gathering?.since ?? at).monotonicMs;
-  // The token was there when the membership before a gathering formed. Without a gathering, the latest membership proves
-  // nothing, because it may have ended this loss.
+  // While totem gathers members, the latest membership predates the loss, so the token was still there when it formed.
+  // Otherwise that membership may have ended this loss, and gives no lower bound.
   const provenMs = gathering === undefined ? -Infinity : formedMs;
   const sampledMs = sample?.seenAt.monotonicMs ?? Infinity;
   const seenMs = Math.max(provenMs, Math.min(sampledMs, timedOutMs - tokenMs));

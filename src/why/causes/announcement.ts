@@ -1,5 +1,5 @@
-// A corosync that is stopped cleanly tells the other nodes, which drop it at once. After a crash they wait for their
-// timeouts. That tells the two apart where the node's own journal does not.
+// Distinguishes a clean stop of corosync from a crash when the node's own journal cannot. In a clean stop corosync
+// announces that it leaves, and the other nodes drop it at once. After a crash they wait for their timeouts.
 import { tokenHoldMs } from "../clocks/timers.ts";
 import type { NodeId } from "../records.ts";
 import { LINK_READ_MS } from "../timeline/links.ts";
@@ -15,7 +15,7 @@ export type Announcement =
   | "missing"
   | "unknown";
 
-/** Whether corosync announced an exit for which the others dropped the node. */
+/** Decides whether the other nodes received corosync's leave message, for an exit after which they dropped the node. */
 export function announcementAtDrop(
   { startMs: exitMs }: Downtime,
   departure: Departure,
@@ -28,13 +28,13 @@ export function announcementAtDrop(
   const wereLinksDownBefore = (atMs: number) =>
     drops.some(({ links }) => links.kind === "down" && links.downMs < atMs);
 
-  // A node that is dropped right at its exit may have been dropped for an earlier link failure, whose timeouts ran out
-  // just then.
+  // A drop right at the exit suggests a clean stop, unless the links had failed earlier: then the timeouts of that
+  // failure may just have run out.
   const wasDroppedForIt =
     delay === "none" && (token === "kept" || !wereLinksDownBefore(exitMs));
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 
-  // corosync announces a clean stop, but nobody hears that while the ring is broken for another reason.
+  // A missing leave message indicates a crash only if the ring worked, because a broken ring would not have delivered it.
   const wasRingWhole = isOnlyOne && !wereTimeoutsRunning(departure, exitMs);
   const haveOthersWaited =
     token === "unknown"
@@ -44,8 +44,8 @@ export function announcementAtDrop(
 }
 
 /**
- * Nobody dropped the node for this exit, so corosync did not announce it, provided that the ring worked and another node
- * listened.
+ * Judges an exit for which no node dropped this one. corosync's leave message counts as missing if the ring worked and
+ * another member was running that would have received it.
  */
 export function announcementWithoutDrop(
   exit: Downtime,
@@ -78,8 +78,8 @@ function dropDelay(
   exitMs: number,
 ): "none" | "timeouts" | "unclear" {
   if (!timers.areKnown) return "unclear";
-  // The token timeout may already be running at a crash, but the consensus timeout is not, and that is over half of the
-  // detection time.
+  // After a crash the drop takes over half of token + consensus: the token timeout may already be running, but the longer
+  // consensus timeout always runs in full.
   const share = (droppedMs - exitMs) / timers.detectionMs;
   if (Math.abs(share) < 1 / 3) return "none";
   return share > 1 / 2 ? "timeouts" : "unclear";

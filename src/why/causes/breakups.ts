@@ -1,15 +1,15 @@
-// Sorts out each change of membership: which nodes were gone, and which ran but lost each other.
+// Classifies each membership change: which dropped nodes may have been down, and which were running but lost contact.
 import { groupByTime, lengthOf, nodesOf } from "../periods.ts";
 import type { Separation, Timeline } from "../timeline/timeline.ts";
 import { SKEW_MS } from "../tolerances.ts";
 import { type Departure, departureOf } from "./departure.ts";
 import { signOfLife } from "./signs-of-life.ts";
 
-/** Separations that began at about the same time. */
+/** One membership change in which nodes lost contact with each other at about the same time. */
 export interface Breakup {
   /** The nodes that others dropped, and that are not known to have run. */
   readonly departures: readonly Departure[];
-  /** The separations between all other nodes. The network is to blame for these. */
+  /** The losses of contact between nodes that were both running, which are blamed on the network. */
   readonly betweenRunning: readonly Separation[];
   /** For `--debug`: the nodes that were dropped but did not drop the others, and why they count as running all the same. */
   readonly signsOfLife: readonly string[];
@@ -24,7 +24,7 @@ export function findBreakups(timeline: Timeline): readonly Breakup[] {
   );
 }
 
-/** If two nodes meet and part again within one group of separations, their second separation begins a new group. */
+/** Groups losses of contact by time. If two nodes rejoin and lose contact again, the second loss starts a new group. */
 function groupSeparations({
   separations,
 }: Timeline): readonly (readonly Separation[])[] {
@@ -40,7 +40,10 @@ function groupSeparations({
   });
 }
 
-/** If a fault ends just as corosync decides, nodes that reached each other all the time can part for a moment. */
+/**
+ * If some links failed, ignores brief losses of contact between nodes whose links stayed up. Those are a side effect of a
+ * fault that ends just as corosync forms the new membership.
+ */
 function withoutBystanders(
   separations: readonly Separation[],
 ): readonly Separation[] {

@@ -31,7 +31,10 @@ export function withCircumstances(
   }));
 }
 
-/** A cut cable gives no warning; congestion and a wrong MTU do. Exporters record the signs once they notice a failure. */
+/**
+ * Returns the signs of a bad network that preceded a fault: congestion and a wrong MTU cause them, a cut cable does not.
+ * The search extends past the fault's start, because exporters record the signs only when they notice the failure.
+ */
 function degradationsBefore(
   { startMs, noticedMs, nodes }: Fault,
   { degradations, timersAt }: Timeline,
@@ -48,8 +51,8 @@ function degradationsBefore(
 }
 
 /**
- * An administrator can restore quorum by lowering expected votes. A node that joins such a partition sees them fall too,
- * but got its quorum by joining.
+ * Whether lowering expected votes, as an administrator may do, gave a node its quorum back. A node that has just joined
+ * such a partition does not count: it sees the votes fall too, but got quorum by joining.
  */
 function hasRestoredQuorum(
   { nodes, startMs, isDecrease }: VotesChange,

@@ -1,4 +1,4 @@
-// Which fault explains an observation. What a fault explains is not reported as a fault of its own.
+// Attributes token stalls, link failures and vote changes to known faults, so they are not reported as separate faults.
 import { linkDelayMs, tokenHoldMs } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import type {
@@ -32,7 +32,10 @@ export function faultBehindDowntime(
     );
 }
 
-/** The token stops when a fault begins, and can stop again when its nodes resume or rejoin. */
+/**
+ * Finds the fault that explains a token stall. The token stops when a fault begins, and can stop again when the affected
+ * nodes resume or rejoin.
+ */
 export function faultBehindStall(
   { startMs, latestStartMs, endMs }: Stall,
   { faults, timeline }: KnownFaults,
@@ -70,7 +73,10 @@ function isRejoining(
   );
 }
 
-/** A node that fails also loses its links. A failed link explains only the same link of other pairs, at the same time. */
+/**
+ * Finds the fault that explains a link failure, since a node that fails also loses its links. A fault that is itself a
+ * link failure explains only failures of the same link number at about the same time.
+ */
 export function faultBehindLinkFailure(
   failure: LinkFailure,
   { faults, timeline }: KnownFaults,
@@ -87,7 +93,7 @@ export function faultBehindLinkFailure(
     );
 }
 
-/** A node can lose the vote of the quorum device when it fails, and when it comes back. */
+/** Finds the fault that explains a lost quorum device vote. A node can lose that vote when it fails or comes back. */
 export function faultBehindQdeviceLoss(
   loss: Period,
   known: KnownFaults,
@@ -102,7 +108,9 @@ export function faultBehindQdeviceLoss(
     );
 }
 
-/** Expected votes are lowered while nodes are away, and rise when they come back. */
+/**
+ * Finds the fault that explains a change of expected votes, which are lowered while nodes are away and rise on return.
+ */
 export function faultBehindExpectedVotes(
   { startMs, isDecrease }: VotesChange,
   known: KnownFaults,
@@ -113,8 +121,8 @@ export function faultBehindExpectedVotes(
 }
 
 /**
- * Blames a change of quorum on the latest recent fault, or else on one of the same nodes. A node that left hours ago does
- * not cost others quorum now.
+ * Finds the fault that explains a change of quorum: the latest recent fault, or else an older one that affects the same
+ * nodes. Old faults of other nodes do not count, because a node that left hours ago does not cost others quorum now.
  */
 export function faultBehindQuorumChange(
   change: Period,
@@ -122,7 +130,7 @@ export function faultBehindQuorumChange(
 ): Fault | undefined {
   const { startMs } = change;
   const { timeline } = known;
-  // A fault that is over still costs quorum if corosync's timeouts were already running.
+  // Also consider faults that have just ended: they still cost quorum if corosync's timeouts were already running.
   const candidates = faultsAffectingVotes(
     startMs,
     known,

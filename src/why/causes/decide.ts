@@ -1,4 +1,4 @@
-// Decides a cause by a table of rules, which see only named facts. All causes are decided through this file.
+// Creates a fault by picking its cause from a table of rules over named facts. All causes are decided through this file.
 import type { Cause } from "../../api/incidents.ts";
 import type { Extent } from "./extent.ts";
 import type { Uncertainty, Fault } from "./fault.ts";

@@ -21,13 +21,15 @@ import {
 export interface Departure extends Drop, DowntimeMatch {
   /** All separations that began at about that time, also between other nodes. */
   readonly breakup: readonly Separation[];
-  /** Whether the node was in a pause of unknown time. If so, the times in its own journal prove nothing. */
+  /**
+   * Whether the node and its clock were paused at an unknown time around the drop, so its own timestamps are unreliable.
+   */
   readonly isInUndatedPause: boolean;
 }
 
 /**
- * Returns undefined if nobody dropped the node, or if it dropped most of those that did, which proves that it was
- * running.
+ * Collects the evidence about a node that others dropped from the membership. Returns undefined if nobody dropped it, or
+ * if it also dropped most of those nodes, which proves that it was running.
  */
 export function departureOf(
   node: NodeId,
@@ -91,7 +93,10 @@ export function departureExtent(
   };
 }
 
-/** corosync waits at least a token timeout before it drops a node. A shorter wait only shows that two clocks differ. */
+/**
+ * Returns 0 for a blocked time below the token timeout. corosync waits at least that long before it drops a node, so a
+ * shorter time only shows that two clocks differ.
+ */
 function plausibleBlockedMs(
   waitedMs: number,
   { tokenMs }: TotemTimers,

@@ -15,13 +15,13 @@ import {
 import { LAST_SIGN_MS, RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import { lastTokenBefore } from "./extent.ts";
 
-/** What the other nodes recorded when they dropped one. */
+/** What the other nodes recorded when they dropped a node from the membership. */
 export interface Drop {
   readonly node: NodeId;
   /** When the node was first dropped. */
   readonly droppedMs: number;
   readonly timers: TotemTimers;
-  /** The separations that only the others recorded. */
+  /** The losses of contact with this node that only its peers recorded. */
   readonly drops: Group<Separation>;
   /** Whether nobody else was separated at that time. */
   readonly isOnlyOne: boolean;
@@ -45,9 +45,12 @@ interface Objection {
   readonly holds: (downtime: Downtime, drop: DropContext) => boolean;
 }
 
-/** A node records its own failure late: a hang after the exporter's timeout, and by a clock that can be off. */
+/**
+ * How long after being dropped a node can still record its own failure: a hang is noticed only after the exporter's
+ * timeout, and the node's clock can be off.
+ */
 export const OWN_RECORD_LAG_MS = 2 * SKEW_MS;
-/** In a shutdown, systemd stops the exporter right after corosync. */
+/** In a host shutdown, systemd stops the exporter within this time after corosync. */
 const EXPORTER_STOP_DELAY_MS = 3_000;
 
 const objections: readonly Objection[] = [
@@ -61,7 +64,7 @@ const objections: readonly Objection[] = [
   { name: "pause-too-late", holds: isPauseTooLate },
 ];
 
-/** The first downtime around the drop that nothing rules out as its reason. */
+/** Finds why a node was dropped: the first of its downtimes around that time that none of `objections` rules out. */
 export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
   const lastTokenMs =
@@ -86,7 +89,7 @@ export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
   return { downtime: undefined, ruledOut };
 }
 
-/** A node that failed before this time would have been dropped before `droppedMs`. */
+/** Returns the earliest time at which a node can have failed, given that corosync dropped it at `droppedMs`. */
 export function earliestFailure(
   droppedMs: number,
   { detectionMs }: TotemTimers,
@@ -118,15 +121,16 @@ export function isPartOfShutdown(
   if (kind !== "ended") return kind === "shut-down";
   const shutdown = shutdownAfter(timeline, downtime);
   if (shutdown === undefined) return false;
-  // A clean stop removes the PID file. An exporter that ran on for long enough after the exit would have recorded that.
+  // If it is unknown whether corosync crashed, accept only a shutdown right after the exit. An exporter that ran on for
+  // longer would have seen a clean stop remove the PID file.
   return hasCrashed === undefined
     ? shutdown.startMs < startMs + EXPORTER_STOP_DELAY_MS
     : !hasCrashed;
 }
 
 /**
- * If the token circulated again after a freeze, that freeze did not cause the drop. A restart gets a margin,
- * because corosync has to join anew after it.
+ * Rules out a downtime that ended before the token last circulated, because it cannot have caused the drop. A restart
+ * must have ended `SKEW_MS` earlier than a hang or pause, because corosync has to rejoin after it.
  */
 function wasOverBeforeLastToken(
   downtime: Downtime,
@@ -135,7 +139,7 @@ function wasOverBeforeLastToken(
   return downtime.endMs <= lastTokenMs - (isFreeze(downtime) ? 0 : SKEW_MS);
 }
 
-/** If the two nodes met after the downtime, while the token still circulated, this drop has another reason. */
+/** Rules out a downtime after which the node rejoined while the token still circulated: the drop has another reason. */
 function hasRejoinedSince(
   { endMs }: Downtime,
   { drops, lastTokenMs, timeline }: DropContext,
@@ -148,7 +152,10 @@ function hasRejoinedSince(
   );
 }
 
-/** A boot shows how the node failed only if the exporter ran until the failure. Otherwise anything can have come first. */
+/**
+ * Rules out a reboot or reset if the exporter had stopped recording before the node failed. The boot then does not show
+ * how the node failed, because another fault may have come first.
+ */
 function hadExporterEndedEarlier(
   { kind, startMs }: Downtime,
   { droppedMs, timers, token, lastTokenMs }: DropContext,
@@ -162,8 +169,8 @@ function hadExporterEndedEarlier(
 }
 
 /**
- * A clean shutdown does not cost the token. If the token was lost and no other node failed, this node failed before its
- * shutdown.
+ * Rules out a clean shutdown if the token was lost and no other node failed. A clean shutdown does not lose the token, so
+ * this node must have failed before it was shut down.
  */
 function isUnannouncedShutdown(
   downtime: Downtime,
@@ -172,7 +179,7 @@ function isUnannouncedShutdown(
   return token === "lost" && isOnlyOne && isPartOfShutdown(downtime, timeline);
 }
 
-/** Whether the downtime began only after the node was back, or ended before the two nodes last met. */
+/** Whether the downtime belongs to a different absence of the node: after it rejoined, or before its previous join. */
 function isOfAnotherAbsence(
   { startMs, endMs }: Downtime,
   { drops: [drop] }: DropContext,
@@ -183,7 +190,7 @@ function isOfAnotherAbsence(
   );
 }
 
-/** The token is resent until its timeout, so the ring survives a freeze of less than half of that. */
+/** Rules out a hang or pause of less than half the token timeout, which the ring survives because the token is resent. */
 function isFreezeTooShort(
   downtime: Downtime,
   { droppedMs, timers }: DropContext,

@@ -1,4 +1,4 @@
-// The cause of a downtime that a node has recorded itself, whether or not the others dropped the node for it.
+// Decides the cause of an exit, hang, pause or reboot in a node's own journal, whether or not others dropped the node.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
 import { pauseExcessMs, rejoinMs, tokenHoldMs } from "../clocks/timers.ts";
@@ -59,7 +59,8 @@ const downtimeRules: RuleTable<DowntimeEvidence> = {
       cause: "shut-down",
     },
     {
-      // The exporter had been stopped. That is how a shutdown begins, but the host may also have failed later.
+      // The exporter was stopped before the reboot, as in a shutdown. But other nodes had trouble, so the host may have
+      // failed later, and the cause stays open.
       name: "unseen-reboot-with-trouble",
       when: ({ hadOthersTrouble }) => hadOthersTrouble === true,
       cause: "vanished",
@@ -107,7 +108,7 @@ function isStartOfShutdown(evidence: DowntimeEvidence): boolean {
   );
 }
 
-/** A downtime that has no cause yet. */
+/** A downtime with its evidence, ready for the rules to decide its cause. */
 export interface DowntimeCase extends Extent {
   readonly downtimes: Group<Downtime>;
   readonly evidence: DowntimeEvidence;
@@ -145,7 +146,10 @@ export function droppedCase(
   };
 }
 
-/** Collects the evidence of a downtime for which nobody dropped the node: it was out already, or back in time. */
+/**
+ * Collects the evidence of a downtime for which nobody dropped the node, because it was no longer a member or was back
+ * before the timeouts ran out.
+ */
 export function undroppedCase(
   downtime: Downtime,
   timeline: Timeline,
@@ -179,7 +183,7 @@ export function undroppedCase(
   };
 }
 
-/** The stop of corosync and the shutdown that it begins are one fault. */
+/** Adds the host shutdown that directly followed a stop of corosync, so that both are reported as one fault. */
 function withShutdown(
   downtime: Downtime,
   evidence: DowntimeEvidence,
@@ -248,7 +252,10 @@ function isContradicted(
   );
 }
 
-/** A paused member holds up the token until it resumes or is dropped, whether or not another node recorded that. */
+/**
+ * Estimates how long a pause blocked the cluster. A paused member holds up the token until it resumes or is dropped,
+ * whether or not another node recorded that.
+ */
 function blockedByPause(pause: Downtime, timeline: Timeline): number {
   const timers = timeline.timersAt(pause.startMs);
   if (!timers.areKnown || partitionPeersOf(pause, timeline).length === 0)

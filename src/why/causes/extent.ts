@@ -17,7 +17,10 @@ import { isReportedBy, type LossPeriod } from "../timeline/losses.ts";
 import type { Downtime, Separation, Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 
-/** An extent starts when the fault happened, which can be a minute before anybody noticed. */
+/**
+ * The nodes, times and observations of a fault. `startMs` is when it happened, which can be a minute before it
+ * was noticed.
+ */
 export interface Extent extends Period {
   /** When the fault was first recorded, which is usually when its nodes were dropped. */
   readonly noticedMs: number;
@@ -32,7 +35,7 @@ export interface Extent extends Period {
   readonly separations: readonly Separation[];
   /** Each downtime belongs to at most one fault. */
   readonly downtimes: readonly Downtime[];
-  /** The downtimes that are boots after the fault, while the node was still out. */
+  /** The reboots and resets that followed the fault before the node had rejoined. */
   readonly boots: readonly Downtime[];
 }
 
@@ -57,8 +60,8 @@ export function extentOf(periods: readonly Period[]): Extent {
 }
 
 /**
- * The extent of losses that may have been flapping. Both ends of a pair report each episode, so only one end's reports
- * count.
+ * Returns the nodes and times of failures that may have been flapping. Both nodes of a pair report each flap, so `times`
+ * counts only one node's reports.
  */
 export function flappingExtent(
   losses: readonly (Period & Pick<LossPeriod, "reports">)[],
@@ -99,7 +102,8 @@ export function timedOutExtent(
     links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
   );
   const linkFailure = dateLinkFailure(linksUpMs, timers);
-  // Links that still worked after the token was last seen cannot have stopped the token, so an earlier fault did.
+  // If the links still worked after the token was last seen, an earlier fault stopped the token. Then date this fault by
+  // the link failure instead.
   const failedMs =
     linkFailure && linkFailure.earliestMs > lastTokenMs
       ? linkFailure.likelyMs
@@ -130,8 +134,8 @@ export function lastTokenBefore(
 }
 
 /**
- * A node's own record gives only a range for the beginning of some downtimes. This is the time in that range that is
- * closest to what the other nodes saw.
+ * Estimates when a downtime began. For a reset, hang or pause, the node's own journal gives only a range, so take the
+ * time in that range that is closest to what the other nodes saw.
  */
 export function dateDowntime(
   { kind, startMs }: Downtime,

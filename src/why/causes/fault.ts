@@ -9,7 +9,7 @@ import type {
 } from "../timeline/timeline.ts";
 import type { Extent } from "./extent.ts";
 
-/** Only `decide()` creates a fault, and nothing changes its cause afterwards. */
+/** A failure of some nodes with its cause. Only `decide()` creates a fault, and nothing changes the cause afterwards. */
 export interface Fault extends Extent {
   readonly cause: Cause;
   readonly uncertainty: Uncertainty | undefined;
@@ -37,7 +37,10 @@ export type Uncertainty =
   | "not-missed"
   /** A node was paused for an unknown part of its absence. */
   | "stood-still"
-  /** While the token was lost, a node failed for another reason, or one whose journal is missing may have left. */
+  /**
+   * The token stalled, but the text must not say that no node left: one failed meanwhile for another reason, or one whose
+   * journal is missing may have left.
+   */
   | "may-have-left"
   /** The clock of the node was wrong by an unknown amount. */
   | "undated"
@@ -74,7 +77,7 @@ export const canBeNetwork: Readonly<Record<Cause, boolean>> = {
   quorum: false,
 };
 
-/** Nodes that partly reach each other form one membership after another. */
+/** Whether the fault makes corosync form one membership after another, because nodes reach each other only partly. */
 export function keepsRingUnstable({ cause }: Fault): boolean {
   return cause === "path" || cause === "packet-loss";
 }

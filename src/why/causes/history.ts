@@ -1,4 +1,4 @@
-// Completes the history of each node: every downtime that it recorded at a known time goes into exactly one fault.
+// Assigns every exit, hang, pause and reboot that a node recorded at a known time to exactly one fault.
 import { groupBy } from "../../groups.ts";
 import {
   concerns,
@@ -29,8 +29,8 @@ import { isReset, resetFaults } from "./reset-rules.ts";
 const USUAL_PAUSE_MS = 3_000;
 
 /**
- * Resets are matched last. A reset that follows another fault of its node is fencing, and must not count as a common
- * power failure.
+ * Adds the recorded downtimes to the known faults. Resets are handled last, because a reset that follows another fault of
+ * its node is fencing, and must not count towards a power failure of several hosts.
  */
 export function withDowntimes(
   known: readonly Fault[],
@@ -80,7 +80,7 @@ export function downtimesWithoutFault(
   return downtimes.all.filter((downtime) => !claimed.has(downtime));
 }
 
-/** Adds downtimes that came while the fault kept their node out. */
+/** Attaches downtimes that happened after the fault began and before the node rejoined. */
 export function withLaterDowntimes(
   fault: Fault,
   downtimes: readonly Downtime[],
@@ -124,7 +124,7 @@ function undroppedCases(
   return [...ofCorosync, ...ofHosts];
 }
 
-/** A short pause changes nothing for a node that is out anyway. */
+/** Whether the downtime is a short pause of a node that had already been dropped, which is not worth reporting. */
 function isNegligible(
   downtime: Downtime,
   absences: PeriodIndex<Extent>,
@@ -139,8 +139,8 @@ function isNegligible(
 }
 
 /**
- * A boot of a node that is out belongs to the fault that put it out, as fencing does. It is reported as "Then
- * node3 was reset", so nothing else may have happened to the node in between.
+ * Finds the fault to which a boot belongs, as with fencing: the one for which the node was dropped, if it had not
+ * rejoined yet. The text will say "Then node3 was reset", so no other fault of the node may lie in between.
  */
 function faultBeforeBoot(
   later: DowntimeCase,

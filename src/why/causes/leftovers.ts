@@ -51,7 +51,7 @@ export const leftoverSearches: readonly ((
 
 interface RingEvidence {
   readonly hasLinkFailed: boolean;
-  /** Whether two nodes may have had no link at all. With another one left, the token only waits for the failover. */
+  /** Whether two nodes may have lost all their links. If one link is left, the token is only delayed by the failover. */
   readonly isCutOff: boolean;
   /** Whether a node left at that time for another reason, or can have left without any journal showing it. */
   readonly mayNodeHaveLeft: boolean;
@@ -134,7 +134,10 @@ function otherStalls(known: KnownFaults): readonly Fault[] {
   );
 }
 
-/** A node that resumes after a pause loses its links for a moment, so failures around an undated pause are left out. */
+/**
+ * Turns unexplained link failures into faults. Those around a pause of unknown time are skipped, because a node that
+ * resumes loses its links for a moment.
+ */
 function linkFailures(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const all = timeline.linkFailures.all.filter(
@@ -175,7 +178,10 @@ function linksThatStayedDown(known: KnownFaults): readonly Fault[] {
   );
 }
 
-/** After a pause, a node loses the quorum device for a moment too. */
+/**
+ * Turns unexplained losses of the quorum device's vote into faults. Those around a pause of unknown time are skipped,
+ * because a node that resumes loses that vote for a moment.
+ */
 function qdeviceLosses(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const losses = timeline.qdeviceLosses.all.filter(
@@ -222,7 +228,7 @@ function quorumLosses(known: KnownFaults): readonly Fault[] {
   );
 }
 
-/** What no fault explains, grouped by time. */
+/** Returns the periods that no known fault explains, grouped by their start times. */
 function unexplained<Item extends Period>(
   periods: readonly Item[],
   faultBehind: (period: Item, known: KnownFaults) => Fault | undefined,
@@ -253,7 +259,10 @@ function outlastingItsFault<Item extends Period>(
   return rest ? [{ ...loss, startMs: rest.startMs }] : [];
 }
 
-/** The last link to a node also goes down if that node does, and only its own journal could rule that out. */
+/**
+ * Whether no link was left to a node whose journal could not be read. That node may then have gone down itself, which
+ * only its own journal could rule out.
+ */
 function isLastLinkToSilentNode(
   { nodes, startMs }: LinkFailure,
   { linksOf, answering }: Timeline,
@@ -273,7 +282,8 @@ function mayNodeHaveLeft(
   const hasNodeLeft = contactLosses
     .during(startMs, endMs + RECORDING_LAG_MS)
     .some((each) => each.startMs > startMs);
-  // After a lost token, a node can be alone for a moment without the others noticing. Only its own journal shows that.
+  // A member whose journal is unavailable may have left: after a token loss, a node can be alone for a moment without the
+  // others noticing.
   const isSilentMember = (node: NodeId) =>
     !answering.includes(node) &&
     contactLosses.of(node, startMs, startMs).length === 0;
@@ -284,7 +294,9 @@ function mayNodeHaveLeft(
   );
 }
 
-/** Expected votes rise by themselves when a node or the quorum device reports in. That never costs quorum for long. */
+/**
+ * Whether expected votes rose only because a node or the quorum device joined. That never causes a lasting quorum loss.
+ */
 function isRaisedByNewVoter(
   { nodes, startMs, isDecrease }: VotesChange,
   timeline: Timeline,
@@ -330,8 +342,8 @@ function linkExtent(failures: readonly LinkFailure[]): Extent {
 }
 
 /**
- * Blames the nodes that lost the link to most of the others, if that explains every failure. Otherwise it returns all
- * nodes.
+ * Picks the nodes to blame for link failures: those that lost the link to most of the others. If that does not cover
+ * every failure, returns all nodes involved.
  */
 function smallerSide(failures: readonly LinkFailure[]): readonly NodeId[] {
   const all = nodesOf(failures);

@@ -21,7 +21,7 @@ export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
     (node) => asMissing(node, known) ?? [],
   );
   const losses = missing.map(({ loss }) => loss);
-  // If the only node that can report has met no other since, it may itself be the one that failed.
+  // If only one journal is available and its node reaches no other node, blame that node: it may be the one that failed.
   const [reporter, another] = timeline.answering;
   if (
     reporter !== undefined &&

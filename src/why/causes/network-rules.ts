@@ -1,4 +1,4 @@
-// Why running nodes lost each other.
+// Decides which kind of network failure made running nodes lose contact with each other.
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { isReported } from "../timeline/losses.ts";
@@ -20,7 +20,7 @@ import {
 interface NetworkEvidence {
   /** How many of the separated pairs of nodes still had a working link. */
   readonly linksUp: "all" | "some" | "none" | "evicted";
-  /** Which side to blame, or undefined if the nodes did not fall into sides. */
+  /** The kind of partition to blame, or undefined if the nodes did not split into clear partitions. */
   readonly suspect: Suspect["kind"] | undefined;
   readonly haveVotesFallen: boolean;
   /** The source from which the sides were derived, for `--debug`. */
@@ -28,7 +28,7 @@ interface NetworkEvidence {
   readonly signsOfLife: readonly string[];
 }
 
-/** The rules for nodes that fell into sides. */
+/** The rules for a cluster that split into clear partitions. */
 export const sideRules: RuleTable<Pick<NetworkEvidence, "suspect">> = {
   rules: [
     {
@@ -75,10 +75,13 @@ const networkRules: RuleTable<NetworkEvidence> = {
   otherwise: sideRules.otherwise,
 };
 
-/** When a quorum device chooses a side, it withdraws its vote at most this long before the other side notices the split. */
+/**
+ * When a quorum device chooses between two partitions, the loser loses its vote at most this long before the split is
+ * noticed. An earlier loss means that the node could not reach the device.
+ */
 const QDEVICE_CHOICE_MS = 2_000;
 
-/** One fault for each side that was cut off, or one in all if there are no sides. */
+/** Returns one fault for each partition that was cut off, or a single fault if there are no clear partitions. */
 export function networkFaults(
   { betweenRunning: separations, signsOfLife }: Breakup,
   timeline: Timeline,
@@ -126,8 +129,8 @@ export function networkFaults(
 }
 
 /**
- * Without link states, only the memberships show a side: the suspects if others dropped them, or else the nodes that they
- * dropped.
+ * Picks the nodes to name when link events were evicted and only memberships are left. Returns the suspects if other
+ * nodes recorded dropping them, and otherwise the nodes that were recorded as dropped.
  */
 function droppedSide(
   suspects: readonly NodeId[],
@@ -158,8 +161,8 @@ interface Suspects {
 }
 
 /**
- * Finds the sides of a split in the most reliable source that shows any. Memberships are not used if they separate nodes
- * that had a working link.
+ * Finds the partitions that were cut off, trying the most reliable evidence first: link states, the quorum device, then
+ * memberships. Memberships are not used if they separate nodes that had a working link.
  */
 function findSuspects(
   separations: readonly Separation[],

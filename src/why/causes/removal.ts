@@ -9,8 +9,8 @@ import type { Extent } from "./extent.ts";
 const RELOAD_AFTER_STOP_MS = 60_000;
 
 /**
- * Whether a node lowered its expected votes just as it dropped these nodes. That counts only if it had quorum: without,
- * administrators lower them by hand to get it back.
+ * Whether a node's expected votes fell just as it dropped these nodes, which suggests their removal from corosync.conf. A
+ * node without quorum does not count, because administrators lower expected votes by hand to restore it.
  */
 export function haveVotesFallen(
   { nodes, startMs, noticedMs, separations }: Extent,

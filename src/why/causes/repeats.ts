@@ -10,8 +10,8 @@ import { type Fault, keepsRingUnstable } from "./fault.ts";
 import { hadLinkUp } from "./sides.ts";
 
 /**
- * The rules for these causes have already decided which nodes belong together: the sides of a split, or hosts that failed
- * at once.
+ * Simultaneous faults with these causes are not merged, because their rules have already grouped the nodes: by partition,
+ * or as hosts that failed together.
  */
 const decidedForGroups: readonly Cause[] = [
   "isolated",
@@ -20,7 +20,7 @@ const decidedForGroups: readonly Cause[] = [
   "power-failure",
 ];
 
-/** Joins faults in which the same happened to several nodes at once. */
+/** Merges faults with the same cause that hit different nodes at the same time. */
 export function joinSimultaneous(faults: readonly Fault[]): readonly Fault[] {
   return groupSimultaneous(
     faults,
@@ -63,8 +63,7 @@ export function beganTogether(first: Period, next: Period): boolean {
 }
 
 /**
- * Joins faults in which the same happened to the same nodes again, soon after it had ended, and with nothing else in
- * between.
+ * Merges a fault with its repetitions: the same cause on the same nodes soon after it ended, with no other fault between.
  */
 export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
   const groups: [Fault, ...Fault[]][] = [];
@@ -97,7 +96,7 @@ function isRepetition(group: Group<Fault>, next: Fault): boolean {
   const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
   if (next.noticedMs > endMs + FLAP_MS || last.downtimes.some(isBoot))
     return false;
-  // An unstable ring forms one membership after another, and those look like all kinds of faults.
+  // An unstable ring keeps forming memberships that look like other faults, so count those as repetitions of any cause.
   if (keepsRingUnstable(group[0]))
     return next.downtimes.length === 0 && next.separations.some(hadLinkUp);
   return areAlike(last, next);

@@ -46,8 +46,8 @@ export function resetFaults(
 }
 
 /**
- * Hosts that fail together saved their last signs of life at most one save interval apart. But a host that recorded
- * dropping the other failed later.
+ * Whether two hosts were reset at the same moment, so that their last journal writes are at most one save interval apart.
+ * If one host recorded dropping the other, it failed later.
  */
 function wentDownTogether(
   a: Downtime,
@@ -72,7 +72,7 @@ function commonFault(group: Group<DowntimeCase>, { stalls }: Timeline): Fault {
       .of(node, startMs - RECORDING_LAG_MS, startMs)
       .some(({ isTokenLost }) => isTokenLost),
   );
-  // Hosts that went down together did so after the latest of their signs of life.
+  // Date the common failure by the latest time at which any of the hosts was still known to be running.
   const startMs = Math.max(
     extent.startMs,
     maxOf(extent.downtimes, (each) => each.startMs),

@@ -7,7 +7,10 @@ import type { Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
-/** In an unstable ring nodes rejoin all the time, so such a fault keeps the end of its last separation. */
+/**
+ * Sets a fault's end to when all its nodes are members with quorum again. A fault that keeps the ring unstable is left
+ * unchanged, because its nodes rejoin all the time.
+ */
 export function extendUntilNodesReturn(
   fault: Fault,
   timeline: Timeline,

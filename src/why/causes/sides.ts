@@ -1,4 +1,4 @@
-// The sides of a network failure, and which of them to blame.
+// Works out the partitions (sides) into which a network failure split the nodes, and which of them to blame.
 import { groupBy } from "../../groups.ts";
 import { rejoinMs } from "../clocks/timers.ts";
 import { concerns, firstStart, nodesOf, type Period } from "../periods.ts";
@@ -14,7 +14,9 @@ export interface Suspect {
   readonly nodes: readonly NodeId[];
 }
 
-/** All sides but the largest count as cut off. If no two nodes stayed together, nothing shows whose network failed. */
+/**
+ * Blames all partitions but the largest. If each node was alone, blames all, since nothing shows whose network failed.
+ */
 export function suspectsAmong(sides: Sides): readonly Suspect[] {
   if (sides.every((side) => side.length === 1))
     return [{ kind: "everyone", nodes: sides.flat() }];
@@ -35,8 +37,9 @@ export function sidesByMembers(pairs: readonly Period[]): Sides {
 }
 
 /**
- * If the network changes again while corosync forms a membership, that membership can part nodes that reach each other, or
- * not include them yet. The links then show the true sides. Undefined if they agree with the memberships, or show no sides.
+ * Derives the partitions from link states. Memberships can mislead if the network changes again while corosync forms one:
+ * they then separate nodes that reach each other, or do not include them yet. Returns undefined if the links agree with
+ * the memberships, or show no clear partitions.
  */
 export function sidesByLinks(
   separations: readonly Separation[],

@@ -1,5 +1,5 @@
-// Evidence that a node ran when it was dropped, although it did not drop the others in turn. A node that is cut off can
-// hang, or be stopped or fenced, before its own timeouts run out. The network has then failed first.
+// Looks for evidence that a dropped node was still running, which means that the network failed first. Such a node may
+// never record dropping the others, because it can hang, be stopped or be fenced before its own timeouts run out.
 import { pauseExcessMs } from "../clocks/timers.ts";
 import { concerns, type Period } from "../periods.ts";
 import { wereApart } from "../timeline/lookups.ts";
@@ -26,7 +26,7 @@ export function signOfLife(
   timeline: Timeline,
 ): string | undefined {
   const { isInUndatedPause, downtime, token } = departure;
-  // If the node went down and the others kept the token, its announcement reached them: the network worked to the end.
+  // If the node went down without a token loss, its leave message reached the others, so the network had not failed.
   const hasLeftCleanly = downtime !== undefined && token === "kept";
   if (isInUndatedPause || hasLeftCleanly) return undefined;
   return signs.find(({ holds }) => holds(departure, timeline))?.name;
@@ -43,7 +43,7 @@ function sawLinksFail(departure: Departure, timeline: Timeline): boolean {
       ({ by, atMs }) => by === node && atMs <= untilMs,
     );
     const hadHealed = downtime !== undefined && endMs <= downtime.startMs;
-    // A link also fails when the node at either end does.
+    // The link failure is no evidence against the network if one of its two nodes had another downtime at that time.
     const hadEndFailed = otherDowntimes(departure, startMs, timeline).some(
       (other) => other.nodes.some((each) => nodes.includes(each)),
     );
@@ -52,8 +52,8 @@ function sawLinksFail(departure: Departure, timeline: Timeline): boolean {
 }
 
 /**
- * The node had lost the token when it went down or was dropped. But the failure of any member stops the token, so this
- * counts only if no other failure can have done that.
+ * Whether the node had recorded a token loss before it went down or was dropped, which shows that it outlived the network
+ * failure. Any failing member stops the token, so this counts only if no other failure explains the loss.
  */
 function sawTokenLoss(departure: Departure, timeline: Timeline): boolean {
   const { node, downtime, isOnlyOne, droppedMs } = departure;
@@ -80,13 +80,13 @@ function sawTokenLoss(departure: Departure, timeline: Timeline): boolean {
     );
 }
 
-/** Whether a running node dropped others at that time, but not this one, which is therefore on its side of a split. */
+/** Whether a running node dropped other nodes but kept this one, which shows that this one ran in the same partition. */
 function stayedWithWitness(
   { node, drops, breakup, downtime, droppedMs }: Departure,
   timeline: Timeline,
 ): boolean {
   if (downtime) return false;
-  // The witness can drop this node a moment later, in its next membership.
+  // Require that the peer kept this node for a while, because it may drop it a moment later in its next membership.
   const hasKeptNode = ({ by, atMs }: LossReport) =>
     !wereApart(timeline, [by, node], atMs, atMs + RECORDING_LAG_MS);
   return breakup
@@ -104,7 +104,7 @@ function failureMs({ downtime, droppedMs }: Departure): number {
   return downtime?.startMs ?? droppedMs;
 }
 
-/** Whatever the node recorded until this time, it recorded before it failed. */
+/** Returns the latest timestamp that an event can have if the node recorded it before it failed. */
 function lastRecordMs({ downtime, droppedMs, timers }: Departure): number {
   if (downtime === undefined) return droppedMs + SKEW_MS;
   return (

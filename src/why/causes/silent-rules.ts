@@ -1,4 +1,4 @@
-// Why nodes were dropped whose own journals show no reason, or cannot be read. Only the view from outside is left.
+// Decides why a node was dropped if its own journal shows no reason or cannot be read, from what other nodes recorded.
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -79,7 +79,9 @@ interface SilentNode
     Extent,
     Pick<SilentEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
 
-/** This is a little more than token + consensus as cloud providers recommend them. */
+/**
+ * The assumed upper bound for unknown timeouts: a little more than the token + consensus that cloud providers recommend.
+ */
 const LONGEST_USUAL_DETECTION_MS = 75_000;
 
 /** The faults for the departures that no downtime explains. */
@@ -126,7 +128,10 @@ function faultOfSilentNodes(
   );
 }
 
-/** Some nodes may have been missing before, such as a spare that is switched off. */
+/**
+ * Whether the one node that recorded these departures has no other member left. Nodes that were already missing, such as
+ * a spare that is switched off, count as gone.
+ */
 function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
   const [reporter, another] = reportersOf(extent);
   if (reporter === undefined || another !== undefined) return false;
@@ -171,8 +176,9 @@ function ownJournalOf(
 
 function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
   const states = departure.drops.map(({ links }) => links.kind);
-  // A corosync that fails to receive messages also leaves without a loss of the token, but its links stay up.
-  // The links of a removed node say nothing: a reload can delete them before they are read as down.
+  // Leaving without a token loss is a clean stop only if the links did not stay up, because a corosync that fails to
+  // receive messages also leaves that way. Ignore the links of a removed node: a reload can delete them before they are
+  // read as down.
   const haveLinksStayedUp =
     states.includes("up") && timeline.nodeIds.includes(departure.node);
   if (departure.token === "kept" && !haveLinksStayedUp) return "clean-stop";
@@ -188,7 +194,7 @@ function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
   return stayedUp ? "links-up" : "unreachable";
 }
 
-/** In a long stall, a link can fail and be up again well before its node is dropped. */
+/** Whether a link to the node failed while the token was lost. In a long stall it can be up again before the drop. */
 function hasLinkFailedInStall(
   { node, drops, droppedMs }: Departure,
   timeline: Timeline,

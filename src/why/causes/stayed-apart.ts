@@ -1,5 +1,5 @@
-// Nodes that stay apart for longer than any known fault explains. What keeps them apart began while nobody could see it,
-// for example while one of them was down.
+// Finds running nodes that fail to join each other for longer than any known fault explains. The network failure behind
+// that began unobserved, for example while one of the nodes was down.
 import { assumedPeriodOf } from "../clocks/standstills.ts";
 import { linkUpMs, rejoinMs } from "../clocks/timers.ts";
 import {
@@ -62,7 +62,10 @@ export function stayedApartFaults(known: KnownFaults): readonly Fault[] {
   );
 }
 
-/** Each attempt to join restarts the timeouts, so two nodes can drop each other long after their links have failed. */
+/**
+ * Moves the start of a loss of contact back to when the links failed. The nodes can drop each other much later, because
+ * each attempt to join restarts the timeouts.
+ */
 function sinceLinksFailed(
   loss: LossPeriod,
   { linksOf, timersAt }: Timeline,
@@ -91,8 +94,8 @@ function firstUnexplainedPart(
   const parts = subtractPeriods(loss, explainedParts(loss, known));
   if (timers.links.length > 0)
     return parts.flatMap((part) => timesWithoutLinks(part, timeline))[0];
-  // Without knet, only the length of the wait shows a failure. Stalls do not count, because totem lets nobody in during a
-  // membership change.
+  // Without knet there are no link states, so only a long wait to join shows a failure. Time without the token is
+  // subtracted, because totem admits no node during a membership change.
   const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
   return parts.find((part) =>
     subtractPeriods(part, stalls).some((idle) =>
@@ -110,7 +113,7 @@ function isWitness(
   const { startMs, endMs, foundBy = [] } = loss;
   if (!isReportedBy(loss, node) && !foundBy.includes(node)) return false;
   if (timeline.recordingStarts.has(node)) return true;
-  // An older exporter records its own start but not corosync's, so it is a witness only if it ran throughout.
+  // An older exporter records its own start but not corosync's, so rely on its journal only if it ran throughout.
   const fromMs = startMs - rejoinMs(timeline.timersAt(startMs));
   return (
     timeline.recordingDowntimes.has(node) &&
@@ -149,14 +152,16 @@ function timesNotRunning(
   ];
 }
 
-/** The node's exporter answers, so it is not paused any more. If it is still out, that has another reason. */
+/**
+ * Whether a node that was paused has still not rejoined. Its exporter answers, so the pause is over and cannot be why.
+ */
 function isStillOutAfterPause({ uncertainty, endMs }: Fault): boolean {
   return uncertainty === "stood-still" && endMs === Infinity;
 }
 
 /**
- * Whether a fault can keep these two nodes apart. Any network failure can, but one between two nodes does not explain why
- * a third reaches neither.
+ * Whether a fault explains why two nodes have no contact. Any network fault does, except that one between nodes A and B
+ * does not explain why node C reaches neither of them.
  */
 function keepsApart(
   fault: Fault,
@@ -172,8 +177,8 @@ function keepsApart(
 }
 
 /**
- * The parts of a period in which both nodes ran, each starting with a link failure that outlasts knet's start-up. Links
- * can come up and fail again before the nodes have joined.
+ * Finds the times in `part` from which the links between two running nodes stayed down for longer than knet needs to
+ * bring them up. There can be several, because links can come up and fail again before the nodes have joined.
  */
 function timesWithoutLinks(
   part: Period,
@@ -208,8 +213,8 @@ function outlastsLinkUp(
 }
 
 /**
- * The sides depend on all pairs, so this adds the other losses between the same nodes that lasted all that time. Nodes that
- * may have a working link are left out: they are only slow to join.
+ * Returns the other losses of contact among the same nodes that lasted throughout `pairs`, which are needed to work out
+ * the partitions. Pairs that may have a working link are left out, because they are only slow to join.
  */
 function otherLastingLosses(
   pairs: readonly Period[],

@@ -1,4 +1,4 @@
-// Places the downtimes whose time is unknown, because the clock of their node was paused or wrong.
+// Assigns downtimes to faults when their time is unknown, because the node's clock was paused or wrong.
 import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { indexPeriods, type PeriodIndex } from "../periods.ts";
@@ -21,8 +21,8 @@ export interface UndatedPart extends Downtime {
 }
 
 /**
- * Each undated downtime becomes part of the fault that kept its node out. Without one, it is a fault of its own whose
- * time is a guess.
+ * Attaches each downtime of unknown time to the fault during which its node was absent. If there is no such fault, the
+ * downtime becomes a fault of its own, with a guessed time.
  */
 export function withUndated(
   faults: readonly Fault[],
@@ -78,7 +78,7 @@ function undatedDowntimes(
   );
 }
 
-/** Pauses for which nobody dropped the node, because another fault kept it out for all of the time in question. */
+/** Returns the pauses of unknown time that fell entirely within another fault, when the node had already been dropped. */
 function pausesWhileOut(
   faults: PeriodIndex<Fault>,
   { undatedPauses }: Timeline,

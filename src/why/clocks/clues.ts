@@ -1,5 +1,5 @@
-// What an event says about its node's clock. Together with sightings.ts and the settings in timers.ts, this is all that
-// this stage knows about kinds of events. What they mean for the cluster is left to timeline/, once the times are right.
+// Classifies journal events for clock correction. In clocks/, only this file, sightings.ts and timers.ts look at event
+// kinds. What events mean for the cluster is decided in timeline/, after their times have been corrected.
 import type { UsedEvent, UsedKind } from "../events.ts";
 import type { NodeId } from "../records.ts";
 
@@ -14,7 +14,7 @@ const failures: readonly UsedKind[] = [
   "corosync-lost",
 ];
 
-/** A node that records one of these while the others miss it is not paused. */
+/** If a node records one of these events while the others cannot see it, it was running rather than paused. */
 const signsOfLife: readonly UsedKind[] = [
   ...failures,
   "token-late",
@@ -33,7 +33,7 @@ export function isSignOfLife({ event }: WithEvent): boolean {
   return signsOfLife.includes(event.kind);
 }
 
-/** Older versions record only the wall clock. */
+/** Whether the event has a CLOCK_MONOTONIC timestamp. Older versions record only the wall clock. */
 export function isMonotonic({ event }: WithEvent): boolean {
   return event.monotonicSeconds !== undefined;
 }
@@ -46,7 +46,7 @@ export function isBootAfterStop({ event }: WithEvent): boolean {
   return event.kind === "host-booted" && event.wasStopped;
 }
 
-/** An exporter that has lost its saved state does not know whether the host has booted. */
+/** Whether this is an exporter start without saved state. Such an exporter cannot tell whether the host has rebooted. */
 export function mayFollowBoot({ event }: WithEvent): boolean {
   return event.kind === "exporter-started" && event.since === undefined;
 }
@@ -58,12 +58,17 @@ export function previousUptimeSeconds({
   return event.kind === "host-booted" ? event.sinceMonotonicSeconds : undefined;
 }
 
-/** A pause is read from corosync's statistics later, and recorded with the time at which it ended. */
+/**
+ * Whether the event is written later than its timestamp. A pause is read from corosync's statistics afterwards, but gets
+ * the time at which it ended.
+ */
 export function isBackdated({ event }: WithEvent): boolean {
   return event.kind === "corosync-paused";
 }
 
-/** All members of a new ring record its ID at the same moment. */
+/**
+ * Returns the event's ring ID, if any. All members record a new ring at the same moment, so it serves to compare clocks.
+ */
 export function ringIdOf({ event }: WithEvent): string | undefined {
   return "ringId" in event ? event.ringId : undefined;
 }

@@ -1,5 +1,5 @@
-// Dates the stretches of a journal whose clock cannot be compared with another, because the node shared no ring with
-// other nodes.
+// Estimates the times of boots in which a node never shared a ring with another node, so that its clock cannot be
+// compared with any other. A "stretch" is the part of a journal from one boot; see stretches.ts.
 import { countStarted, minOf, sortByStart } from "../periods.ts";
 import { SKEW_MS } from "../tolerances.ts";
 import {
@@ -19,8 +19,8 @@ import {
 } from "./stretches.ts";
 
 /**
- * Keeps the boots of one node in their order, and marks those whose place remains a guess.
- * @param all the stretches of all nodes
+ * Shifts a node's boots whose clock could not be checked so that they stay in order, and marks guessed times as unknown.
+ * @param all the journal segments of all nodes
  */
 export function placeLoneBoots(
   stretches: readonly Stretch[],
@@ -33,9 +33,9 @@ export function placeLoneBoots(
 }
 
 /**
- * Guesses the error of the clock in an earlier stretch. It may have been as wrong as in the next stretch, correct at the
- * end, or correct at the beginning. The best guess makes this node's failures coincide with those that other nodes
- * recorded.
+ * Guesses the clock error in each of a node's earlier boots, and shifts the events accordingly. The clock may have been
+ * as wrong as in the next boot, right at the end, or right at the beginning. The best guess makes this node's failures
+ * coincide with those that other nodes recorded.
  */
 export function guessEarlierClocks(
   stretches: readonly Stretch[],
@@ -78,7 +78,10 @@ function troublesIn({ entries, endMs }: Stretch): readonly Trouble[] {
     : [...troubles, { startMs: endMs }];
 }
 
-/** The guesses are sorted by likelihood, so take the first one that fits almost as well as the best fit. */
+/**
+ * Picks the clock offset that best lines up this node's failures with those of the others. `guesses` is sorted by
+ * likelihood, so the first one that fits almost as well as the best wins.
+ */
 function bestGuess(
   guesses: readonly number[],
   own: readonly Trouble[],
@@ -99,7 +102,9 @@ function bestGuess(
   return guesses.find((ms) => errorOf(ms) <= leastMs + SKEW_MS) ?? 0;
 }
 
-/** Moves a stretch back if it would end after a later one begins. Returns those that were moved. */
+/**
+ * Moves a journal segment back in time if it would end after a later one begins. Returns the segments that were moved.
+ */
 function keepBeforeLaterBoots(
   stretches: readonly Stretch[],
   nowMs: number,
@@ -109,7 +114,8 @@ function keepBeforeLaterBoots(
   let next: Stretch | undefined;
   for (const stretch of [...stretches].reverse()) {
     const { first, isPlaced, endMs } = stretch;
-    // If the next stretch is not a new boot, the clock was set back at that point, so it was ahead until then.
+    // If the next segment is not a new boot, the clock was set back there. It was ahead before, so this one
+    // must end first.
     if (next && isBootEntry(first) && !isBootEntry(next.first))
       limitMs = Math.min(limitMs, next.first.atMs);
     if (next && !isPlaced && endMs >= limitMs) {
@@ -122,7 +128,9 @@ function keepBeforeLaterBoots(
   return moved;
 }
 
-/** A boot that would begin before the previous one ended is put where others saw the node join, if it fits there. */
+/**
+ * Moves a boot that would begin before the previous one ended to when other nodes saw this node join, if it fits there.
+ */
 function keepAfterEarlierBoots(
   stretches: readonly Stretch[],
   misplaced: ReadonlySet<Stretch>,
@@ -141,8 +149,8 @@ function keepAfterEarlierBoots(
       moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
       if (next && waitMs >= roomMs) markUndated([...entries.slice(1), next]);
     }
-    // A `since` from before the boot was read from the previous boot's clock, so correcting this boot's clock has moved
-    // it wrongly.
+    // Reset each `since` that refers to the previous boot to the end of that boot. It was read from the previous boot's
+    // clock, so correcting this boot's clock has shifted it wrongly.
     for (const entry of entries) {
       const { sinceMs, atMs } = entry;
       if (sinceMs !== undefined && (sinceMs < first.atMs || sinceMs > atMs))
@@ -170,7 +178,10 @@ function markGuessesUndated(stretches: readonly Stretch[]): void {
   }
 }
 
-/** Whether the stretch would also fit between its neighbours if its clock was right, or as wrong as in the next boot. */
+/**
+ * Whether the time of a boot is ambiguous: it would also fit between its neighbours at a different time, assuming that
+ * its clock was right, or as wrong as in the next boot.
+ */
 function fitsElsewhere(
   { first, endMs, wallEndMs }: Stretch,
   previous: Stretch,

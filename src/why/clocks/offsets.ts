@@ -21,7 +21,7 @@ export function clusterClock(clocks: readonly MeasuredClock[]): MeasuredClock {
   return median;
 }
 
-/** How far `clock` is ahead of `reference`. 0 if slow answers can explain the difference. */
+/** How far `clock` is ahead of `reference`. Returns 0 if the latency of the requests can explain the difference. */
 export function clockOffset(
   clock: MeasuredClock,
   reference: MeasuredClock,

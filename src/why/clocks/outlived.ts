@@ -6,7 +6,10 @@ import { endsWithExit, isBootAfterStop, ringIdOf } from "./clues.ts";
 import { timesLinked } from "./sightings.ts";
 import { type DraftEntry, type Stretch, markUndated } from "./stretches.ts";
 
-/** Marks such a shutdown as undated, together with what the node recorded since its last ring. */
+/**
+ * Marks the time of a shutdown as unknown if other nodes saw the node running after it. The same goes for the events that
+ * the node recorded since its last membership change.
+ */
 export function undateOutlivedShutdowns(
   journals: readonly (readonly Stretch[])[],
 ): void {
@@ -15,7 +18,8 @@ export function undateOutlivedShutdowns(
   const links = indexPeriods(journals.flat().flatMap(timesLinked));
   for (const { stretch, boot } of shutdowns) {
     const fromMs = stretch.endMs + RECORDING_LAG_MS;
-    // Only a link that went down again counts. In the next boot, corosync can start before the exporter records that boot.
+    // Count only a link that came up and went down again. One that stayed up can belong to the next boot, in which
+    // corosync may start before the exporter records the boot.
     const isOutlived = links
       .of(stretch.by, fromMs, boot.atMs)
       .some(({ startMs, endMs }) => startMs > fromMs && endMs < boot.atMs);
@@ -29,13 +33,13 @@ export function undateOutlivedShutdowns(
 }
 
 interface Shutdown {
-  /** The stretch that the shutdown ended. */
+  /** The journal segment that ends with the shutdown. */
   readonly stretch: Stretch;
   /** The first entry of the next boot. */
   readonly boot: DraftEntry;
 }
 
-/** The shutdowns whose beginning and end are on the cluster's clock. */
+/** Returns the clean shutdowns for which the node's clock offset is known both before and after the reboot. */
 function shutdownsIn(journal: readonly Stretch[]): readonly Shutdown[] {
   return journal.flatMap((stretch, index) => {
     const next = journal[index + 1];

@@ -10,36 +10,36 @@ import {
 } from "./stretches.ts";
 
 /**
- * Time that a node's clock lost between two comparisons with other clocks. All of `entries` are dated by the later
- * comparison.
+ * A node's clock fell behind the others between two points at which the clocks could be compared, as in a paused virtual
+ * machine. All of `entries` are dated with the offset from the later point.
  */
 export interface ClockSlip {
-  /** The entries from the earlier comparison until before the later one. */
+  /** The journal entries between the two clock comparisons, including the earlier one and excluding the later one. */
   readonly entries: readonly DraftEntry[];
   readonly untilMs: number;
-  /** The time that the clock lost; negative if it gained time. */
+  /** How far the clock fell behind; negative if it ran ahead. */
   readonly lostMs: number;
   /**
-   * The end of the stretch at which there was no other clock to compare with, so that the wall clock was assumed to be
-   * right.
+   * Whether the wall clock was merely assumed to be right at the beginning or the end of the journal segment, for lack of
+   * another clock to compare with. "nothing" means that both comparisons are real.
    */
   readonly assumes: "nothing" | "beginning" | "end";
   readonly stretch: Stretch;
-  /** The node's previous stretch. */
+  /** The preceding segment of the same node's journal. */
   readonly previous: Stretch | undefined;
 }
 
-/** A stretch that is corrected from its end towards its beginning. */
+/** The progress of correcting the times in one journal segment, which is done from the newest entry to the oldest. */
 interface Cursor {
   readonly stretch: Stretch;
   readonly previous: Stretch | undefined;
-  /** The first entry of the node's next stretch. */
+  /** The first entry of the next segment of the node's journal. */
   readonly next: DraftEntry | undefined;
   /** The entries from this index on are already corrected. */
   index: number;
   /** What has to be added to the times of the entries before that index. */
   moveMs: number;
-  /** The time of the comparison that was used last. */
+  /** The time of the ring on which this segment was last aligned; initially the present. */
   atMs: number;
 }
 
@@ -51,8 +51,8 @@ interface RingEntry {
 }
 
 /**
- * Shifts each node's entries so that all members record a new ring at the same time. If a clock lost time between two
- * rings, the caller decides when.
+ * Shifts each node's entries so that all members record a new ring at the same time. Returns the intervals in which a
+ * clock's offset changed; the caller works out where in the interval that happened.
  */
 export function alignByRings(
   journals: readonly (readonly Stretch[])[],
@@ -102,8 +102,8 @@ function align(member: RingEntry, formedMs: number): ClockSlip | undefined {
   const { stretch, next } = cursor;
   const wasPlaced = stretch.isPlaced;
   if (!wasPlaced) {
-    // A clock that was right at this ring and was stepped forward later has probably lost that time in a pause, so keep the
-    // step as a slip. But if the next boot's clock is ahead by just that much, the step itself was the error.
+    // A clock that was right at this ring and was stepped forward later probably fell behind in a pause, so report the
+    // step as a `ClockSlip`. But if the next boot's clock is ahead by just that much, the step itself was the error.
     const stepMs =
       stretch.wallEndMs - stretch.endMs + entry.atMs - entry.wallMs;
     const isLeftAhead =
@@ -158,7 +158,8 @@ function sharedRings(
       getOrAdd(rings, ringId, () => []).push({ cursor, index, entry });
     });
   }
-  // If all nodes lose the file in which corosync keeps the last ring ID, IDs repeat. Such a ring has no single time.
+  // Skip ring IDs that one node recorded twice. IDs repeat if all nodes lose the file in which corosync keeps
+  // the last one.
   const isUnique = (ring: readonly RingEntry[]) =>
     ring.every(({ entry }, index) => entry.by !== ring[index + 1]?.entry.by);
   return [...rings]
@@ -171,7 +172,7 @@ function sharedRings(
     .map(({ ring }) => ring);
 }
 
-/** The stretches whose clock agreed with that of the next member in some ring. */
+/** Returns the journal segments whose clock agreed with the next member's about the time of at least one ring. */
 function agreeingStretches(
   rings: readonly (readonly RingEntry[])[],
 ): ReadonlySet<Stretch> {
@@ -188,8 +189,8 @@ function agreeingStretches(
 }
 
 /**
- * Returns the time of a ring on which most nodes agree, by their wall clocks then or by their monotonic clocks counted
- * back from now.
+ * Returns when a ring formed, by majority of its members. Each member offers its recorded wall time, and the time that
+ * results from counting its monotonic clock back from now.
  */
 function agreedTime(
   members: readonly RingEntry[],
@@ -215,18 +216,24 @@ function agreedTime(
   return best.atMs;
 }
 
-/** If a clock was paused, counting back from now dates everything before the pause too late. So trust the earliest time. */
+/**
+ * Sorts the members' times for a ring by trust, earliest first: counting a paused clock back from now dates everything
+ * before the pause too late.
+ */
 function earliestFirst(members: readonly RingEntry[]): readonly number[] {
   return members.map(timeOf).sort((a, b) => a - b);
 }
 
-/** The possible times of a ring that cannot be counted back from now, the most likely first. */
+/**
+ * Returns the candidate times, most likely first, of a ring whose members have all rebooted since, so that their
+ * monotonic clocks cannot be counted back from now.
+ */
 function timesOfEarlierBoots(
   members: readonly RingEntry[],
   onceRight: ReadonlySet<Stretch>,
 ): readonly number[] {
   const trusted = members.filter(({ cursor }) => onceRight.has(cursor.stretch));
-  // A clock that once agreed with another can since have lost time in a pause, but not gained any. So trust the latest.
+  // Prefer the latest time: a clock that once agreed with another can have fallen behind in a pause, but not run ahead.
   if (trusted.length > 0) return trusted.map(timeOf).sort((a, b) => b - a);
   const inOrder = members.filter(({ cursor }) => !isBehind(cursor.stretch));
   return earliestFirst(inOrder.length > 0 ? inOrder : members);

@@ -16,17 +16,19 @@ import { pingTimeoutMs, type TimersAt } from "./timers.ts";
  */
 type SeenRunning = Period;
 
-/** What a node records about its own joining follows within this time. */
+/** After a peer has recorded a node's join, the node records its own events about that join within this time. */
 const FOLLOW_UP_MS = 1000;
 /**
- * What a node records about its own exit follows within this time: libqb can take 2 s to fail a poll that the exit has
- * overtaken.
+ * After a peer has recorded a node's clean departure, the node records corosync's exit within this time. libqb can take 2
+ * s to fail a poll that was pending at the exit.
  */
 const EXIT_SEEN_MS = 2500;
 
 /**
- * The longest times in which the node can have been paused. They can overlap, but none lies within another.
- * @param misdated when other nodes were paused too, as on one hypervisor. What they recorded then has wrong times.
+ * Returns the periods in which no other node saw this node running, so that it can have been paused. They can overlap,
+ * but none lies within another.
+ * @param misdated when other nodes were paused too, as on a shared hypervisor. Their records from then have wrong times
+ * and are ignored.
  */
 export function timesUnseen(
   node: NodeId,
@@ -47,7 +49,10 @@ export function timesUnseen(
     .filter(({ endMs }, index, all) => endMs !== all[index - 1]?.endMs);
 }
 
-/** @param journal of another node, oldest first */
+/**
+ * Returns the times at which a peer saw `node` running.
+ * @param journal the peer's journal, oldest first
+ */
 function sightingsIn(
   journal: readonly Stretch[],
   node: NodeId,
@@ -66,7 +71,7 @@ function sightingsIn(
   return sightings;
 }
 
-/** An event about the node shows that it ran at some moment before. */
+/** Derives from a peer's link or membership event about `node` when that node must have been running. */
 function sightingFromEvent(
   { event, atMs, sinceMs = atMs }: JournalEntry,
   node: NodeId,
@@ -101,12 +106,12 @@ function timesInRing(
   let isMember = false;
   let startMs: number | undefined;
   function end(endMs: number): void {
-    // After a stall or a gap, the list of members can be out of date for a moment.
+    // Ignore very short periods: after a token stall or a gap in the journal, the member list can be briefly out of date.
     if (startMs !== undefined && endMs > startMs + RECORDING_LAG_MS)
       sightings.push({ nodes: [node], startMs, endMs });
     startMs = undefined;
   }
-  /** The witness stops seeing the node. The token can have stopped a whole detection time earlier without a record. */
+  /** Ends the period token + consensus before `atMs`, because the token can have stopped that much earlier unrecorded. */
   function loseSight(atMs: number): void {
     end(atMs - timersAt(atMs).detectionMs);
     isMember = false;

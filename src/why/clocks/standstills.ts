@@ -1,5 +1,5 @@
-// Finds when a clock lost time. A virtual machine whose clocks stop with it records nothing about its pause: it shows
-// only in that the others did not see the node for as long as its clock has fallen behind.
+// Finds pauses of virtual machines whose clocks stopped with them. Such a node records nothing about the pause. The only
+// evidence is that its clock fell behind, and that the other nodes did not see it for as long.
 import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
 import {
   firstStart,
@@ -30,9 +30,9 @@ export interface ClockPause extends Period {
   readonly isDated: boolean;
   /** Whether the pause is certain. If not, somebody may just have set the clock forward. */
   readonly isProven: boolean;
-  /** The time that the clock lost. */
+  /** How far the node's clock fell behind, which is the length of the pause. */
   readonly lostMs: number;
-  /** Where the lost time was inserted between the node's entries. */
+  /** When the pause is assumed to have begun, for the purpose of dating the node's journal entries. */
   readonly assumedAtMs: number;
 }
 
@@ -47,7 +47,9 @@ const MAX_DRIFT = 0.0005;
  */
 const RESUME_MS = 500;
 
-/** Finds the pauses that explain the slips, and moves the entries from before each pause to their true times. */
+/**
+ * Finds the pauses that explain why clocks fell behind, and moves the entries from before each pause to their true times.
+ */
 export function resolveSlips(
   slips: readonly ClockSlip[],
   journals: readonly (readonly Stretch[])[],
@@ -74,7 +76,7 @@ export function resolveSlips(
   });
 }
 
-/** The time that was put between the node's entries for a standstill. */
+/** Returns the period that the pause was assumed to cover when the node's journal entries were dated. */
 export function assumedPeriodOf({
   nodes,
   assumedAtMs,
@@ -83,13 +85,13 @@ export function assumedPeriodOf({
   return { nodes, startMs: assumedAtMs, endMs: assumedAtMs + lostMs };
 }
 
-/** The period between the two clock comparisons of a slip. */
+/** Returns the period in which the clock fell behind: from one comparison with other clocks to the next. */
 function periodOf({ entries, lostMs, untilMs, stretch }: ClockSlip): Period {
   const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
   return { nodes: [stretch.by], startMs, endMs: untilMs };
 }
 
-/** Whether only a pause can explain the slip. */
+/** Whether the clock provably fell behind by more than drift and measurement error allow, so that the node was paused. */
 function isCertain(slip: ClockSlip): boolean {
   // Each of the two clock comparisons has its own margin of error.
   const noiseMs = 2 * RING_AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
@@ -105,8 +107,8 @@ function findStandstill(
   const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
   const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
   if (wasWrongFromBoot(slip, unseen, isProven)) return undefined;
-  // The node must have been unseen for at least the lost time. If the stretch ends there, going down also made it unseen,
-  // so require more.
+  // The other nodes must have missed this node for as long as its clock fell behind. At the end of a boot require more,
+  // because going down also makes a node disappear.
   const shortestMs =
     assumes === "end"
       ? lostMs + tokenHoldMs(timers)
@@ -166,8 +168,9 @@ function contradictsOthers(
 }
 
 /**
- * A clock that is behind at its first ring has either lost time since the boot, or was wrong from the boot on. It was wrong
- * if, by that clock, the host booted while its previous boot still ran, or while the others saw the node all the time.
+ * Whether a clock that is behind at the node's first ring was wrong since the boot, rather than stopped by a pause. It
+ * was wrong if it dates the boot to a time at which the previous boot still ran, or at which the others saw the node
+ * without interruption.
  */
 function wasWrongFromBoot(
   { assumes, stretch: { first }, previous, lostMs }: ClockSlip,
@@ -188,8 +191,8 @@ function wasWrongFromBoot(
 }
 
 /**
- * Whether the others missed the node while it recorded nothing. Only that shows a pause if the clock may also have
- * drifted, or been wrong.
+ * Whether the node recorded nothing while the others could not see it. This evidence of a pause is required when drift or
+ * a wrong setting could also explain why the clock is behind.
  */
 function wasSilentlyMissed(
   { startMs }: Period,
@@ -206,7 +209,7 @@ function wasSilentlyMissed(
   );
 }
 
-/** Whether the lost time explains all of a time in which the node was not seen. */
+/** Whether a pause as long as the clock fell behind accounts for the whole period in which no other node saw this one. */
 function isFilledBy(
   slip: ClockSlip,
   time: Period,
@@ -233,8 +236,8 @@ function isSilent(
 }
 
 /**
- * Returns the entries from before the clock lost time. If the loss was only assumed and no pause fits it, the whole
- * stretch is dated by the one real comparison.
+ * Returns the entries that were recorded before the clock fell behind, and so have to be moved back. If falling behind
+ * was only assumed and no pause fits, returns all or none, so that the one real clock comparison dates them all.
  */
 function entriesBeforeLostTime(
   { entries, untilMs, lostMs, assumes }: ClockSlip,

@@ -1,4 +1,4 @@
-// Cuts a journal into stretches in which the time between events is known: usually one for each boot.
+// Cuts a journal into segments, called stretches, in which the time between events is known: usually one for each boot.
 import { journalUpgrade } from "../../api/upgrade-journal.ts";
 import { CLOCK_STEP_MS } from "../../state/quorum/change.ts";
 import { isUsed, type UsedEvent } from "../events.ts";
@@ -31,25 +31,25 @@ export interface DraftEntry extends JournalEntry {
 }
 
 /**
- * A part of a journal with known times between its events. They start out on the node's wall clock, as that was set at
- * the end of the stretch.
+ * A segment of a journal, usually one boot, in which the time between events is known. Before correction, its times
+ * follow the node's wall clock as it was set at the end of the segment.
  */
 export interface Stretch {
   readonly by: NodeId;
   readonly first: DraftEntry;
   readonly entries: DraftEntry[];
-  /** The last sign of life. */
+  /** The last time at which the node is known to have run in this segment. */
   endMs: number;
-  /** The last sign of life, as it was recorded. */
+  /** `endMs` by the node's own wall clock, without any correction. */
   wallEndMs: number;
-  /** Whether it is known where the stretch lies on the cluster's clock. */
+  /** Whether the offset between this segment's clock and the cluster's clock is known. */
   isPlaced: boolean;
 }
 
 /** Events are recorded out of order by at most this time, unless the clock was set back. */
 const MAX_OUT_OF_ORDER_MS = 10_000;
 
-/** The stretches of a journal, oldest first. */
+/** Splits a node's journal into segments, usually one per boot, and undoes wall clock steps within each. Oldest first. */
 export function findStretches(
   by: NodeId,
   record: NodeRecord,
@@ -81,7 +81,7 @@ function cutJournal(
   let wallMs = 0;
   let wallText = "";
   for (const event of journal) {
-    // The events of one membership change have the same time.
+    // Parse a timestamp only if it differs from the previous one, since all events of a membership change share theirs.
     if (event.time !== wallText) wallMs = Date.parse(event.time);
     wallText = event.time;
     const sinceMs =
@@ -110,8 +110,8 @@ function belongsToStretch(
   if (isBootEntry(entry) || isMonotonic(entry) !== isMonotonic(first))
     return false;
   if (isMonotonic(entry)) return !mayFollowBoot(entry);
-  // Without a monotonic clock, a step of the wall clock shows only if it makes time run backwards, or if a host that
-  // booted with its clock before its last sign of life passes that time again.
+  // Without monotonic timestamps, start a new segment at each visible step of the wall clock: time runs backwards, or a
+  // clock that booted behind the end of the previous boot passes that time again.
   const { wallMs } = entry;
   const isSetBack =
     !isBackdated(entry) &&
@@ -121,7 +121,10 @@ function belongsToStretch(
   return !isSetBack && !hasCaughtUp;
 }
 
-/** @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's clock at the end of the stretch */
+/**
+ * Recomputes the times of entries from CLOCK_MONOTONIC wherever the wall clock was stepped afterwards.
+ * @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's wall clock at the end of the segment
+ */
 function undoClockSteps(
   { first, entries }: Stretch,
   endZeroMs: number | undefined,

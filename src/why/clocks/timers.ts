@@ -7,7 +7,10 @@ import type { JournalEntry } from "./stretches.ts";
 
 /** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
 const SYNC_TIMEOUT_MS = 30_000;
-/** With a short token timeout, the exporter's interval between readings of the links matters more than knet's timers. */
+/**
+ * The lower bound of `linkDelayMs()`. With a short token timeout, the delay comes mostly from the exporter's interval
+ * between reads of the links.
+ */
 const MIN_LINK_DELAY_MS = 20_000;
 
 export interface TotemTimers {
@@ -23,7 +26,9 @@ export interface TotemTimers {
 
 export type TimersAt = (atMs: number) => TotemTimers;
 
-/** The oldest recorded settings also apply to the time before them. */
+/**
+ * Returns a lookup for the timeouts in force at any time. The oldest recorded settings also apply before their record.
+ */
 export function readTimers(
   entries: readonly JournalEntry[],
   cluster: ClusterRecords,

@@ -107,8 +107,8 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
 }
 
 /**
- * Whether the period is longer than any pause in it. A node may have been paused throughout a shorter one, and have
- * dropped the other only afterwards.
+ * Whether a suspected split brain is longer than any pause of unknown time in it. Otherwise one node may have been paused
+ * throughout, and have dropped the other only afterwards.
  */
 function outlastsPauses(period: Period, timeline: Timeline): boolean {
   return undatedPausesIn(timeline, period).every(
@@ -124,7 +124,7 @@ function whileBothQuorate(
   const downtimes = nodes
     .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
-  // A corosync that restarts lacks quorum without recording a loss, so nothing after a downtime counts.
+  // End the split brain at the first downtime, because a restarted corosync lacks quorum without recording a loss.
   const untilMs = Math.max(apartMs, Math.min(endMs, firstStart(downtimes)));
   const inquorate = sortByStart(
     nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)),
@@ -178,7 +178,7 @@ function endedWithDeviceVote(
     .some((loss) => loss.endMs < endMs + SKEW_MS);
 }
 
-/** A blackout lasts from the downtime of the last node to go down until the first one is up again. */
+/** Finds the periods in which corosync ran on no node: from when the last node went down until the first is up again. */
 function findBlackouts({
   downtimes,
   answering,
@@ -198,7 +198,9 @@ function findBlackouts({
   });
 }
 
-/** A host may have run for a while after its last sign of life. */
+/**
+ * Returns when the node was certainly down. Before a reset it may have run for one save interval after its last record.
+ */
 function surelyDownMs({ kind, startMs, endMs }: Downtime): number {
   return kind === "reset"
     ? Math.min(startMs + SAVE_INTERVAL_MS, endMs)

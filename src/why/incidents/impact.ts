@@ -94,7 +94,7 @@ export function worstImpact(
   return { kind: "unknown", down: blackouts.length > 0 ? answering : [] };
 }
 
-/** Whether the journals show a node with quorum at every moment. In a rolling restart, it is another one each time. */
+/** Whether at every moment some node had quorum. It need not always be the same node, as in a rolling restart. */
 export function wasQuorumKept(
   faults: Group<Fault>,
   { quorumLosses, blackouts }: Effects,
@@ -133,7 +133,10 @@ function hadAnyQuorum(
   );
 }
 
-/** Stricter than `hadQuorum()`: it rules out the two kinds of nodes that lack quorum without having recorded a loss. */
+/**
+ * Like `hadQuorum()`, but false for nodes that can lack quorum without having recorded a loss: one that has just booted,
+ * and one that all others dropped without it noticing.
+ */
 function keptQuorum(
   node: NodeId,
   fromMs: number,

@@ -30,7 +30,7 @@ export interface Incident {
   readonly quorumLost: readonly NodeId[];
   /** The longest loss of quorum. Infinity if no end is recorded. */
   readonly lostMs: number;
-  /** This exceeds `lostMs` if a pause of unknown time may have come during a loss. */
+  /** The upper bound of `lostMs`. It is higher if a node's clock may have been paused while the node had no quorum. */
   readonly maxLostMs: number;
   /** Whether some node is known to have kept quorum. */
   readonly isKept: boolean;
@@ -41,12 +41,12 @@ export interface Incident {
 /** Faults that begin less than this apart are one incident. */
 const INCIDENT_GAP_MS = 60_000;
 
-/** Runs all stages from the journals on. Oldest first. */
+/** Runs the whole analysis on the journals of all nodes, and returns the incidents, oldest first. */
 export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   const timeline = buildTimeline(cluster);
   const faults = indexPeriods(findFaults(timeline));
   const effectsOf = indexEffects({ faults, timeline });
-  // With long timeouts, corosync notices faults together that are further apart.
+  // Widen the gap for long timeouts, with which faults that are further apart can end in the same membership change.
   const gapAt = (atMs: number) =>
     Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + SKEW_MS);
   const groups = [
@@ -102,7 +102,9 @@ function createIncident(
   };
 }
 
-/** The length of a period without and with the pauses of unknown time that can lie in it. */
+/**
+ * Returns the shortest and longest possible duration of a quorum loss, which may or may not include pauses of the clock.
+ */
 function possibleLength(
   loss: Period,
   timeline: Timeline,
@@ -117,7 +119,10 @@ function possibleLength(
   return { leastMs, mostMs };
 }
 
-/** Nodes and links that are no longer configured will never come back. */
+/**
+ * Returns when a fault ended. If its nodes or links are no longer configured, they will never come back, so it ends when
+ * it was last noticed.
+ */
 function endOf(fault: Fault, { nodeIds, timersAt }: Timeline): number {
   if (fault.endMs < Infinity) return fault.endMs;
   const isConfigured =

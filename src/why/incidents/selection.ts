@@ -1,4 +1,4 @@
-// Which incidents answer a question.
+// Selects the incidents that match the time and nodes that the user asked about, and the one to explain in full.
 import type { NodeId } from "../records.ts";
 import type { Incident } from "./incidents.ts";
 
@@ -25,8 +25,8 @@ export function selectIncidents(
 }
 
 /**
- * The incident to explain in full: the latest whose impact goes on, else the latest that matters, else the latest. A node
- * that is only still off, such as a spare, must not hide for days what happens after it.
+ * Picks the incident to explain in full: the latest one whose impact is ongoing, else the latest important one, else the
+ * latest. A node that merely stays off, such as a spare, must not hide later incidents for days.
  */
 export function mainIncident(
   selected: readonly Incident[],

@@ -1,4 +1,4 @@
-// What the minute before a network fault says about its kind.
+// Describes the packet loss, latency, MTU and retransmits in the minute before a network fault, and what they point to.
 import {
   type DegradationSign,
   degradationSigns,

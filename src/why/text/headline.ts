@@ -67,7 +67,9 @@ function impactText(
   }
 }
 
-/** Only the longest stall is known, and there may have been others. */
+/**
+ * Formats how long the cluster was blocked. For a repeated fault it says "at least", as only the longest stall is known.
+ */
 function blockedFor({ blockedMs, faults }: Incident): string {
   const isRepeated = faults.some(
     (fault) => fault.times > 1 || keepsRingUnstable(fault),
@@ -76,7 +78,7 @@ function blockedFor({ blockedMs, faults }: Incident): string {
 }
 
 function durationSuffix(ms: number, qualifier = ""): string {
-  // Events that were read together have the same time, however far apart they were.
+  // Omit a duration of zero: events that were read together have the same timestamp, however far apart they were.
   if (ms < 1) return "";
   return ms === Infinity ? ONGOING : ` for ${qualifier}${durationText(ms)}`;
 }

@@ -54,7 +54,7 @@ export interface LogFact {
   readonly quotes: readonly string[];
 }
 
-/** What the command learns on the host that it runs on, if that is a node of the cluster. */
+/** The system log facts and the cluster manager of the host on which `why` runs, if that host is a cluster node. */
 interface LocalKnowledge {
   readonly facts: readonly LogFact[];
   readonly manager: ClusterManager;
@@ -67,7 +67,7 @@ const NO_LOCAL_KNOWLEDGE: LocalKnowledge = {
 
 /** How long a fence agent usually takes to confirm a reset. */
 const FENCING_MS = 30_000;
-/** Proxmox VE acknowledges a fencing only when the locks of the node have expired. */
+/** The longest delay until a fencing is logged. Proxmox VE acknowledges it only when the node's locks have expired. */
 export const SLOWEST_FENCING_MS = 180_000;
 
 export function explainIncident(
@@ -83,7 +83,7 @@ export function explainIncident(
     headline: headline(incident, nameOf),
     affectsQuorum: affectsQuorum(incident),
     faults: faults.map((fault) => {
-      // Somebody can also fence a node that failed long before.
+      // A log entry from long after the fault is not its cause: somebody can also fence a node that had already failed.
       const own = (factsOf.get(fault) ?? []).map((fact) => ({
         ...fact,
         isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
@@ -93,7 +93,10 @@ export function explainIncident(
   };
 }
 
-/** Fencing is logged only once the cluster is no longer blocked, even if it caused the fault. */
+/**
+ * Returns the latest time at which a fencing that caused the fault can have been logged. It is logged only once the
+ * cluster is no longer blocked.
+ */
 function loggedByMs(
   { startMs, noticedMs }: Fault,
   { blockedMs }: Incident,
@@ -105,7 +108,7 @@ function faultOfFact(
   { kind, nodeId, timeMs }: LogFact,
   incident: Incident,
 ): Fault | undefined {
-  // Some drivers also report a lost carrier when the host shuts down.
+  // Attach a lost carrier only to possible network faults, because some drivers also log one when the host shuts down.
   return incident.faults
     .filter(({ cause }) => kind !== "carrier-lost" || canBeNetwork[cause])
     .findLast(
@@ -140,7 +143,7 @@ export function explainFault(
   const factsAbout = (node: NodeId) =>
     facts.filter(({ nodeId }) => nodeId === node);
 
-  // What the log shows replaces the guesses.
+  // If the system log shows the cause for every node, leave out the list of possible causes.
   const isDecided = nodes.every((node) =>
     factsAbout(node).some(({ isCause }) => isCause),
   );
@@ -168,7 +171,7 @@ export function explainFault(
     (node) => !factsAbout(node).some(isFencing),
   );
   if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
-    // Nobody fences a node for leaving cleanly.
+    // Do not suggest fencing for this reset, because a node is not fenced for leaving cleanly.
     sentences.push(`Then ${wordings.reset(subject(reset)).summary}.`);
   } else if (reset.length > 0 && cause === "vanished") {
     sentences.push(

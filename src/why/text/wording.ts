@@ -1,4 +1,4 @@
-// The words for each cause. They say no more than the journals show, and then what to check.
+// The message and the next steps for each cause. A message must claim no more than the journals show.
 import type { Cause } from "../../api/incidents.ts";
 import type { Uncertainty } from "../causes/fault.ts";
 

@@ -83,7 +83,10 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   };
 }
 
-/** A frozen node misses the token for as long as it is frozen, even if the others have long gone on without it. */
+/**
+ * Whether a token stall was recorded by a node that hung or was paused. It says nothing about the cluster: such a node
+ * misses the token until it resumes, even if the others have long gone on without it.
+ */
 function isOfFrozenNode(
   { nodes, startMs, endMs }: Stall,
   downtimes: PeriodIndex<Downtime>,

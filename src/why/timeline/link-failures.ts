@@ -58,8 +58,9 @@ function groupFlaps(
 }
 
 /**
- * In a rolling restart, each end of a link reports a failure in turn. Treat the two as one only if the second end can
- * just have noticed the first failure late.
+ * Whether a link failure follows the previous ones closely enough to count as flapping. If the other node reports it, it
+ * must be close enough to be a late record of the same failure, because in a rolling restart both nodes report separate
+ * failures one after the other.
  */
 function followsSoon(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
   const [report] = next.reports;
@@ -69,7 +70,10 @@ function followsSoon(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
   return next.startMs < endMs + (isFromSameEnd ? FLAP_MS : RECORDING_LAG_MS);
 }
 
-/** A node that stops cleanly is dropped at once. So a link that failed before such a drop has failed by itself. */
+/**
+ * Whether a link went down because its node left. A node that stops cleanly is dropped at once, so a link that went down
+ * before such a drop has failed by itself.
+ */
 function isOfMissingNode(
   { nodes, startMs, endMs }: LossPeriod,
   contacts: Contacts,

@@ -62,12 +62,13 @@ interface FailureTime {
 /** Exporters read the links within this time after a node has left. */
 export const LINK_READ_MS = 700;
 
-/** The losses of one pair, by link number. */
+/** The periods in which links between two nodes were down, by link number. */
 type LossesByLink = ReadonlyMap<number, PeriodIndex<LossPeriod>>;
 
 /**
- * @param histories by link number
- * @param evictedUntil by node
+ * Returns a lookup for the state of the links between any two nodes.
+ * @param histories the link failures, by link number
+ * @param evictedUntil for each node, the time up to which its link events were evicted
  */
 export function indexLinks(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
@@ -91,7 +92,8 @@ export function indexLinks(
       pair,
       (node) => evictedUntil.get(node) ?? -Infinity,
     );
-    // A failure that has ended can still be why a node is dropped, until corosync's timeouts have run out.
+    // Do not trust "up" until token + consensus after the last evicted event: an evicted failure can cause a
+    // drop that late.
     const unlessEvicted = (state: LinkState, atMs: number): LinkState =>
       state.kind === "up" &&
       atMs - timersAt(atMs).detectionMs - SKEW_MS <= evictedMs
@@ -109,8 +111,9 @@ export function indexLinks(
 }
 
 /**
- * knet reports a link as down only after its ping timeout, so the failure lies before the last reading of "up". Links that
- * never came up after a start failed before knet would have used them. Undefined if neither time is recorded.
+ * Estimates when a link really failed. knet reports it as down only after the ping timeout, so the failure lies before
+ * the last reading of "up". A link that never came up after a start failed before knet would have used it. Returns
+ * undefined if neither time is recorded.
  * @param runningSinceMs since when corosync has run on both nodes, if the links may not have been up since then
  */
 export function dateLinkFailure(
@@ -138,7 +141,10 @@ function stateAt(
   );
 }
 
-/** If links come back while corosync decides, it can take longer than its timeouts, and drop the node all the same. */
+/**
+ * Returns the link state that led to a node being dropped. Links that have only just come back count as down, because
+ * corosync can then take longer than its timeouts and still drop the node.
+ */
 function stateBeforeDrop(
   byLink: LossesByLink,
   dropMs: number,
@@ -157,8 +163,9 @@ function stateBeforeDrop(
 }
 
 /**
- * Once the consensus timeout runs, a node is dropped even if its links come back. So a failure that has ended counts too,
- * if it began with this loss of the token. Links that were only down while a node started do not.
+ * Returns the link state during the consensus timeout before a drop. Once that timeout runs, the node is dropped even if
+ * its links come back, so an ended failure counts if it began with this token loss. Links that were down only while a
+ * node started do not count.
  */
 function stateDuringConsensus(
   byLink: LossesByLink,
@@ -191,7 +198,7 @@ function stateOf(
   const upMs = report
     ? (report.sinceMs ?? report.atMs - LINK_READ_MS)
     : last.startMs;
-  // An end that reports the failure only later may have been paused, and then read the state from before its pause.
+  // Ignore late reports: their node may have been paused, and have read a stale "up" from before its pause.
   const lastUpMs = maxOf(last.reports, (each) =>
     each.atMs <= atMs + LINK_READ_MS ? (each.sinceMs ?? -Infinity) : -Infinity,
   );

@@ -1,4 +1,4 @@
-// The questions that rules ask about a node or a pair. Each is about a moment, or about a time from `fromMs` to `untilMs`.
+// Queries on the timeline about a node or a pair of nodes, each for one moment or for the range `fromMs` to `untilMs`.
 import type { ClockPause } from "../clocks/standstills.ts";
 import { concernsAll, lastEnd, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
@@ -31,7 +31,7 @@ export function runStateOf(
   return isCovered ? "ran" : "unknown";
 }
 
-/** Whether a node ran, and its exporter is one that would have recorded a boot or a pause. */
+/** Whether corosync ran on the node throughout, with an exporter new enough to have recorded any boot or pause. */
 export function wasWatching(
   timeline: Timeline,
   node: NodeId,
@@ -67,7 +67,7 @@ export function shutdownAfter(
     .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 
-/** The pauses of unknown time that can lie in a period of its nodes. */
+/** Returns the pauses of unknown time that may overlap the period, on any of the period's nodes. */
 export function undatedPausesIn(
   { undatedPauses }: Timeline,
   { nodes, startMs, endMs }: Period,

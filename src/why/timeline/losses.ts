@@ -3,7 +3,7 @@
 import { getOrAdd, maxOf, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 
-/** A node's record of a change. */
+/** Which node recorded the beginning or end of a loss, and when. */
 export interface LossReport {
   readonly by: NodeId;
   readonly atMs: number;
@@ -20,7 +20,7 @@ export type TokenBefore = "lost" | "kept" | "unknown";
 export interface LossPeriod extends Period {
   /** The reports of its beginning. Empty if the loss already existed when the node started. */
   readonly reports: readonly LossReport[];
-  /** For a loss of contact, what the nodes that reported it saw of the token. */
+  /** For a loss of contact, whether the reporting nodes had lost the token before it. */
   readonly token: TokenBefore;
   /** The nodes that found the loss without having seen it begin. */
   readonly foundBy?: readonly NodeId[] | undefined;
@@ -28,14 +28,14 @@ export interface LossPeriod extends Period {
   readonly isContinued?: boolean;
 }
 
-/** All losses of one node, or of one pair. */
+/** All periods in which one node lacked quorum or the quorum device's vote, or two nodes lacked contact or a link. */
 export interface LossHistory {
   readonly nodes: readonly NodeId[];
   /** The losses, oldest first. */
   readonly losses: readonly LossPeriod[];
 }
 
-/** Takes events in the order of their time. `peer` is the other node of a loss between two. */
+/** Pairs begin and end events, given in time order, into periods. `peer` is set for a loss of contact or of a link. */
 export interface LossTracker {
   readonly histories: () => readonly LossHistory[];
   readonly begin: (
@@ -92,7 +92,10 @@ export function trackLosses(
     return reports.some(({ by, atMs }) => by === node && atMs >= lastStart(by));
   }
 
-  /** A node that restarts has no earlier state to compare with, and records no end. Then the restart counts as the end. */
+  /**
+   * Returns the restart that counts as the end of a loss whose end was not recorded. A restarted node has no earlier
+   * state to compare with, so it records no recovery.
+   */
   function hiddenEnd({ nodes, startMs }: LossPeriod): number | undefined {
     const endMs = maxOf(nodes, (node) => {
       const starts = startsOf(node);

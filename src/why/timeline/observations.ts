@@ -64,7 +64,7 @@ interface Reading {
   readonly node: (node: NodeId) => NodeReading;
   /** The other nodes that a node had in its list at the time of an entry. */
   readonly peersAt: (entry: JournalEntry) => readonly NodeId[];
-  /** Whether corosync exited on that node within seconds and without a crash, so that the entry can be a step of its shutdown. */
+  /** Whether corosync exited without a crash within seconds after the entry, which may then be part of a planned stop. */
   readonly isBeforeExit: (entry: JournalEntry) => boolean;
   readonly timersAt: TimersAt;
 }
@@ -79,7 +79,7 @@ interface Pause extends Period {
 const PAUSE_ORDER_MS = 500;
 /** After a freeze, corosync first works through its queue. That takes at most this long, and no longer than the freeze. */
 const CATCH_UP_MS = 2 * SKEW_MS;
-/** A corosync that is exiting can leave the exporter's poll unanswered for this long. That is no hang. */
+/** An exiting corosync can leave the exporter's poll unanswered for this long, which is not reported as a hang. */
 const EXITING_MS = 3_000;
 
 export function observe(
@@ -152,7 +152,9 @@ export function observe(
   };
 }
 
-/** A node is not missing before it was added. */
+/**
+ * Returns a lookup of a node's peers at the time of an entry. Nodes added later are left out, so they are not missing.
+ */
 function indexPeers(
   entries: readonly JournalEntry[],
   nodeIds: readonly NodeId[],
@@ -246,7 +248,7 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       restart(node, entry);
       break;
     case "exporter-started":
-      // If the last sign of life is lost, as after a full disk, the last event takes its place.
+      // If the previous exporter's last save time is lost, as after a full disk, the gap begins at its last event.
       reading.gaps.push(endingAt(entry, sinceMs ?? node.lastEntryMs ?? 0));
       if (isMonotonic(entry)) node.waitingSinceMs ??= atMs;
       restart(node, entry);
@@ -273,7 +275,7 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
         links: event.links,
       });
       break;
-    case "total-votes-changed": // Only a sign of life: it follows from the members and the quorum device.
+    case "total-votes-changed": // Shows only that the node ran: the total follows from members and quorum device.
     case "corosync-paused": // See recordedPauses().
     case "ring-renewed": // Only for comparing clocks.
     case "totem-configured": // See clocks/timers.ts.
@@ -312,8 +314,8 @@ function isDelayedRecord(
 }
 
 /**
- * The first values after a start are not recorded as changes, but they show which losses exist and which have ended
- * unseen.
+ * Handles `observation-started`. Its initial quorum state and members show which losses of quorum or contact exist, and
+ * which have ended while the exporter was not watching.
  */
 function beginObservation(
   reading: Reading,
@@ -335,8 +337,9 @@ function beginObservation(
 }
 
 /**
- * A corosync that was frozen lists its old members until it has noticed that they are gone. Even if the freeze is not
- * known, a peer that saw the node leave would have seen it join.
+ * Whether node `by` lists `peer` as a member although they are apart. After a hang or pause, corosync lists
+ * its old members until it notices that they are gone. The entry is also stale if `peer` saw the node leave
+ * and has not seen it join.
  */
 function isStaleMember(reading: Reading, by: NodeId, peer: NodeId): boolean {
   if (reading.contact.isWatchedBy(peer, by)) return true;
@@ -363,7 +366,7 @@ function beginSilence(
   const period = { nodes: [by], startMs: atMs, endMs: Infinity };
   endStall(node, atMs);
   if (call === "votequorum_initialize" || code === "CS_ERR_ACCESS") {
-    // An exporter that cannot connect has not seen what happened to corosync.
+    // Record a gap rather than a downtime, because an exporter that cannot connect does not know whether corosync runs.
     node.silence = period;
     reading.gaps.push(period);
     return;
@@ -419,8 +422,8 @@ function addBoot(
 }
 
 /**
- * A node's last sign of life can be older than another node's record that it joined. That record belongs to the same boot
- * if it lies before the next boot, or if the node has been lost again since. 0 if there is no such record.
+ * Returns when another node last saw this node join before its reset, or 0. That can be later than the node's own last
+ * record. The join belongs to the old boot if it precedes the new boot, or if the node has been lost again since.
  */
 function lastSeenByOthers(
   reading: Reading,
@@ -466,7 +469,7 @@ function addPause(
     node.freeze?.kind === "hung" &&
     node.freeze.endMs > Math.max(pause.startMs, pause.endMs - RECORDING_LAG_MS);
   if (!isInHang) node.freeze = pause;
-  // After a hang, corosync reports the same time as a pause. The hang says more: the exporter saw it, so the host ran.
+  // corosync also reports a hang as a pause. Keep only the hang, which says more: the exporter saw it, so the host ran.
   if (!isInHang || hasClockStopped) reading.downtimes.push(pause);
 }
 
@@ -527,7 +530,7 @@ function readView(reading: Reading, node: NodeId, view: CurrentView): void {
 }
 
 function endingAt({ by, atMs }: JournalEntry, startMs: number): Period {
-  // A host can boot with a clock that is behind its last sign of life.
+  // Clamp the start to the end, because a host can boot with its clock behind the last record of its previous boot.
   return {
     nodes: [by],
     startMs: Math.min(Math.max(0, Math.round(startMs)), atMs),

@@ -89,11 +89,17 @@ export interface LinkFailure extends Period, Pick<LossPeriod, "reports"> {
 
 /** A time in which a node saw no token. */
 export interface Stall extends Period {
-  /** A node that gets resent tokens only estimates `startMs`, and too early if another node joins or leaves meanwhile. */
+  /**
+   * The latest time at which the stall can have begun. A node that receives resent tokens only estimates `startMs`, and
+   * too early if another node joins or leaves meanwhile.
+   */
   readonly latestStartMs: number;
   /** False if the token came back before its timeout. */
   readonly isTokenLost: boolean;
-  /** Near misses are recorded in batches. A batch has the time of its first and the length of its longest. */
+  /**
+   * How many late tokens this stall stands for. They are recorded in batches, with the start of the first and the length
+   * of the longest.
+   */
   readonly times: number;
 }
 

@@ -76,7 +76,7 @@ function said(facts: Facts): string {
     .join(" ");
 }
 
-test("a node says who left, and not why, because it cannot know that", () => {
+test("the status text names a missing node without giving a cause, even if the link to it is down", () => {
   const healthyText = "quorate, 3 of 3 votes, tolerates 1 failure.";
   assert.equal(said({}), healthyText);
   const text = "quorate, 2 of 3 votes, tolerates no failure. Missing: node2.";
@@ -85,26 +85,26 @@ test("a node says who left, and not why, because it cannot know that", () => {
   assert.equal(said({ members: [1, 3], link: isDown }), text);
 });
 
-test("with wait_for_all, a node without quorum needs all votes", () => {
+test("with wait_for_all and no quorum, the summary says that all votes are needed", () => {
   const own = { flags: flagBits.wait_for_all };
   assert.match(said({ members: [1], own }), /1 of 3 votes, 3 needed.*for_all:/);
   assert.match(said({ members: [1] }), /1 of 3 votes, 2 needed/);
 });
 
-test("a node that corosync.conf does not list says so, not that its network failed", () => {
+test("a node that was removed from corosync.conf reports that, and does not list the other nodes as missing", () => {
   const { nodes } = config([2, 3]);
   const text = said({ members: [1], config: { nodes } });
   assert.match(text, /does not list the node ID 1 of this node/);
   assert.doesNotMatch(text, /Missing/);
 });
 
-test("nodes that never joined are told apart from those that left", () => {
+test("a configured node that corosync has never seen is reported as never having joined", () => {
   const { nodes } = config([1, 2, 3, 4]);
   const text = said({ config: { nodes } });
   assert.match(text, /Missing: node4\. node4 never joined/);
 });
 
-test("two nodes of one name are told apart by their IDs", () => {
+test("a missing node is shown with its ID if another node has the same name", () => {
   const nodes = config([1, 2, 3]).nodes.map((node) => {
     return { ...node, name: "web" };
   });
@@ -112,7 +112,7 @@ test("two nodes of one name are told apart by their IDs", () => {
   assert.match(text, /Missing: web \(ID 2\)\./);
 });
 
-test("another node that expects more votes explains why more are needed", () => {
+test("if a peer's higher expected votes raise the quorum, the status text gives that as the reason", () => {
   const [own, second, third] = poll(0, [1, 3]).nodes;
   assert.ok(second !== undefined && third !== undefined);
   const raised = { quorum: 3, highestExpected: 4, flags: 0 };
@@ -137,7 +137,7 @@ test("another node that expects more votes explains why more are needed", () => 
   );
 });
 
-test("expected votes that differ from the node list are reported, and whether they give quorum to both halves", () => {
+test("an expected_votes that differs from the node list is reported, with a split brain warning if two halves could both get quorum", () => {
   const saidOf = (expected?: number, flags: number = flagBits.quorate) => {
     const options = expected ? { "quorum.expected_votes": expected } : {};
     const expectedVotes = Math.max(3, expected ?? 3);
@@ -174,7 +174,7 @@ test("the quorum device is mentioned when it does not vote, or when quorum depen
   assert.match(said({ config: hasQdevice }), /does not vote/);
 });
 
-test("a long search for members, a refused reload and a pause at the time of the loss are reported", () => {
+test("the status text reports a failure to agree on members, a refused reload, and a scheduling pause near the quorum loss", () => {
   const totem = { firewallEnabledOrNicFailure: true };
   assert.match(said({ totem }), /could not agree.*for a long time/);
   assert.match(said({ config: { isReloadFailed: true } }), /refused the last/);
@@ -191,7 +191,7 @@ test("two_node with more than two nodes is reported, because two partitions can 
   assert.equal(isTold([1, 2]), false);
 });
 
-test("corosync-qdevice that is not running is told apart from one that gets no vote", () => {
+test("an unregistered quorum device is reported as not running, and a registered one without a vote points to the qnetd host", () => {
   const facts = {
     config: { hasQdevice: true },
     options: { "quorum.device.net.host": "arbiter" },
@@ -204,7 +204,7 @@ test("corosync-qdevice that is not running is told apart from one that gets no v
   );
 });
 
-test("for a node that cannot join, the authkey and a loopback address are named where they apply", () => {
+test("the advice for a node that cannot join mentions the authkey only if one is used, and loopback only if a lone node is bound to it", () => {
   const unnamed = { nodeId: 4, name: "4", votes: 1, addresses: ["db4"] };
   const nodes = [...config([1, 2, 3]).nodes, unnamed];
   assert.doesNotMatch(

@@ -50,7 +50,7 @@ const cases: Readonly<Record<string, Case>> = {
     results: "WARNING WARNING warning warning",
     missing: [4, 5],
   },
-  "two nodes that need each other": {
+  "a two-node cluster without two_node": {
     results: "WARNING WARNING warning warning",
     size: 2,
   },
@@ -67,7 +67,7 @@ const cases: Readonly<Record<string, Case>> = {
     results: "WARNING WARNING warning warning",
     config: { quorum: { "quorum.expected_votes": 2 } },
   },
-  "expected votes that do no harm": {
+  "an expected_votes override that allows no split brain": {
     results: "OK OK warning good",
     config: { quorum: { "quorum.expected_votes": 4 } },
   },
@@ -92,7 +92,7 @@ const cases: Readonly<Record<string, Case>> = {
     config: { hasQdevice: true },
     own: { flags: flagBits.quorate | flagBits.qdevice_registered },
   },
-  "qnetd votes only for this node": {
+  "a qnetd that votes only for this node": {
     results: "WARNING WARNING failed warning",
     config: { hasQdevice: true },
     own: {
@@ -130,12 +130,12 @@ const cases: Readonly<Record<string, Case>> = {
 };
 
 for (const [name, { results, ...situation }] of Object.entries(cases)) {
-  test(`status, status --cluster, doctor and the page with ${name}`, () => {
+  test(`with ${name}, status, status --cluster, doctor and the status page report: ${results}`, () => {
     assert.equal(resultsOf(statusIn(situation)), results);
   });
 }
 
-test("the status of each older version gets the same verdicts as this one's, as far as it has the facts", () => {
+test("a status from an older exporter, which lacks some or all findings, gets the same health results after upgradeStatus()", () => {
   const addedCodes = [
     "no-quorum",
     "quorum-at-risk",
@@ -164,7 +164,7 @@ test("the status of each older version gets the same verdicts as this one's, as 
   );
 });
 
-test("a finding of a newer version counts by its severity", () => {
+test("a finding with an unknown code, as from a newer exporter, sets the health result by its severity", () => {
   for (const code of ["ring-on-fire", "constructor"]) {
     const results = severities.map((severity) =>
       resultsOf({
@@ -180,7 +180,7 @@ test("a finding of a newer version counts by its severity", () => {
   }
 });
 
-test("quorum is at risk only where the alert says so: without margin, and with two voters missing", () => {
+test("the status page says that quorum is at risk only if no further failure is tolerated and two voters are missing", () => {
   const isAtRisk = (situation: Situation) =>
     verdictOf(statusIn(situation)).headline.includes("at risk");
   assert.ok(isAtRisk({ missing: [4, 5] }));
@@ -189,7 +189,7 @@ test("quorum is at risk only where the alert says so: without margin, and with t
   assert.ok(!isAtRisk({ size: 7, missing: [6, 7] }));
 });
 
-test("a dead redundant link is named, but not the links of a node that is off", () => {
+test("a failed redundant link to a member is reported, but links to a missing node are not", () => {
   const { findings } = statusIn({
     missing: [5],
     link: (link) => ({ connected: link === 0 }),

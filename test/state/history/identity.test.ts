@@ -39,7 +39,7 @@ function runWith(...configs: readonly ClusterConfig[]) {
   return { state, secondsOf };
 }
 
-test("what was recorded under another cluster name or node ID is neither evidence nor counted", () => {
+test("events from under another cluster name or node ID are left out of the node's history and counters", () => {
   for (const earlier of [debian, { ...prod, ownNodeId: 3 }]) {
     const { state, secondsOf } = runWith(earlier, prod);
     assert.deepEqual(secondsOf("quorum-lost"), [21]);
@@ -49,7 +49,7 @@ test("what was recorded under another cluster name or node ID is neither evidenc
   }
 });
 
-test("a node that is only renamed keeps its past", () => {
+test("a renamed node keeps its events and counters", () => {
   const nodes = prod.nodes.map((node) => ({
     ...node,
     name: `new-${node.name}`,
@@ -59,7 +59,7 @@ test("a node that is only renamed keeps its past", () => {
   assert.equal(state.counters.quorumLost, 2);
 });
 
-test("a node that once started with the wrong corosync.conf gets its events back, with a gap", () => {
+test("after one run with another cluster's corosync.conf, the earlier events are used again and that run becomes a gap", () => {
   const { secondsOf } = runWith(prod, debian, prod);
   assert.deepEqual(secondsOf("quorum-lost"), [11, 31]);
   assert.deepEqual(secondsOf("exporter-started"), [30]);

@@ -104,7 +104,7 @@ test("a quorum loss that was not observed directly has the time of the last obse
   }
 });
 
-test("repeated callbacks are not changes", () => {
+test("callbacks that repeat the same members and quorum state record no changes", () => {
   const again = [
     ...membership(1500, [1, 2, 3]),
     ...membership(1600, [1, 2, 3]),
@@ -112,7 +112,7 @@ test("repeated callbacks are not changes", () => {
   assert.deepEqual(run(again, healthy).changes, []);
 });
 
-test("a poll finds changes without a callback", () => {
+test("changes of votes and of the quorum device's vote are recorded from polls, without a callback", () => {
   const votes = { expectedVotes: 5, totalVotes: 5 };
   const { quorate, qdevice_registered, qdevice_cast_vote } = flagBits;
   const voting = quorate | qdevice_registered | qdevice_cast_vote;
@@ -200,7 +200,7 @@ test("there is no current state unless a poll was answered in time", () => {
   assert.equal(unobservedMs(healthy, at(4001)), 1000 + 3001);
 });
 
-test("a node that is removed from corosync.conf while it runs leaves by its name", () => {
+test("the node-left event has the node's name even if the node was already removed from corosync.conf", () => {
   const { changes } = run(
     [
       cmap(1100),
@@ -226,7 +226,7 @@ test("a dead node is listed while it is configured, or if there is no node list"
   assert.deepEqual(listed([]), [1, 2, 3]);
 });
 
-test("the last known names are kept if corosync has none any more", () => {
+test("the cluster and node names are kept when cmap no longer has them, also across an exporter restart", () => {
   const emptied = { ...cmap(1600), config: config([], "") };
   const { state } = run([cmap(1500), emptied, disconnected(1700)], healthy);
   const expected = { clusterName: "prod", nodeName: "node1" };
@@ -234,14 +234,14 @@ test("the last known names are kept if corosync has none any more", () => {
   assert.deepEqual(identity(restarted(state, 2000)), expected);
 });
 
-test("a state that another version saved gets all counters", () => {
+test("counters that are missing from another version's saved state are filled in on restore", () => {
   const { counters, ...others } = saved(healthy);
   const older = { ...others, known: {}, counters: {} } as SavedState;
   const { state } = run([poll(2000, [1])], resume(healthy, older).state);
   assert.deepEqual(Object.keys(state.counters), Object.keys(counters));
 });
 
-test("a boot is recorded with the last sign of life before it, and whether the exporter was told to stop; only a reset has a metric", () => {
+test("a reboot records host-booted with the last save time and whether the exporter was stopped, and only an unclean one sets lastResetMs", () => {
   const after = (isStopping: boolean, bootId: string) =>
     resume(started(60_000, bootId), saved(healthy, 7000, isStopping));
   for (const wasStopped of [true, false]) {
@@ -276,7 +276,7 @@ test("a boot is recorded with the last sign of life before it, and whether the e
   assert.deepEqual(kinds(upgraded.changes), ["exporter-started"]);
 });
 
-test("a loss of quorum ends with a gain, also if a reset came between them", () => {
+test("quorum-gained is recorded after a quorum loss even if the host was reset in between", () => {
   const lost = run(membership(2000, [1]), healthy);
   const { state } = resume(started(60_000, "next boot"), saved(lost.state));
   const back = run(
@@ -385,7 +385,7 @@ test("the totem settings are recorded at the first read of each exporter, and wh
   assert.deepEqual(kinds(next.changes), ["totem-configured"]);
 });
 
-test("the first state after unobserved time is recorded", () => {
+test("the first poll after a gap records observation-started with the quorum state and members", () => {
   const { changes } = run(
     [poll(9000, [1, 2, 3]), poll(10_000, [1, 2, 3])],
     healthy,
@@ -401,7 +401,7 @@ test("the first state after unobserved time is recorded", () => {
   ]);
 });
 
-test("votes that arrive before the first callback of a sync are provisional", () => {
+test("a poll that shows a joining node before any callback is shown as a running sync, not yet as quorum", () => {
   const { state } = run(
     [...membership(2000, [1]), poll(3000, [1, 2])],
     healthy,
@@ -452,7 +452,7 @@ test("a corosync that has never answered is not reported as lost, and one that h
   }
 });
 
-test("a corosync that was lost before a reboot is not back until it answers", () => {
+test("corosync-back is not recorded after a reboot while corosync still does not answer", () => {
   const lost = run([disconnected(2000)], healthy).state;
   const booted = resume(started(9000, "next boot"), saved(lost)).state;
   assert.deepEqual(run([disconnected(9000)], booted).changes, []);

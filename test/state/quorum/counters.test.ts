@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { noCounts, rebase } from "../../../src/state/quorum/counters.ts";
 import { healthy, membership, poll, restarted, run } from "./events.ts";
 
-test("changes of votes are counted by their direction", () => {
+test("increases and decreases of expected and total votes are counted separately", () => {
   const polls = [5, 7, 6].map((votes, index) =>
     poll(2_000 + index, [1, 2, 3], {
       expectedVotes: votes,

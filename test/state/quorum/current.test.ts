@@ -48,7 +48,7 @@ test("what was read from cmap is absent after 8 s, and as soon as corosync stops
   assert.equal(currentConfig(healthy, at(1_000)), undefined);
 });
 
-test("the token is said to circulate only while it is sampled", () => {
+test("the token state is unknown if there is no sample, cmap has timed out or the statistics are stale", () => {
   const sampled = [cmap(1_000), tokenArrived(1_100, 1_000)];
   assert.equal(currentAfter(...sampled).token?.state, "circulating");
   assert.equal(currentAfter(cmap(1_000)).token, undefined);
@@ -90,7 +90,7 @@ test("quorum is pending only while corosync has too few votes and has not declar
   );
 });
 
-test("the observed time counts from the connection", () => {
+test("observedSeconds is the time since the exporter connected to corosync", () => {
   assert.equal(currentAfter(poll(3_500, ALL)).observedSeconds, 2.5);
 });
 
@@ -111,7 +111,7 @@ test("without a node list, the votes of the quorum device are not taken for miss
   );
 });
 
-test("a corosync without votequorum is neither taken for stopped nor for crashed, as long as cmap answers", () => {
+test("a corosync that answers cmap but has no votequorum is reported as NO_PROVIDER, not as stopped or crashed", () => {
   const unprovided = { ...cmap(1_000), config: { ...config(ALL), quorum: {} } };
   function failureAfter(read: CorosyncEvent, ms: number, fields = {}) {
     const { connection } = run(
@@ -133,7 +133,7 @@ test("a corosync without votequorum is neither taken for stopped nor for crashed
   );
 });
 
-test("a quorum loss may be a stop of corosync-qdevice only if the device voted and the ring was whole", () => {
+test("a quorum loss is marked mayBeQdeviceStop only if the device was voting, with no membership change or token loss", () => {
   const { quorate, qdevice_registered, qdevice_cast_vote } = flagBits;
   const voting = poll(1_100, ALL, {
     flags: quorate | qdevice_registered | qdevice_cast_vote,

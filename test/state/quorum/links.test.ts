@@ -51,7 +51,7 @@ test("links that are down while corosync starts are not a link loss", () => {
   assert.deepEqual(linkChanges(...events), ["corosync-lost since undefined"]);
 });
 
-test("a scheduling pause is counted once, and not if it was before the start", () => {
+test("each scheduling pause is counted once, and pauses from before the exporter's start are ignored", () => {
   const reading = (ms: number, ...pausesMs: readonly number[]) => {
     const event = cmap(ms);
     const pauses = pausesMs.map((pauseMs) => {

@@ -58,7 +58,7 @@ test("the number of node failures that are tolerated is right for typical cluste
   assert.equal(tolerated({ votes: [1, 1], quorum: 3, totalVotes: 5 }), 0);
 });
 
-test("without quorum no node may fail", () => {
+test("without quorum, the number of tolerated node failures is 0", () => {
   assert.equal(nodeFailuresTolerated(poll(0, [1, 2, 3]).nodes, false), 0);
 });
 
@@ -85,7 +85,7 @@ test("node failures tolerated equals the result of an exhaustive search", () => 
   );
 });
 
-test("with a quorum device, the tolerated number of failures never costs a survivor quorum, and one more can", () => {
+test("with a quorum device, the tolerated failures are the most nodes that can fail with every survivor keeping quorum", () => {
   const node = fc.record({ votes: fc.nat(3), hasVote: fc.boolean() });
   const [template] = poll(0, [1]).nodes;
   fc.assert(
@@ -154,7 +154,7 @@ function subsets(
   );
 }
 
-test("a device with three votes keeps one node of four quorate only with lms, and not with wait_for_all", () => {
+test("four nodes with a three-vote quorum device tolerate 3 failures with lms, 2 with ffsplit, and none with lms and wait_for_all", () => {
   function toleratedWith(algorithm: string, { flag = 0, setting = 0 } = {}) {
     const flags =
       flagBits.qdevice_registered | flagBits.qdevice_cast_vote | flag;
@@ -180,7 +180,7 @@ test("a device with three votes keeps one node of four quorate only with lms, an
   assert.equal(toleratedWith("lms", { flag: flagBits.wait_for_all }), 0);
 });
 
-test("the votes of a node that is already dead do not lower the margin again", () => {
+test("a dead node's votes are not subtracted again when tolerated failures are counted", () => {
   const [own, second, dead] = poll(0, [1, 2], { quorum: 1 }).nodes;
   assert.ok(second && dead);
   assert.equal(

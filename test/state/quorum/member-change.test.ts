@@ -46,7 +46,7 @@ function blockedSinceMs(state: State, ms: number): number | undefined {
   return current(state, at(ms))?.blockedSince?.monotonicMs;
 }
 
-test("a sync that does not end blocks services, although there is quorum", () => {
+test("a sync that lasts over 10 s is reported as blocking services, although corosync reports quorum", () => {
   const begun = run([nodelist(2000, members)], healthy).state;
   const short = watched(begun, [3000, 12_000], () => []);
   assert.equal(blockedSinceMs(short, 12_000), undefined);
@@ -59,7 +59,7 @@ test("a sync that does not end blocks services, although there is quorum", () =>
   assert.equal(blockedSinceMs(later, 75_000), undefined);
 });
 
-test("a node with too few votes in a running sync is not shown as working, although no loss is counted yet", () => {
+test("too few votes during a sync are shown as undecided quorum, but not yet counted as a quorum loss", () => {
   const { state } = run([nodelist(2000, [1]), poll(2500, [1])], healthy);
   const shown = current(state, at(2500)) ?? assert.fail();
   assert.match(summary(shown), /^quorum is undecided and services are blocked/);
@@ -78,7 +78,7 @@ test("a lost token stays lost while cmap does not answer", () => {
   assert.equal(current(state, at(1500))?.token?.state, "lost");
 });
 
-test("endless membership changes block services, although corosync sends no callback", () => {
+test("endless membership changes are reported as stuck membership, although corosync sends no callback", () => {
   // Nodes 1 and 3 cannot reach each other, as measured: a change each 5 s, and once in a while a sync that ends.
   const state = watched(
     run([gathered(1500, 1)], healthy).state,
@@ -91,7 +91,7 @@ test("endless membership changes block services, although corosync sends no call
   assert.equal(blockedSinceMs(state, 50_000), 5000);
 });
 
-test("a corosync that answers votequorum, but not cmap, is in a sync", () => {
+test("a cmap timeout while votequorum answers is shown as a sync, and as stuck membership if it lasts", () => {
   const silent = run([{ kind: "cmap-timeout", at: at(2000) }], healthy).state;
   assert.equal(current(silent, at(2000))?.isSyncing, true);
   const blocked = watched(silent, [2000, 40_000], () => []);
@@ -110,7 +110,7 @@ test("endless membership changes count as one, even if cmap answers between them
   assert.equal(blockedSinceMs(state, 50_000), 4000);
 });
 
-test("a quorum device may hold a sync for its sync_timeout", () => {
+test("with a quorum device, a sync is reported as stuck only after the device's sync_timeout", () => {
   const read = cmap(1500);
   const withDevice = (timeout?: number): CorosyncEvent => ({
     ...read,
@@ -133,7 +133,7 @@ test("a quorum device may hold a sync for its sync_timeout", () => {
   assert.equal(after(45_000, withDevice(60_000)), undefined);
 });
 
-test("nodes that join or restart one after another do not block services", () => {
+test("short membership changes every 4 s are not reported as stuck membership", () => {
   const state = watched(healthy, [2000, 120_000], (ms) =>
     ms % 4000 === 0
       ? [
@@ -146,14 +146,14 @@ test("nodes that join or restart one after another do not block services", () =>
   assert.equal(blockedSinceMs(state, 120_000), undefined);
 });
 
-test("cleared statistics are no membership change", () => {
+test("clearing corosync's statistics is not mistaken for a stuck membership change", () => {
   const state = watched(healthy, [2000, 60_000], (ms) =>
     ms % 5000 === 0 ? [gathered(ms, ms < 15_000 ? 7 : 0)] : [],
   );
   assert.equal(blockedSinceMs(state, 60_000), undefined);
 });
 
-test("a membership change that corosync 2 counts only after it has ended is not stuck", () => {
+test("a gather counter that rises only after the membership change, as in corosync 2, is not reported as stuck membership", () => {
   const ended = run(
     [nodelist(1500, members), quorum(1510, true), gathered(1520, 1, 2000)],
     healthy,
@@ -164,7 +164,7 @@ test("a membership change that corosync 2 counts only after it has ended is not 
   assert.equal(blockedSinceMs(state, 60_000), undefined);
 });
 
-test("a late read of cmap does not end a change that a poll has shown", () => {
+test("after a poll has shown a member leaving, a later cmap read does not clear isSyncing", () => {
   const { state } = run(
     [
       gathered(1500, 5),

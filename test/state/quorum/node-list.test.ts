@@ -63,7 +63,7 @@ test("a new node does not inherit the counters of the removed node whose ID it g
   }
 });
 
-test("a new node that joins before the list is read again has one join, and never the old name", () => {
+test("a node that reuses a removed node's ID and joins before the node list is reread counts one join, and never gets the old name", () => {
   const { state, changes } = run(
     [
       read(3000, [one, three]),
@@ -79,7 +79,7 @@ test("a new node that joins before the list is read again has one join, and neve
   );
 });
 
-test("a node that is renamed or gets another address keeps its past", () => {
+test("a node that is renamed or gets another address keeps its counters, and is not recorded as added", () => {
   for (const same of [node(2, "renamed"), node(2, "b", 9)]) {
     const { state, changes } = run(
       [read(3000, [one, same, three])],
@@ -90,7 +90,7 @@ test("a node that is renamed or gets another address keeps its past", () => {
   }
 });
 
-test("what a refused reload deletes from cmap stays in force, also after a restart of the exporter", () => {
+test("the exporter keeps the settings that a refused reload deletes from cmap, also across its own restart", () => {
   const remainder = [{ ...two, name: "2", addresses: [] }, three];
   const refused = read(3000, remainder, {
     isReloadFailed: true,
@@ -107,7 +107,7 @@ test("what a refused reload deletes from cmap stays in force, also after a resta
   }
 });
 
-test("a reload that was accepted just before a refused one counts", () => {
+test("the node list of an accepted reload is used even if a refused reload followed before cmap was read", () => {
   for (const [nodes, configVersion] of [
     [[one, two], 2],
     [[one, node(2, "renamed")], 1],

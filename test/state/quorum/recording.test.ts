@@ -32,12 +32,12 @@ function departure(
   return changes.find((change) => change.kind === "node-left") ?? assert.fail();
 }
 
-test("a departure is recorded with the token lost, whichever thread reports first", () => {
+test("node-left has isTokenLost set whether the token's return or the new membership is reported first", () => {
   assert.equal(departure([lost]).isTokenLost, true);
   assert.equal(departure([lost, back]).isTokenLost, true);
 });
 
-test("a clean stop is not mistaken for a failure, also after a loss that all members survived", () => {
+test("node-left has isTokenLost false after a clean stop, even just after a token loss in which no node left", () => {
   assert.equal(departure([]).isTokenLost, false);
   assert.equal(
     departure([lost, back, poll(2500, [1, 2, 3])]).isTokenLost,
@@ -51,12 +51,12 @@ test("a departure does not record whether the token was lost if the token was ov
   assert.equal(departure([], sampled, 60_000).isTokenLost, undefined);
 });
 
-test("only a membership that was seen to form has its ring ID", () => {
+test("node-left has a ring ID only if the exporter was watching when the membership formed", () => {
   assert.equal(departure([]).ringId, "1.2c");
   assert.equal(departure([], sampled, 60_000).ringId, undefined);
 });
 
-test("the first observation has its ring ID only if corosync has just started", () => {
+test("observation-started has a ring ID only if corosync has just started", () => {
   function ringId(events: readonly CorosyncEvent[], ms: number) {
     const joined = { ...nodelist(ms, [1, 2, 3]), ringSequence: 44 };
     const { changes } = run([...events, joined, poll(ms, [1, 2, 3])], healthy);
@@ -90,7 +90,7 @@ test("a new ring with the same members is recorded, because others may have drop
   assert.deepEqual(renewals(60_000), []);
 });
 
-test("a step of the clock does not change the length of an event", () => {
+test("a wall clock step between an event's `since` and its `time` does not change the recorded duration", () => {
   const stepped = { ...at(9000), realtimeMs: at(9000).realtimeMs - 3_600_000 };
   const {
     time,
@@ -101,7 +101,7 @@ test("a step of the clock does not change the length of an event", () => {
   assert.equal(monotonicSeconds, 9);
 });
 
-test("the PID file tells a crash from a clean stop, unless it proves neither", () => {
+test("a PID file that stays after corosync's exit is recorded as a crash, one that is soon removed as a clean stop, and other cases as neither", () => {
   /** @param pidFile whether it is there at the exit, and then every 4 s */
   function verdicts(
     ...pidFile: readonly boolean[]

@@ -55,7 +55,7 @@ function signsAtLoss(state: State): readonly string[] {
   );
 }
 
-test("lost pings are counted and named until five minutes after the repair", async () => {
+test("lost pings are counted in the metrics, and reported as a finding until five minutes after the loss ends", async () => {
   const lossy = { seconds: 310, losesEvery: 10 };
   assert.equal(await lostPings(play(lossy)), 30);
   assert.equal(
@@ -89,7 +89,7 @@ test("one short outage is not called packet loss", () => {
   );
 });
 
-test("the recent latency is right to 2 ms after a minute, whether knet's average is young or old", async () => {
+test("the recent latency metric is within 2 ms of a changed round-trip time after 80 s, however long the link has been up", async () => {
   for (const before of [{ seconds: 60 }, WARM, { ...WARM, roundTripMs: 30 }]) {
     for (const roundTripMs of [0.2, 10, 50]) {
       const state = play(before, { seconds: 80, roundTripMs });
@@ -100,7 +100,7 @@ test("the recent latency is right to 2 ms after a minute, whether knet's average
   }
 });
 
-test("a link is slow only compared with its usual latency, and not for one late answer", () => {
+test("a link is reported as slow if its latency rises above its usual level, but not if it is always high or one reply is late", () => {
   assert.match(
     said(play(WARM, { seconds: 80, roundTripMs: 20 })),
     /^Link 0 to node2 has slowed to a round trip of 1[89] ms\.$/,
@@ -113,7 +113,7 @@ test("a link is slow only compared with its usual latency, and not for one late 
   assert.equal(said(play(WARM, { seconds: 7 * 3600, roundTripMs: 20 })), "");
 });
 
-test("an MTU that shrinks is named, and becomes normal if all links have it", () => {
+test("a drop in MTU is reported, and no longer after ten minutes in which no link had a higher one", () => {
   const after = (seconds: number) =>
     said(play({ seconds: 60 }, { seconds, mtuBytes: 1146 }));
   assert.equal(
@@ -123,7 +123,7 @@ test("an MTU that shrinks is named, and becomes normal if all links have it", ()
   assert.equal(after(700), "");
 });
 
-test("MTUs are compared among the links with the same number", () => {
+test("a smaller MTU is reported only relative to links with the same link number", () => {
   const beside = (link: number) => {
     const { stats, ...event } = cmap(1000);
     assert.ok(stats !== undefined);
@@ -147,7 +147,7 @@ test("MTUs are compared among the links with the same number", () => {
   assert.equal(beside(1), "");
 });
 
-test("constant retransmits are named, a short burst is not", () => {
+test("constant retransmits are reported as a finding, but a short burst is not", () => {
   assert.match(
     said(play({ seconds: 120, retransmitsPerSecond: 2 })),
     /retransmitted 120 messages in the last minute/,
@@ -158,7 +158,7 @@ test("constant retransmits are named, a short burst is not", () => {
   );
 });
 
-test("cleared statistics give no loss, no latency and no retransmits", async () => {
+test("clearing corosync's statistics causes no false packet loss, latency or retransmits", async () => {
   const state = play(
     { seconds: 600, losesEvery: 10, retransmitsPerSecond: 2 },
     WARM,
@@ -169,7 +169,7 @@ test("cleared statistics give no loss, no latency and no retransmits", async () 
   assert.equal(said(state), "");
 });
 
-test("statistics that corosync lacks give no series", async () => {
+test("link metrics are omitted if corosync does not provide their statistics", async () => {
   const lacking = {
     pings: undefined,
     latencySamples: undefined,
@@ -186,7 +186,7 @@ test("statistics that corosync lacks give no series", async () => {
   }
 });
 
-test("the minute before a token loss tells congestion and a wrong MTU from a cut cable", () => {
+test("a token loss is recorded with signs of degradation after congestion or a wrong MTU, and with none after a cut cable", () => {
   const signs = (phase: Phase) => signsAtLoss(play({ seconds: 122 }, phase));
   assert.deepEqual(signs({ ...CUT, seconds: 8 }), []);
   assert.deepEqual(signs({ seconds: 63, losesEvery: 4, roundTripMs: 80 }), [

@@ -53,7 +53,7 @@ function said(before: State, ms: number): string {
   return [summary(quorum), ...found].join("\n");
 }
 
-test("each gap is counted by its share of the timeout, and the longest is shown for five minutes", () => {
+test("token delays are counted in buckets by their share of the token timeout, and the longest is shown for five minutes", () => {
   const { state } = run(
     [...stall(2000, 300), ...stall(3000, 800), ...stall(4000, 600)],
     sampled,
@@ -63,7 +63,7 @@ test("each gap is counted by its share of the timeout, and the longest is shown 
   assert.equal(longestGapMs(state.tokenGaps, at(310_000)), 0);
 });
 
-test("late tokens are named for an hour, and are a warning from the third on", () => {
+test("late tokens are reported for an hour: as info at first, and as a warning from the third on", () => {
   const once = run(stall(2000, 600), sampled).state;
   assert.match(
     said(once, 3000),
@@ -77,7 +77,7 @@ test("late tokens are named for an hour, and are a warning from the third on", (
   assert.doesNotMatch(said(state, HOUR_MS + 5000), /token/);
 });
 
-test("a day of near misses takes few journal entries, and none is left out", () => {
+test("a late token every minute for a day is batched into 30 journal events that count all 1,440", () => {
   const day = Array.from({ length: 1440 }, (_, minute) =>
     stall(2000 + minute * 60_000, 600),
   );
@@ -91,7 +91,7 @@ test("a day of near misses takes few journal entries, and none is left out", () 
   );
 });
 
-test("near misses that were held back are reported before a loss", () => {
+test("late tokens that are waiting to be batched are recorded just before a token-lost event", () => {
   const { changes } = run(
     [...stall(2000, 600), ...stall(3000, 700), tokenAway(5000, 4000)],
     sampled,
@@ -123,7 +123,7 @@ test("the summary says when all links to a member are down, but not those to a n
   assert.doesNotMatch(said(joined.state, 2200), /links/);
 });
 
-test("the failure of a node is dated by the last token, and is no near miss", () => {
+test("a token loss in which a node leaves is dated from the last token, and is not counted as a token delay", () => {
   const { state, changes } = run(
     [
       tokenAway(2950, 2000, timedOut),
@@ -144,7 +144,7 @@ test("the failure of a node is dated by the last token, and is no near miss", ()
   assert.deepEqual(gapCounts(state), [0, 0, 0, 0]);
 });
 
-test("a node that only received resent tokens dates the loss one timeout before the gathering", () => {
+test("on a node that kept receiving resent tokens, token-lost is dated one token timeout before totem began to gather members", () => {
   const gathering = { gathers: 2 };
   const { changes } = run(
     [tokenArrived(3000, 2800, gathering), tokenAway(4000, 3000, gathering)],
@@ -155,7 +155,7 @@ test("a node that only received resent tokens dates the loss one timeout before 
   ]);
 });
 
-test("a loss after which the same members meet is counted once, whichever thread reports first", () => {
+test("a token loss after which no node left is counted once, in whatever order samples and callbacks arrive", () => {
   const back = tokenArrived(3200, 2000, { ...timedOut, memberships: 2 });
   const met = membership(3150, ALL);
   const lost = tokenAway(3000, 2000);
@@ -219,7 +219,7 @@ test("the state of the token is unknown without samples, and while cmap does not
   assert.deepEqual(states, ["circulating", undefined, undefined]);
 });
 
-test("with the lagging counters of corosync 2, the membership shows that a gathering waited for a failed node", () => {
+test("with corosync 2's lagging counters, a token loss is recorded if the new membership took seconds to form while the exporter watched", () => {
   const gathering = tokenArrived(3000, 1500, { gathers: 2, lagMs: 2000 });
   const after = (...events: readonly CorosyncEvent[]) =>
     kinds(
@@ -234,7 +234,7 @@ test("with the lagging counters of corosync 2, the membership shows that a gathe
   assert.deepEqual(after(...membership(60_000, [1, 2])), []);
 });
 
-test("a gathering that takes most of the consensus timeout is a loss, even if stray tokens arrive", () => {
+test("token-lost is recorded when gathering members takes most of the consensus timeout, even if stray tokens arrive", () => {
   const after = (ms: number) =>
     kinds(
       run(
@@ -249,7 +249,7 @@ test("a gathering that takes most of the consensus timeout is a loss, even if st
   assert.deepEqual(after(5700), ["token-lost"]);
 });
 
-test("the failed attempts of a lone node to join the others are not recorded", () => {
+test("token losses are not recorded while the node is the only member", () => {
   const alone = run(membership(2000, [1]), sampled).state;
   const { state, changes } = run(
     [tokenAway(4000, 3000, timedOut), ...membership(4200, [1])],
