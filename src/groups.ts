@@ -1,4 +1,4 @@
-// Items that share a key.
+// Groups the items of a list by a key.
 
 export type Group<Item> = readonly [Item, ...Item[]];
 

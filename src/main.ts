@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Runs what the command line asks for, and turns the result into an exit code. Everything else is loaded on demand, so that
-// the services do not carry the commands, and the commands do not wait for a web server to load.
+// Runs what the command line asks for, and turns the result into an exit code. Commands and services are imported on
+// demand, so that a service spends no memory on the commands, and a command does not wait for a web server to load.
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Command, CommandDeps } from "./runtime/command.ts";
@@ -88,8 +88,8 @@ async function run(argv: readonly string[]): Promise<number> {
 }
 
 /**
- * Refuses a command that comes after flags. After a flag without "=", the same word is allowed, because it can be that
- * flag's value.
+ * Refuses a command name that follows a flag, as in `--url=URL status`. After a flag without "=", the name is allowed,
+ * because it can be that flag's value.
  */
 function refuseMisplacedCommand(argv: readonly string[]): void {
   const name = commandNames.find((each) =>
@@ -129,7 +129,7 @@ async function runCommand<Name extends CommandName>(
     return await command.run(line, deps);
   } catch (error) {
     if (!command.isPlugin) throw error;
-    // Answer UNKNOWN also for a bug, because scripts read 1 as WARNING or NO.
+    // Exit with UNKNOWN even for an internal error, because scripts read exit code 1 as WARNING or NO.
     stdout.print(`VOTEQUORUM UNKNOWN: ${describeError(error)}`);
     return EXIT_UNKNOWN;
   }

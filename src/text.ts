@@ -28,7 +28,7 @@ export function durationText(ms: number): string {
   return `${Math.round(hours / 24)} days`;
 }
 
-/** Escapes control characters and line breaks. The meaning of JSON does not change. */
+/** Escapes control characters and line breaks as \uXXXX. One line of JSON still parses to the same value afterwards. */
 export function printable(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu, (character) =>
     character.replace(/[^]/g, (unit) => {

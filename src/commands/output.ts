@@ -1,4 +1,5 @@
-// Standard output or standard error. Node.js queues what a pipe does not take at once, and drops it when the process exits.
+// Writes to standard output or standard error, and can wait until that is done. Node.js queues what a pipe does not
+// accept at once, and would drop it when the process exits.
 import type { Writable } from "node:stream";
 import { codeOf } from "../text.ts";
 
@@ -11,7 +12,10 @@ export interface Output {
   readonly flush: () => Promise<Error | undefined>;
 }
 
-/** @param open called for the first line, because the services print nothing and leave the descriptors to their log */
+/**
+ * Creates an output that opens its stream only when the first line is printed. The services print nothing, so their
+ * logger has the file descriptors to itself.
+ */
 export function createOutput(open: () => Writable): Output {
   let stream: Writable | undefined;
   let lastWrite = Promise.resolve();

@@ -3,7 +3,7 @@ import { type ConfigReport, configReportSchema } from "../api/config.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { type Answer, ask, controlTarget } from "../peers/ask.ts";
 
-/** The server of the exporter closes a silent connection after 10 s. */
+/** This timeout stays below the 10 s after which the exporter's server closes an idle connection. */
 const TIMEOUT_MS = 9_000;
 
 export const NOT_RELOADED =

@@ -50,7 +50,7 @@ function conclusionNotes({
 }: ClusterState): readonly string[] {
   return conclusions.flatMap((conclusion) => {
     if (conclusion.text === headline) return conclusion.advice ?? [];
-    // The conclusion "nodes-missing" is only a headline: the findings say who is missing, and why.
+    // Print no note for "nodes-missing", because the findings already say which nodes are missing, and why.
     return conclusion.code === "nodes-missing"
       ? []
       : conclusionText(conclusion);

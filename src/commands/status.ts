@@ -71,7 +71,7 @@ async function clusterReport(
   const nodes = await askNodes(first);
   const state = compareViews(nodes, status);
   const host = thisHost(env);
-  // Only a command on the node itself can see these reasons for a failure.
+  // If the cluster is unhealthy, also check the local host for causes that the exporters cannot see.
   const hostChecks =
     isLocal && state.health !== "OK"
       ? [

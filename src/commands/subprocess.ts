@@ -11,7 +11,7 @@ export type ToolFailure =
   "not-installed" | "too-slow" | "too-large" | "failed" | "aborted";
 
 interface ToolResult {
-  /** After a failure, what was printed until then. */
+  /** The program's output, which may be partial if it failed. */
   readonly stdout: string;
   readonly stderr: string;
   readonly failure: ToolFailure | undefined;
@@ -23,7 +23,7 @@ export type RunTool = (
   args: readonly string[],
 ) => Promise<ToolResult>;
 
-/** @param timeoutMs for all runs together */
+/** Creates a function that runs programs. All its calls share one deadline, `timeoutMs` from now. */
 export function toolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
   const options = {
     // Colours would break journalctl's JSON.

@@ -21,7 +21,7 @@ interface LogContext {
   readonly env: Environment;
 }
 
-/** Fencing is decided some time before it takes effect. */
+/** Start searching the log this long before the incident, because fencing is decided some time before it takes effect. */
 const MARGIN_MS = 120_000;
 
 /**

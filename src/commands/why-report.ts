@@ -142,7 +142,10 @@ function nodeNotes({ journals, nameOf }: WhyReport): readonly string[] {
   return notes;
 }
 
-/** A node that has had no quorum since corosync started has not lost it. */
+/**
+ * Adds a note for nodes that lack quorum now, but appear in no ongoing incident. A node that has had no quorum since
+ * corosync started has never recorded a loss.
+ */
 function unrecordedLosses({
   journals,
   incidents,

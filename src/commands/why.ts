@@ -98,8 +98,8 @@ export const command: Command<"why"> = {
 };
 
 /**
- * Refuses a mistyped node name without waiting for peers that are down. That is impossible only if some nodes have no
- * name in corosync.conf.
+ * Refuses a mistyped node name before waiting for peers that may be down. The check is skipped if a node has no name in
+ * corosync.conf, because the word could be that node's host name.
  */
 function refuseUnknownNodeEarly(
   nodes: readonly NamedNode[],

@@ -26,7 +26,7 @@ export interface Config extends ServerConfig, ReceiversConfig {
   readonly pollIntervalMs: number;
   /** How long a poll may take. */
   readonly timeoutMs: number;
-  /** Whether to read links, token and configuration. Names are always read. */
+  /** Whether to read links, token and configuration from cmap. Cluster and node names are read in any case. */
   readonly collectCmap: boolean;
   readonly journalPath: string;
 }
@@ -60,7 +60,7 @@ export async function readExporterFlags(
   return readWithMainFile(argv, env, main, options);
 }
 
-/** @param main the receivers to use in place of those in `--config.file` */
+/** Builds the configuration from the flags, but takes `main` in place of reading the file of `--config.file`. */
 export async function readWithMainFile(
   argv: readonly string[],
   env: Environment,
@@ -97,7 +97,8 @@ async function defaultFileToRead(
   flags: FlagsOf<"exporter">,
 ): Promise<string | undefined> {
   if (path === undefined || (await isDeleted(path))) return undefined;
-  // An older installation can use a file at the default path for something else, even as its web configuration.
+  // Skip the default file if another flag names it. An older installation may use that path for something else, even for
+  // its web configuration.
   const named = [
     flags["web.config.file"] ?? [],
     flags["alertmanager.config.file"],
@@ -115,7 +116,7 @@ async function isDeleted(path: string): Promise<boolean> {
   return !(await isMissing(folder)) || isDeleted(folder);
 }
 
-/** A file in a folder that cannot be entered is not missing: reading it reports that. */
+/** Only ENOENT counts as missing. Other errors, such as an inaccessible folder, are reported when the file is read. */
 function isMissing(path: string, look = stat): Promise<boolean> {
   return look(path).then(
     () => false,
@@ -141,7 +142,7 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
   };
 }
 
-/** For the same URL or label, the last source wins. */
+/** Merges the receivers and labels of flags and files. For the same URL or label, the last source wins. */
 function mergeSources(sources: readonly ReceiversSource[]): ReceiversConfig {
   const commonRules = sources.flatMap((each) => each.relabelRules ?? []);
   const alertmanagers = mergeReceivers(
@@ -173,7 +174,7 @@ export function receiverLines(config: ReceiversConfig): readonly string[] {
   ];
 }
 
-/** What is in force, without secrets. For the log. */
+/** Returns the active settings as log fields, without secrets. */
 export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
   return {
     ...config,
@@ -185,7 +186,7 @@ export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
     notifiers: config.notifiers.map(({ name }) => name),
     webhooks: config.webhooks.map(({ name }) => name),
     heartbeats: config.heartbeats.map(({ name }) => name),
-    // A value is empty if its environment variable is not set.
+    // Log the labels with their values, because a value is empty if the environment variable in it is not set.
     externalLabels: JSON.stringify(config.externalLabels),
   };
 }

@@ -6,7 +6,7 @@ import { parseAnswers } from "./parse.ts";
 
 /** This size is enough for 8,000 nodes. */
 const MAX_ANSWER_BYTES = 4 * 1024 * 1024;
-/** List and status disagree if a cluster connects or disconnects between the two queries. */
+/** The replies to `list` and `status` disagree if a cluster connects or disconnects between them, so they are retried. */
 const MAX_ATTEMPTS = 3;
 
 const reasons: Readonly<Record<string, string>> = {
@@ -16,8 +16,8 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /**
- * Resolves with the connected clusters. Waits while corosync-qnetd is frozen, because each abandoned connection stays
- * in its backlog, which has room for 10. Rejects with a message for operators.
+ * Resolves with the connected clusters, or rejects with a message for operators. There is no timeout, because each
+ * abandoned connection would stay in the listen backlog of a frozen corosync-qnetd, which has room for only 10.
  */
 export async function askQnetd(path: string): Promise<readonly Cluster[]> {
   let list = "";
@@ -29,7 +29,7 @@ export async function askQnetd(path: string): Promise<readonly Cluster[]> {
   throw new Error(`incomplete or unknown answer: ${list.slice(0, 60)}`);
 }
 
-/** @param question nothing else may be sent, because the same socket accepts `shutdown` */
+/** Sends a command and returns the reply. Only these two are allowed, because the same socket also accepts `shutdown`. */
 async function ask(
   question: "list verbose" | "status verbose",
   path: string,

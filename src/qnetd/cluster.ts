@@ -23,7 +23,10 @@ interface SavedClusters {
   readonly skipped: number;
 }
 
-/** Each node is a series with the name of its cluster. This is enough for 1,000 clusters of 32 nodes. */
+/**
+ * Limits the estimated size of the metrics for restored clusters, where each node's series repeats the cluster name. It
+ * is enough for 1,000 clusters of 32 nodes.
+ */
 const MAX_SERIES_BYTES = 3 * 1024 * 1024;
 const BYTES_PER_SERIES = 64;
 const SERIES_PER_CLUSTER = 2;
@@ -33,7 +36,10 @@ const savedCluster = v.object({
   nodes: v.array(v.object({ nodeId: v.pipe(v.number(), v.integer()) })),
 });
 
-/** A damaged or oversized entry does not affect the others. All clusters count as disconnected until corosync-qnetd lists them. */
+/**
+ * Parses the clusters saved in the journal, and skips damaged or oversized entries. All clusters count as disconnected
+ * until corosync-qnetd lists them.
+ */
 export function parseSavedClusters(saved: unknown = []): SavedClusters {
   if (!Array.isArray(saved)) return { clusters: [], skipped: 1 };
   const clusters: Cluster[] = [];

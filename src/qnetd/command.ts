@@ -68,7 +68,7 @@ export const command: Command<"qnetd"> = {
   },
 };
 
-/** What the service would load at its next start. Returns the exit code. */
+/** Checks the flags and files that the service would load at its next start. Returns the exit code. */
 async function checkService(deps: CommandDeps): Promise<number> {
   const { checkAsUnit } = await import("../service/as-unit.ts");
   return checkAsUnit(qnetdUnit, deps.env, ({ argv, env, read }) => {

@@ -1,10 +1,11 @@
-// The state of the quorum device. corosync-qnetd forgets a cluster with its last connection, so it is remembered here.
+// Tracks the clusters that use the quorum device. corosync-qnetd forgets a cluster when its last node disconnects, so
+// disconnected clusters are remembered here.
 import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
 import { type Cluster, disconnectedNode } from "./cluster.ts";
 
 interface DeviceDeps {
-  /** Called after each query. */
+  /** Saves the known clusters. It is called after each query, and when a cluster is forgotten. */
   readonly store: (clusters: readonly Cluster[]) => void;
   /** Asks corosync-qnetd for the connected clusters. Rejects with a message for operators. */
   readonly ask: () => Promise<readonly Cluster[]>;
@@ -13,14 +14,14 @@ interface DeviceDeps {
 }
 
 export interface Device {
-  /** Call it every 5 s. Sends no new query while one is unanswered. */
+  /** Queries corosync-qnetd, unless a query is still pending. Call it every `POLL_INTERVAL_MS`. */
   readonly poll: () => Promise<void>;
   /** The known clusters, or undefined if corosync-qnetd did not answer within the last 10 s. */
   readonly clusters: () => readonly Cluster[] | undefined;
   readonly summary: () => string;
   /** Adds the clusters from the journal, which may be read after the first queries. */
   readonly restore: (saved: readonly Cluster[]) => void;
-  /** Returns an error message if the cluster is unknown. A connected cluster comes back with the next poll. */
+  /** Removes a cluster, or returns an error message if it is unknown. A connected cluster reappears at the next poll. */
   readonly forget: (name: string) => string | undefined;
 }
 

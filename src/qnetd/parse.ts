@@ -7,7 +7,7 @@ interface Client {
   /** Empty until the node has sent its configuration. */
   readonly configuredIds: readonly number[];
   readonly hasVote: boolean | undefined;
-  /** Whether the text ends before the line with the configuration could follow. */
+  /** Whether this client's block was cut off: it has neither "Configured node list" nor the later line "Ring ID". */
   readonly isTruncated: boolean;
 }
 
@@ -15,11 +15,10 @@ const CLUSTER_BLOCK = /^Cluster "([^\n]*)":\n((?: .*\n)*)/gm;
 const CLIENT_BLOCK = /^ {4}Node ID (\d+):\n((?: {5}.*\n)*)/gm;
 
 /**
- * Returns the connected clusters, or undefined if the list is incomplete. Ignores unknown lines and what is indented
- * below them.
- *
- * The list has no end marker, but corosync-qnetd only cuts it short by exiting. So it is complete if a later status
- * counts as many clusters. The number of clients proves nothing: it includes port checks and refused nodes.
+ * Returns the connected clusters, or undefined if the list is incomplete. Unknown lines, and what is indented below them,
+ * are ignored. The reply to `list` has no end marker, but is cut short only if corosync-qnetd exits. So it is complete if
+ * the later reply to `status` has the same number of clusters. Client counts cannot be compared, because `status`
+ * includes port checks and refused nodes.
  */
 export function parseAnswers(
   list: string,
@@ -29,7 +28,7 @@ export function parseAnswers(
   const listed = Array.from(
     list.matchAll(CLUSTER_BLOCK),
     ([, name = "", lines = ""]) => ({
-      // A copy, because V8 keeps the whole answer in memory for as long as a substring of it is remembered.
+      // Copy the name, because V8 keeps the whole reply in memory for as long as a substring of it is referenced.
       name: structuredClone(name),
       clients: parseClients(lines),
     }),
@@ -79,7 +78,7 @@ function parseVote(text: string): boolean | undefined {
 }
 
 function nodesOf(clients: readonly Client[]): readonly ClusterNode[] {
-  // A node takes no part until it has sent its configuration.
+  // A node counts as connected only once it has sent its configuration, because until then it takes no part in voting.
   const active = clients.filter((client) => client.configuredIds.length > 0);
   const nodeIds = new Set(
     active.flatMap(({ configuredIds, nodeId }) => [...configuredIds, nodeId]),

@@ -18,7 +18,7 @@ interface LogFields extends Readonly<Record<string, unknown>> {
   readonly level: keyof typeof priorityPrefix;
 }
 
-/** Buffer for a stuck standard error. Further lines are dropped and counted. */
+/** This much is buffered while standard error is blocked. Further lines are dropped and counted. */
 const MAX_WAITING_BYTES = 256 * 1024;
 const FLUSH_TIMEOUT_MS = 200;
 

@@ -9,7 +9,10 @@ export const priorityPrefix = {
   DEBUG: "<7>",
 } as const;
 
-/** A process also inherits JOURNAL_STREAM if its output is redirected, so the descriptor has to match that variable. */
+/**
+ * Whether `fd` is connected to journald. Its device and inode must match JOURNAL_STREAM, because a process inherits that
+ * variable even if its output is redirected.
+ */
 export function isSystemLog(
   fd: number,
   { JOURNAL_STREAM }: Environment,

@@ -1,4 +1,4 @@
-// Runs a check with the flags, the user and the view of the file system that a packaged unit has.
+// Runs `--config.check` under the conditions of the systemd service: with its flags, its user and its sandbox.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { readBytes, readFailure, type ReadFile } from "../config/files/read.ts";
@@ -12,7 +12,10 @@ import {
 } from "../config/flags/environment-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 
-/** This variable passes the unit's sandbox settings to the check, whose user cannot ask systemd on a host without D-Bus. */
+/**
+ * This variable passes the unit's sandbox settings to the child process that runs the check. As the service's user, the
+ * child cannot query systemd on a host without D-Bus.
+ */
 const SANDBOX_VARIABLE = "VOTEQUORUM_EXPORTER_SANDBOX";
 const TOOL_TIMEOUT_MS = 5_000;
 
@@ -20,7 +23,7 @@ interface UnitStart {
   /** The flags from ARGS. */
   readonly argv: readonly string[];
   readonly env: Environment;
-  /** Refuses the files that the sandbox hides. */
+  /** Reads a file, but rejects if the service's sandbox would hide it. */
   readonly read: ReadFile;
 }
 
@@ -30,7 +33,8 @@ export async function checkAsUnit(
   env: Environment,
   check: (start: UnitStart) => Promise<void>,
 ): Promise<number> {
-  // The user of the service may be unable to read these files, so it gets their variables from its parent.
+  // The child process that runs as the service's user inherits the unit's variables, because it may be unable to read the
+  // environment files itself.
   const hasVariables = env["USER"] === unit.user && env["ARGS"] !== undefined;
   const files = hasVariables ? [] : unit.environmentFiles.filter(existsSync);
   const variables = Object.fromEntries(
@@ -62,11 +66,11 @@ function canRunAsUnitUser({ user }: Unit): boolean {
 }
 
 /**
- * root can read files that the service cannot. The check runs in a new process, because Node.js refuses to change its
- * user where libuv may use io_uring, as on Debian 13. Returns the exit code.
+ * Runs this command again as the service's user, because root can read files that the service cannot, and returns the
+ * exit code. It needs a new process, because Node.js refuses setuid() where libuv may use io_uring, as on Debian 13.
  */
 function runAgainAs({ name, user }: Unit, env: Environment): number {
-  // Both units have the group of the package, beside those of their user.
+  // Add the group votequorum-exporter to the user's own groups, because the node and qnetd services both run with it.
   const groups =
     `${outputOf("id", "-G", user)} ${outputOf("id", "-g", SERVICE)}`
       .trim()

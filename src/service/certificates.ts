@@ -34,7 +34,7 @@ export function trackCertificates(
     // needs.
     const own = (name: string, pem: TlsFiles["cert"]) =>
       all(name, pem).slice(0, 1);
-    // While an authority is being replaced, its file has the old and the new one.
+    // Report the CA certificate that expires last, because during a rotation the file has both the old and the new one.
     const authority = (name: string, pem: TlsFiles["ca"]) =>
       [...all(name, pem)]
         .sort((a, b) => b.notAfterMs - a.notAfterMs)
@@ -68,7 +68,7 @@ function validitiesOf(pem: string): readonly Validity[] {
       ];
       return notBeforeMs <= notAfterMs ? { notBeforeMs, notAfterMs } : [];
     } catch {
-      // TLS ignores a damaged certificate at the end of a bundle too.
+      // Skip a damaged certificate, as the TLS library does at the end of a bundle.
       return [];
     }
   });

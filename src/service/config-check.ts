@@ -11,7 +11,10 @@ import { readWebConfig } from "../config/web/web-config.ts";
 import type { CommandDeps } from "../runtime/command.ts";
 import { checkAsUnit } from "./as-unit.ts";
 
-/** What the service would load at its next start. Returns the exit code, or rejects with a `UsageError`. */
+/**
+ * Checks the flags and files that the service would load at its next start. Returns the exit code, or rejects with a
+ * `UsageError`.
+ */
 export function checkService(deps: CommandDeps): Promise<number> {
   const { print } = deps;
   return checkAsUnit(nodeUnit, deps.env, async ({ argv, env, read }) => {
@@ -26,20 +29,20 @@ export function checkService(deps: CommandDeps): Promise<number> {
   });
 }
 
-/** The flags of the command line, and only the files that they name. Rejects with a `UsageError`. */
+/** Checks the flags on the command line, and only the files that they name. Rejects with a `UsageError`. */
 export async function checkFlags(
   config: Config,
   { print }: CommandDeps,
 ): Promise<void> {
   await report(config, print);
-  // Whoever checks only the web configuration has left out the other flags of the service.
+  // Do not warn about missing receivers if only the web config is checked: the service's other flags were not given.
   const isWebOnly =
     config.webConfigFile !== undefined && config.receiverFiles.length === 0;
   if (!isWebOnly && pagesNobody(config))
     print("Warning: with these flags alone, this node will page nobody");
 }
 
-/** The files with the receivers were already read with the flags. */
+/** Prints the result of the check. Only the web config is validated here: the receiver files were read with the flags. */
 async function report(
   config: Config,
   print: CommandDeps["print"],

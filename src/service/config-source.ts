@@ -20,21 +20,24 @@ import {
 import { UsageError } from "../config/usage-error.ts";
 import { copyPathOf, readCopy, saveCopy } from "./last-valid-config.ts";
 
-/** The file may be on a file system that hangs with the cluster. corosync waits 10 s for the service to start. */
+/**
+ * If reading takes longer at startup, the last valid copy is used. The file may be on a cluster file system that hangs,
+ * and corosync waits only 10 s for this service to start.
+ */
 const READ_TIMEOUT_MS = 4_000;
 
 export interface ConfigSource {
-  /** Rejects with a `UsageError` if a flag is invalid, or a file that a flag names. */
+  /** Reads the configuration at startup. Rejects with a `UsageError` if a flag, or a file that it names, is invalid. */
   readonly start: () => Promise<StartConfig>;
-  /** Rejects with a `UsageError` unless all files are there and valid. */
+  /** Reads the configuration for a reload. Rejects with a `UsageError` if any file is missing or invalid. */
   readonly read: () => Promise<Config>;
-  /** Keeps the main file of a valid configuration for the next start. */
+  /** Saves a copy of the valid `--config.file`, as a fallback for the next start. */
   readonly keep: (config: Config) => Promise<void>;
 }
 
 export interface StartConfig {
   readonly config: Config;
-  /** Set if the main file cannot be used as it is. */
+  /** Why `--config.file` could not be loaded, and which fallback is used. It is undefined if the file was loaded. */
   readonly refusal?: ConfigRefusal | undefined;
 }
 
@@ -76,7 +79,9 @@ export function createConfigSource(
     return readCopy(copyPath, path, env).catch(() => undefined);
   }
 
-  /** Uses the last valid copy of the main file, or else its valid parts. Rejects if the mistake is somewhere else. */
+  /**
+   * Uses the last valid copy of `--config.file`, or else its valid parts. Rejects if a flag or another file is invalid.
+   */
   async function fallBack(
     reason: string,
     copy: ReceiversFile | undefined,

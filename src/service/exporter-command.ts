@@ -38,8 +38,7 @@ async function runExporter(
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
     log.info(settingsOf(config), "Settings");
-    // Check the web config before anything starts: systemd repeats a failed start, which therefore must not send or
-    // record anything.
+    // Validate the web config first. systemd retries a failed start, so it must fail before alerts or events are written.
     if (config.webConfigFile !== undefined)
       await readWebConfig(config.webConfigFile);
     const journal = openJournal(
@@ -62,7 +61,7 @@ async function runExporter(
       log,
       now,
     });
-    // Rejects if the file is not a journal.
+    // `ready` rejects, and so ends the service, if the file at --journal.path is not a journal.
     return { ...exporter, ready: journal.ready };
   });
 }

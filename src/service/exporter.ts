@@ -34,7 +34,7 @@ import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
 import { explainMissing, explainReset } from "../why/own-journal.ts";
 
-/** Changes are logged after this delay, by which their alert has been sent. */
+/** Logging a state change is delayed by this long, so that its alert is sent first. */
 const LOG_DELAY_MS = 10;
 
 interface ExporterDeps {
@@ -45,7 +45,7 @@ interface ExporterDeps {
   readonly hostname: string;
   /** Path of a Unix socket for root and this user. */
   readonly controlSocket: string | undefined;
-  /** Reads the configuration for a reload. By default nothing changes. */
+  /** Reads the configuration for a reload. Without it, a reload keeps the current configuration. */
   readonly configSource?: Pick<ConfigSource, "read" | "keep">;
   /** Set if the configuration file could not be used as it is. */
   readonly configRefusal?: ConfigRefusal | undefined;
@@ -54,7 +54,7 @@ interface ExporterDeps {
   readonly now: () => Instant;
   /** The source of corosync's events. The demo plays a recording instead. */
   readonly watchCorosync?: typeof watchCorosync;
-  /** By default, peers are asked over the network. The peers of the demo's recording do not exist. */
+  /** Replaces the network requests to peers. The demo needs that, because the peers in its recording do not exist. */
   readonly askPeer?: AskPeer;
 }
 
@@ -66,7 +66,7 @@ interface RunningExporter {
   readonly close: () => Promise<void>;
 }
 
-/** Rejects only if it cannot listen. corosync, the disk and receivers may be unavailable. */
+/** Starts the exporter, even if corosync, the disk or receivers are unavailable. Rejects only if it cannot listen. */
 export async function startExporter(
   config: Config,
   deps: ExporterDeps,
@@ -179,7 +179,7 @@ export async function startExporter(
   const routeDeps: RouteDeps = {
     telemetryPath: config.telemetryPath,
     metrics() {
-      // After a stall of this process, the scrape may be handled before queued events.
+      // Apply corosync's queued events first. After a stall of this process, the scrape could otherwise overtake them.
       corosync.pump();
       return metrics.render();
     },

@@ -1,5 +1,5 @@
-// Which node this is, for GET /api/v1/status?view=messages. All peers ask at once when a page is due, so unlike the whole
-// status, this analyses nothing.
+// The cluster and node identity for GET /api/v1/status?view=messages. All peers request it at once when an alert fires,
+// so it skips the analysis that the full status needs.
 import type { NodeIdentity } from "../api/identity.ts";
 import { identity } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";

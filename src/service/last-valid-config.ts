@@ -1,5 +1,5 @@
-// A copy of the last valid configuration file, with the secrets and certificates that it names, for a start at which the
-// file itself cannot be used. It lies beside the journal and not in it, because people pass journals on.
+// Keeps a copy of the last valid configuration file, with its secrets and certificates, as a fallback if the file cannot
+// be used at startup. The copy is not part of the journal, because people share journals with others.
 import { mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
@@ -11,7 +11,7 @@ import {
   type ReceiversFile,
 } from "../config/receivers/receivers-file.ts";
 
-/** This holds the largest file with several bundles of authorities, and still fits into the heap. */
+/** This size allows for the largest configuration file plus several CA bundles, and still fits into the heap. */
 const MAX_KIB = 8 * 1_024;
 
 /** The content of each file in Base64, by path. */
@@ -73,7 +73,7 @@ export async function readCopy(
   return file;
 }
 
-/** Labels and rules also apply to the receivers of flags, so a file with only those is not empty. */
+/** Whether a file configures nothing. Labels and relabel rules count, because they also apply to receivers from flags. */
 export function isEmpty(file: ReceiversFile): boolean {
   const { externalLabels, relabelRules = [] } = file;
   return [allReceivers(file), Object.keys(externalLabels), relabelRules].every(
@@ -81,7 +81,7 @@ export function isEmpty(file: ReceiversFile): boolean {
   );
 }
 
-/** Checks who owns the file, because in a shared folder another user could otherwise choose the receivers. */
+/** Reads a file only if this user owns it. In a shared folder, another user could otherwise plant their own receivers. */
 async function readOwnedFile(path: string): Promise<string> {
   const { uid } = await stat(path);
   if (uid !== process.geteuid?.()) throw new Error("it has another owner");

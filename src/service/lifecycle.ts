@@ -1,4 +1,4 @@
-// Runs a service until SIGTERM or SIGINT: its log, its exit code, and what systemd is told.
+// Runs a service until SIGTERM or SIGINT: sets up its log, notifies systemd and determines the exit code.
 import { once } from "node:events";
 import type { Environment } from "../config/flags/command-line.ts";
 import type { ServerConfig } from "../config/flags/server-flags.ts";
@@ -11,7 +11,7 @@ import { notifySystemd } from "./systemd.ts";
 export interface Service {
   /** One-line status. */
   readonly summary: () => string;
-  /** A rejection ends the service. */
+  /** If this promise rejects, the service exits with that error. */
   readonly ready: Promise<unknown>;
   /** Called on SIGHUP, and never rejects. */
   readonly reload?: () => Promise<unknown>;
@@ -60,7 +60,7 @@ async function serve(
   }
   const starting = start(log);
   process.on("SIGHUP", () => {
-    // A start that fails is reported below.
+    // Reload once the service has started. A failed start is ignored here, because `await starting` reports it.
     starting.then(
       (started) => reload(started, log),
       () => undefined,

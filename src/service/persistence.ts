@@ -1,4 +1,5 @@
-// Connects store, pager and remembered addresses to the journal: restores them from it, however late it is read, and saves them to it.
+// Saves the cluster state, the alert state and cached DNS addresses in the journal. They are restored as soon as the
+// journal has been read, however long that takes.
 import type { Pager } from "../alerting/delivery/pager.ts";
 import type { Instant } from "../instant.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -22,10 +23,11 @@ interface PersistenceDeps {
 
 export interface Persistence {
   readonly save: () => void;
-  /** Records a sign of life, which dates a power failure. Call it every `SAVE_INTERVAL_MS`. */
+  /** Records that the host is still up, so that a power failure can be dated later. Call it every `SAVE_INTERVAL_MS`. */
   readonly refresh: () => void;
   /**
-   * False while a slow disk may still deliver the saved counters. Prometheus would take their jump from 0 for new losses.
+   * Returns false while the saved counters are still being read from disk. If they were exported as 0 meanwhile,
+   * Prometheus would count the jump to their saved values as new quorum losses.
    */
   readonly areCountersKnown: () => boolean;
 }
@@ -56,7 +58,7 @@ export function startPersistence({
     pager.restore(alert, options);
     store.restore(parseSavedState(state, options));
   });
-  // If the file is not a journal, the process exits.
+  // A rejection means that the file is not a journal. It is ignored here, because it already makes the process exit.
   journal.ready.then(store.stopWaiting, () => undefined);
 
   return {

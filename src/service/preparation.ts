@@ -1,17 +1,19 @@
-// Keeps in memory what a page needs, because the name servers and the disk can fail together with the cluster: the secrets,
-// addresses and TLS settings of the receivers, and the login for the peers.
+// Preloads what is needed to send an alert: the secrets, addresses and TLS settings of the receivers, and the login for
+// the peers. Name servers and the disk can fail together with the cluster.
 import type { ReceiverTarget } from "../config/receivers/endpoint-config.ts";
 import { type Network, prepareConnection } from "../net/network.ts";
 
 /** How often secrets and addresses are renewed. The manual names this interval. */
 const INTERVAL_MS = 5 * 60_000;
-/** One lookup can fail because the network is not up yet. */
+/**
+ * A receiver counts as unreachable only after this many failed DNS lookups: at the first, the network may not be up yet.
+ */
 const FAILURES_IN_A_ROW = 2;
 const NO_ADDRESS =
   "the host name cannot be resolved: check the host in the URL or of the proxy, and this node's name servers";
 
 interface Preparation {
-  /** Call when the receivers have changed. Waits for nothing. */
+  /** Preloads everything again in the background. Call it when the receivers have changed. */
   readonly renew: () => void;
   /** Why the next message to this receiver is bound to fail, if that is known without sending one. */
   readonly whyUnreachable: (target: ReceiverTarget) => string | undefined;
@@ -30,7 +32,7 @@ export function startPreparation({
   reloadTargets,
   preparePeers,
 }: PreparationDeps): Preparation {
-  /** How often in a row no address was found, by URL. */
+  /** The number of consecutive failed DNS lookups, by receiver URL. */
   let failures: ReadonlyMap<string, number> = new Map();
 
   async function prepareOne({

@@ -1,4 +1,5 @@
-// Reads the configuration files again and applies them. An invalid one changes nothing, and is tried again until it is valid.
+// Reloads the configuration files. If one is invalid, the current configuration stays, and the reload is retried until it
+// succeeds.
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigReport } from "../api/config.ts";
 import { type Config, receiverLines, settingsOf } from "../config/config.ts";
@@ -21,8 +22,8 @@ const CLOSE_TIMEOUT_MS = 500;
 
 export interface Reloader {
   /**
-   * Call once the service listens, so that a second instance, which cannot, does not overwrite the first one's copy of
-   * the configuration.
+   * Saves the fallback copy of the configuration and starts the timer. Call it only after binding the port, so that a
+   * second instance fails before it can overwrite the first one's copy.
    */
   readonly start: () => void;
   /** Reads the files and applies them, and never rejects. */
@@ -31,9 +32,9 @@ export interface Reloader {
   readonly check: () => Promise<ConfigReport>;
   /** Whether the last attempt to load the configuration succeeded, at the start or in a reload. */
   readonly isLoaded: () => boolean;
-  /** Messages for operators. They lack the reason, because the status may be readable without a login. */
+  /** Messages for operators. They omit the error's details, because the status may be readable without a login. */
   readonly problems: () => readonly string[];
-  /** Resolves when the copy is written, unless the disk is stuck. */
+  /** Stops the timer, and waits up to `CLOSE_TIMEOUT_MS` for the copy of the configuration to be written. */
   readonly close: () => Promise<void>;
 }
 
@@ -58,7 +59,8 @@ export function createReloader(
   let isRequested = false;
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
-  // One read at a time, so that they do not pile up on a stuck disk. Writing the copy holds back no reload.
+  // Run one read at a time, so that reads do not pile up on a stuck disk. The fallback copy is written by a separate
+  // task, so that it cannot delay a reload.
   const reading = inBackground(readAgain);
   const copying = inBackground(() =>
     keep(config).catch((error: unknown) => {
@@ -162,8 +164,8 @@ export function createReloader(
 }
 
 /**
- * Whoever repairs a file may move it away or empty it first, so an automatic retry refuses that. Only a requested reload
- * applies it.
+ * Throws if a file that had settings is now empty or missing. An operator may move or empty a file while repairing it, so
+ * an automatic retry must not remove its receivers. Only an explicit reload does.
  */
 function assertNoFileEmptied(before: Config, after: Config): void {
   const filled = ({ receiverFiles }: Config) =>

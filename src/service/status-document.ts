@@ -115,7 +115,7 @@ export function statusDocument(
   };
 }
 
-/** Why there is no current state. */
+/** Explains why the current quorum state is unknown. */
 export function whyUnknown({ connection, isUndeclared }: State): string {
   if (connection.kind === "answering" && isUndeclared) {
     return "corosync is forming a new membership";

@@ -6,9 +6,9 @@ import type { Log } from "../runtime/log.ts";
 const INTERVAL_MS = 3_000;
 
 /**
- * Reports that the service is ready, and from then on that it is alive, with its status. A stuck event loop stops the
- * timer, so `WatchdogSec=` restarts the service. Returns a function that reports that it stops.
- * @param summary shown by `systemctl status`
+ * Sends READY, WATCHDOG and STATUS to systemd, now and periodically. A stuck event loop stops the timer, so
+ * `WatchdogSec=` restarts the service. Returns a function that sends STOPPING.
+ * @param summary the text that `systemctl status` shows
  */
 export function notifySystemd(
   env: Environment,

@@ -1,4 +1,4 @@
-// Settings that should be the same on all nodes and are not, and what else can keep running nodes apart.
+// Finds settings that differ between nodes, and other reasons why running nodes may fail to form one cluster.
 import { hasFinding } from "../../api/health.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import {
@@ -28,7 +28,7 @@ export type SettingsCode =
 
 interface Setting {
   readonly code: SettingsCode;
-  /** "info" if the difference is harmless, or else shows as a partition. */
+  /** The severity is "info" if the difference is either harmless, or causes a partition, which is reported separately. */
   readonly severity: Severity;
   /** The name of the setting, in the plural. */
   readonly name: string;
@@ -141,7 +141,7 @@ function ringAddressesOf({ nodeId, name }: NodeStatus): Setting {
     read: ({ status }) =>
       status.config?.nodes
         .find((node) => node.nodeId === nodeId)
-        // The zone of a link-local address is an interface of the node that reads the file.
+        // Strip the zone (%eth0) from link-local addresses, because it names an interface and can differ between nodes.
         ?.addresses.map((address) => address.replace(/%.*/, "").toLowerCase())
         .join(" and "),
   };
@@ -154,7 +154,10 @@ function linkNumbers(views: readonly NodeView[]): readonly number[] {
   return [...new Set(all)].slice(0, MAX_LINKS);
 }
 
-/** A node with a small MTU measures it to all its peers, while they measure it only to that node. */
+/**
+ * Takes the largest path MTU from a node to any peer as that node's own MTU. A node with a small MTU measures it on all
+ * its paths, while the other nodes measure it only on their path to that node.
+ */
 function mtuOf(linkNumber: number): Setting {
   return {
     code: "mtus-differ",
@@ -170,7 +173,10 @@ function mtuOf(linkNumber: number): Setting {
   };
 }
 
-/** The exporters cannot read the keys. But they can tell that corosync runs on two nodes that have never met. */
+/**
+ * Suspects differing authkeys if corosync runs on two nodes that have never been members together. The exporters cannot
+ * read the keys to compare them.
+ */
 function suspectAuthkey(
   views: readonly NodeView[],
 ): readonly Conclusion<SettingsCode>[] {
@@ -210,7 +216,9 @@ function suspectNetwork(
   ];
 }
 
-/** corosync learns the votes of a node when it first joins. */
+/**
+ * Whether `other` has never joined this node. Its votes are then null, because corosync learns them at the first join.
+ */
 function hasNeverSeen({ quorum }: NodeView, other: NodeView): boolean {
   return quorum.nodes.some(
     ({ nodeId, votes }) => nodeId === other.nodeId && votes === null,

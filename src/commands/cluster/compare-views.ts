@@ -29,15 +29,18 @@ type ClusterCode =
 export interface ClusterState {
   readonly health: Health;
   readonly headline: string;
-  /** What is found only by comparing the nodes. One of these conclusions may be the headline. */
+  /** Problems that only a comparison of the nodes reveals. One of them may also be the headline. */
   readonly conclusions: readonly Conclusion<ClusterCode>[];
-  /** What single nodes have noticed. */
+  /** The findings that individual nodes report. */
   readonly findings: readonly NodeFinding[];
 }
 
 type Concluded = Conclusion<ClusterCode> | undefined;
 
-/** @param first the status that the list of nodes is from */
+/**
+ * Derives the health of the whole cluster from the status of each node.
+ * @param first the status of the exporter that was queried first, which supplied the list of nodes
+ */
 export function compareViews(
   nodes: readonly NodeStatus[],
   first: StatusDocument,
@@ -109,7 +112,7 @@ function worstFindingHeadline(
       .filter((each) => meaningOf(each).headline === headline)
       .map(({ name }) => name),
   );
-  // The node that notices a risk is often not the one that causes it.
+  // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
   const where =
     effect === "outage" || effect === "fault" ? " on" : ", as seen on";
   return {
@@ -132,7 +135,10 @@ export function splitBrain(views: readonly NodeView[]): Concluded {
   };
 }
 
-/** Partitions have no member in common. Views that overlap are from before and after a membership change. */
+/**
+ * Reports nodes that disagree about the membership. Disjoint member lists mean a partition, whereas overlapping ones were
+ * read before and after a membership change.
+ */
 export function differentMembers(views: readonly NodeView[]): Concluded {
   const membersOf = ({ quorum }: NodeView) => memberIds(quorum).join();
   const sides = groupByValue(views, membersOf).map(({ items }) =>
@@ -158,7 +164,10 @@ export function differentMembers(views: readonly NodeView[]): Concluded {
   };
 }
 
-/** Whether there is quorum without this node. Otherwise it may be the nodes that answer who are cut off. */
+/**
+ * Whether no answering node has this node as a member, and at least one of them has quorum. Without quorum, the answering
+ * nodes may be the ones that are cut off.
+ */
 function isMissing(
   { nodeId }: NodeStatus,
   views: readonly NodeView[],
@@ -175,7 +184,7 @@ function nodesMissing(
 ): Concluded {
   const quorate = views.find(({ quorum }) => quorum.quorate);
   if (missing.length === 0 || quorate === undefined) return undefined;
-  // A node that was removed still has itself in its own node list.
+  // Detect removed nodes by the node list of a quorate node, because a removed node still lists itself.
   const listed = quorate.status.config?.nodes ?? [];
   const removed = missing.filter(
     (node) => listed.length > 0 && !hasNode(listed, node),

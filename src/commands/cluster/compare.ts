@@ -1,4 +1,4 @@
-// What the comparisons between nodes share.
+// Types and helpers for comparing the status of several nodes.
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { groupBy } from "../../groups.ts";
 import { capitalized, type Severity } from "../../state/health/finding.ts";
@@ -17,7 +17,7 @@ export interface NodeView extends NodeStatus {
   readonly quorum: StatusQuorum;
 }
 
-/** What follows from the views of several nodes. */
+/** A problem that was found by comparing the status of several nodes. */
 export interface Conclusion<Code extends string = string> {
   readonly code: Code;
   readonly severity: Severity;
@@ -53,7 +53,7 @@ export function explainMissingViews(
   ).map(({ value, items }) => `On ${namesOf(items)}: ${value}.`);
 }
 
-/** Items whose value is unknown are left out. */
+/** Groups items by `valueOf`, and leaves out those for which it returns undefined. */
 export function groupByValue<Item>(
   items: readonly Item[],
   valueOf: (item: Item) => string | undefined,

@@ -1,4 +1,4 @@
-// The findings of single nodes, in the light of what the other nodes answer.
+// Collects the findings of all nodes, and drops those that the status of another node supersedes.
 import { stoppedIds } from "../../api/members.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
@@ -15,7 +15,10 @@ export interface NodeFinding extends Finding {
   readonly name: string;
 }
 
-/** A node can only guess why others are missing. Once one of them answers, comparing the views says more. */
+/**
+ * Returns a node's findings without its guesses about why other nodes are missing, if better information exists. Once the
+ * exporter of a missing node answers, comparing the two nodes is more reliable.
+ */
 export function findingsNotRuledOut(
   { findings, quorum }: StatusDocument,
   nodes: readonly NodeStatus[],
@@ -30,7 +33,7 @@ export function findingsNotRuledOut(
     return findings.filter(
       (each) => !hasCode(each, "node-missing", "never-joined"),
     );
-  // A node that started later does not know what the others saw.
+  // Drop "never-joined" if other nodes saw all those nodes stop cleanly. This node started too late to see that.
   const stopped = stoppedIds(nodes);
   const unseen = (quorum?.nodes ?? []).filter(({ votes }) => votes === null);
   return unseen.length > 0 &&
@@ -55,8 +58,8 @@ export function findingsOfViews(
 }
 
 /**
- * Many nodes see the same fault, so each message and each piece of advice is printed once.
- * @param above the notes that precede these
+ * Formats findings as notes. Many nodes see the same fault, so each message and each piece of advice appears once.
+ * @param above notes that are printed earlier, whose advice is not repeated
  */
 export function findingNotes(
   findings: readonly NodeFinding[],

@@ -21,7 +21,7 @@ import {
 
 type StopAnswer = "yes" | "no" | "unknown";
 
-/** The answer, by the code of a verdict. Scripts rely on the codes, which docs/operate/maintenance.md lists. */
+/** Maps each verdict code to its answer. Scripts rely on the codes, which docs/operate/maintenance.md lists. */
 export const stopAnswers = {
   "quorum-kept": "yes",
   "not-a-member": "yes",
@@ -51,7 +51,10 @@ interface NodeReport extends NamedNode {
 
 const ASK_AGAIN = "Ask again soon.";
 
-/** @param asked names, IDs or host names */
+/**
+ * Decides whether the cluster keeps quorum if some nodes stop now.
+ * @param asked the nodes to stop, by name, ID or host name
+ */
 export function okToStop(
   reports: readonly NodeReport[],
   asked: readonly string[],
@@ -93,7 +96,7 @@ export function okToStop(
   const verdict = stopping.some(({ isMember }) => isMember)
     ? judgeVotes(reports, partition, stopping)
     : judgeNonMembers(views, partition, stopping);
-  // A further failure cannot turn a NO into a YES.
+  // Skip the checks for a failing ring if the answer is already NO, because another failure cannot make it YES.
   if (stopAnswers[verdict.code] === "no") return verdict;
   return (
     requireLinks(partition) ??
@@ -103,7 +106,7 @@ export function okToStop(
   );
 }
 
-/** What `status` warns about on the nodes with quorum. Enough votes do not make a stop wise. */
+/** Returns the warnings that `status` shows on the quorate nodes. A stop can be unwise even if enough votes remain. */
 export function stopWarnings(
   reports: readonly NodeReport[],
 ): readonly string[] {
@@ -125,7 +128,7 @@ function findPartition(
     .filter(({ quorum }) => quorum.quorate)
     .sort((a, b) => b.quorum.expectedVotes - a.quorum.expectedVotes);
   const quorum = (views[0] ?? all[0])?.quorum;
-  // Prefer the settings of a member.
+  // Take the quorum settings from a quorate node if possible, and otherwise from any node that reports them.
   const settings = [...views, ...reports]
     .map(({ status }) => status?.config?.quorum ?? {})
     .find((each) => Object.keys(each).length > 0);
@@ -155,7 +158,10 @@ function findPartition(
   return { nodes, quorum, views, settings };
 }
 
-/** Votes mean nothing until all nodes with quorum see the same members. */
+/**
+ * Returns a verdict if the membership is changing, stuck or split. Votes can be counted only when all quorate nodes see
+ * the same members.
+ */
 function agreeOnMembership(
   all: readonly VoterView[],
   partition: Partition,
@@ -170,7 +176,7 @@ function agreeOnMembership(
     code: "split-brain",
     reason: "the cluster is split, and two partitions have quorum.",
   };
-  // A node that is cut off can be stuck for good, without any effect on those with quorum.
+  // If any node has quorum, ignore the others: an isolated node can stay blocked without affecting the quorate ones.
   const relevant = views.length > 0 ? views : all;
   if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
     const advice = `${ASK_AGAIN} If it lasts, run "votequorum-exporter why".`;
@@ -186,7 +192,7 @@ function agreeOnMembership(
   const overlap = (a: readonly number[], b: readonly number[]) =>
     a.some((id) => b.includes(id));
   if (new Set(memberships.map(String)).size > 1) {
-    // An exporter can be a moment behind, also after corosync has stopped on its node.
+    // Overlapping member lists are no split brain: an exporter can lag briefly, even after its corosync has stopped.
     const allOverlap = memberships.every((a) =>
       memberships.every((b) => overlap(a, b)),
     );
@@ -231,7 +237,10 @@ function requireQuorum(
   return { code: "no-quorum", reason };
 }
 
-/** corosync counts a failed member for token + consensus. Its links go down earlier. */
+/**
+ * Returns "ring-failing" if all links to a member are down. corosync still counts a failed node's votes until the token
+ * and consensus timeouts expire, but its links go down earlier.
+ */
 function requireLinks({ nodes, views }: Partition): StopVerdict | undefined {
   for (const view of views) {
     const lost = nodes.filter(
@@ -248,7 +257,10 @@ function requireLinks({ nodes, views }: Partition): StopVerdict | undefined {
   return undefined;
 }
 
-/** At first, only the node behind the fault in the ring misses the token. */
+/**
+ * Returns "ring-failing" if the token is overdue on any quorate node. One is enough, because at first only the node that
+ * follows the fault in the ring misses the token.
+ */
 function requireToken({ views }: Partition): StopVerdict | undefined {
   const waiting = views.filter(
     ({ quorum: { token } }) => token && token.state !== "circulating",
@@ -262,7 +274,10 @@ function requireToken({ views }: Partition): StopVerdict | undefined {
   };
 }
 
-/** A stop needs a new membership, which cannot form unless messages arrive. The token may circulate all the same. */
+/**
+ * Returns "ring-failing" if a node reports a retransmit storm or an outage. Stopping a node requires a new membership,
+ * which cannot form while messages are lost, even if the token still circulates.
+ */
 function requireDelivery({ views }: Partition): StopVerdict | undefined {
   for (const { name, status } of views) {
     const obstacle = status.findings.find(
@@ -280,7 +295,10 @@ function requireDelivery({ views }: Partition): StopVerdict | undefined {
   return undefined;
 }
 
-/** "up" if any link to any of these nodes is. Only knet reports links. */
+/**
+ * Returns "up" if at least one link to one of these nodes is connected, and "unknown" if no link is reported, as with
+ * transports other than knet.
+ */
 function linkState(
   from: VoterView,
   to: readonly Voter[],
@@ -310,7 +328,7 @@ function judgeNonMembers(
   return { code: "not-a-member", reason, advice };
 }
 
-/** Whether the node reaches a member, or its corosync has not had the time to find one. */
+/** Whether a non-member may be about to join: it has a link to a member, or its corosync has only just started. */
 function mayBeJoining(view: VoterView, members: readonly Voter[]): boolean {
   const links = linkState(view, members);
   const { observedSeconds } = view.quorum;

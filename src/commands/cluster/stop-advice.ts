@@ -1,5 +1,5 @@
-// Advice for when too few votes would remain. The votes are counted for each remedy, so that none is suggested after
-// which the answer would still be NO.
+// The advice that `ok-to-stop` gives when too few votes would remain. Each remedy, such as bringing a node back, is
+// simulated first, and is not suggested if the answer would still be NO.
 import { listNames, listText } from "../../text.ts";
 import {
   countRemainingVotes,
@@ -11,7 +11,7 @@ import {
 
 interface Remedy {
   readonly returning?: readonly Voter[];
-  /** The votes of returning nodes that corosync expects but does not know. */
+  /** Votes that would return too: they are part of expected votes, but belong to nodes that corosync has never seen. */
   readonly unknownVotes?: number;
   readonly repairsDevice?: boolean;
 }
@@ -48,7 +48,9 @@ export function adviseOnNo(
     : "Plan a downtime, or add nodes.";
 }
 
-/** These nodes, and those that corosync expects but does not know. */
+/**
+ * Lists the names of these nodes, plus "the nodes that have not joined yet" if some expected votes have no known node.
+ */
 export function listAbsent(
   { quorum }: Partition,
   nodes: readonly Voter[],
@@ -70,7 +72,7 @@ function leavesEnoughVotes(
     isMember: node.isMember || returning.includes(node),
     lacksDeviceVote: node.lacksDeviceVote && !repairsDevice,
   }));
-  // Expected votes that were lowered rise again as nodes join.
+  // If expected votes were lowered, corosync raises them to the votes present when nodes rejoin, so do the same here.
   const presentVotes =
     sumVotes(nodes.filter(({ isMember }) => isMember)) +
     (quorum.qdevice?.votes ?? 0);

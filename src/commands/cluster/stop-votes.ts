@@ -10,11 +10,11 @@ import type {
 export interface Voter extends Omit<NamedNode, "addresses"> {
   readonly votes: number;
   readonly isMember: boolean;
-  /** Whether it left with a clean stop, and is not known to run again. */
+  /** Whether the node left with a clean stop, and is not known to be running again. */
   readonly isStopped: boolean;
   /**
-   * Whether the node lacks the quorum device's vote, according to its own exporter or else to the other members. It is
-   * undefined if their versions do not report that.
+   * Whether the quorum device does not vote for this node. The node's own exporter is believed first, then the other
+   * members. The value is undefined if their versions do not report it.
    */
   readonly lacksDeviceVote: boolean | undefined;
 }
@@ -27,7 +27,7 @@ export interface VoterView {
   readonly quorum: StatusQuorum;
 }
 
-/** The partition that has quorum, or else one without. */
+/** The partition whose votes are counted: the quorate one, or an inquorate one if no node reports quorum. */
 export interface Partition {
   /** All nodes of the cluster, in the order of their IDs. */
   readonly nodes: readonly Voter[];
@@ -47,7 +47,7 @@ export interface VoteCount {
   readonly neededVotes: number;
   /** Lower than `neededVotes` if the remaining nodes may or may not win a tie. */
   readonly leastNeededVotes: number;
-  /** The most that one further failure can take from `confirmedVotes`. */
+  /** The most votes that the failure of one more node, or of the quorum device, can subtract from `confirmedVotes`. */
   readonly largestVote: number;
   /** Remaining members that do not report quorum themselves. They may have failed. */
   readonly unconfirmed: readonly Voter[];
@@ -68,8 +68,8 @@ export function countRemainingVotes(
     (node) => node.isMember && !leaving.includes(node),
   );
   const confirmed = remaining.filter((node) => hasNode(views, node));
-  // Each node applies its own settings, and counts the vote that its own corosync-qdevice received. If none of the
-  // remaining ones answers, they are taken to be like those that do.
+  // Use the status of the remaining nodes, because each node applies its own settings and counts the vote that its own
+  // corosync-qdevice received. If none of them answers, assume that they match the quorate nodes that do.
   const deciding =
     confirmed.length > 0
       ? views.filter((view) => hasNode(confirmed, view))
@@ -78,7 +78,8 @@ export function countRemainingVotes(
   const counting = [confirmed, known].find(({ length }) => length > 0) ?? nodes;
   const isDeviceVoting = !counting.some((node) => node.lacksDeviceVote);
   const deviceVotes = isDeviceVoting ? (quorum.qdevice?.votes ?? 0) : 0;
-  // Any other node may be running in a rival partition, unless it was stopped.
+  // Count the nodes that may compete for the quorum device's vote from another partition: all except the leaving, the
+  // stopped and the confirmed remaining ones.
   const stopped = nodes.filter(({ isStopped }) => isStopped);
   const rivals =
     nodeCount(partition) - leaving.length - confirmed.length - stopped.length;
@@ -100,7 +101,10 @@ export function countRemainingVotes(
   };
 }
 
-/** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
+/**
+ * Whether the quorum device's vote may be stale. With lms and wait_for_all, corosync-qdevice keeps voting without qnetd,
+ * but only until the membership changes.
+ */
 export function mayHoldLastVote(partition: Partition): boolean {
   const { quorum, settings } = partition;
   const waitsForAll =
@@ -126,7 +130,7 @@ export function couldBeQuorate(
     "allow_downscale",
   ];
   if (quorum.flags.some((flag) => exceptions.includes(flag))) return true;
-  // The votes of a quorum device are unknown while corosync-qdevice is not running.
+  // With a quorum device, assume that quorum is possible: its votes are unknown while corosync-qdevice is not running.
   return (
     quorum.qdevice !== null ||
     (sumVotes(nodes) + unknownVotes) * 2 > quorum.expectedVotes
@@ -144,7 +148,10 @@ export function hasNode(
   return nodes.some((node) => node.nodeId === nodeId);
 }
 
-/** ffsplit votes for half of the nodes or more, lms for the largest partition. */
+/**
+ * Whether qnetd would vote for a partition of `size` nodes. The algorithm ffsplit requires at least half of all nodes,
+ * and lms the largest partition.
+ */
 function winsDeviceVote(
   partition: Partition,
   size: number,

@@ -2,7 +2,7 @@
 export type CheckOutcome = "passed" | "warning" | "failed";
 
 export interface Check {
-  /** What was checked. */
+  /** An identifier of the check, such as "node-list". */
   readonly code: string;
   readonly outcome: CheckOutcome;
   /** What was found, then what to do about it. */

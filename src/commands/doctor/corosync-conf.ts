@@ -1,4 +1,4 @@
-// The few keys of corosync.conf that the checks need. Whether the file is valid is for `corosync -t` to say.
+// Parses the few keys of corosync.conf that the checks need. Validating the file is left to `corosync -t`.
 
 export const COROSYNC_CONF = "/etc/corosync/corosync.conf";
 
@@ -11,7 +11,7 @@ interface CorosyncConf {
 }
 
 export interface ListedNode {
-  /** With udpu, nodes need no ID. */
+  /** The ID can be undefined, because the udpu transport does not require one. */
   readonly nodeId: number | undefined;
   readonly name: string | undefined;
   readonly addresses: readonly string[];

@@ -1,4 +1,4 @@
-// corosync on this host: its configuration file and its shared memory.
+// Checks corosync's configuration file and shared memory on this host.
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
 import { type NodeStatus, type NodeView, viewsOf } from "../cluster/compare.ts";
@@ -30,8 +30,8 @@ export async function checkCorosyncStart(
 }
 
 /**
- * A node that was off while config_version was raised exits at its first contact with the others, which looks like a
- * clean stop.
+ * Checks whether the local config_version is lower than that of the running nodes, as on a node that was off during a
+ * change. corosync then exits at its first contact with them, which looks like a clean stop.
  */
 export async function checkConfigVersion(
   host: Host,
@@ -64,7 +64,7 @@ async function testConfiguration(host: Host): Promise<readonly Check[]> {
         warning("corosync-conf", `Cannot test corosync.conf: ${result.error}.`),
       ];
     case "failed": {
-      // The first error, without the warnings before it.
+      // Extract the first error from corosync's output, and skip the warnings before it.
       const [, reason = result.error.replace(/\s+/g, " ")] =
         /error +\[MAIN *\] (.*)/.exec(result.error) ?? [];
       return [
@@ -78,15 +78,15 @@ async function testConfiguration(host: Host): Promise<readonly Check[]> {
 }
 
 /**
- * Checks that corosync runs with the node list of corosync.conf. When other nodes remove this one, they do not make it
- * reload.
+ * Checks that the running corosync uses the node list of corosync.conf. They can differ on a node that was removed from
+ * the cluster, because the other nodes do not make it reload.
  */
 export async function checkNodeList(
   host: Host,
   { clusterName, config }: StatusDocument,
 ): Promise<readonly Check[]> {
   const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
-  // In a container, the file may not be that of the monitored corosync.
+  // Skip a file with another cluster name: in a container, it may not belong to the monitored corosync.
   if (config === null || conf.clusterName !== clusterName) return [];
   const listed = conf.nodes
     .flatMap(({ nodeId }) => nodeId ?? [])

@@ -29,7 +29,10 @@ import { checkRingAddresses } from "./ring-addresses.ts";
 import { checkServiceFiles, checkServiceStart } from "./service.ts";
 import { checkWatchdogs } from "./watchdogs.ts";
 
-/** @param host undefined if the exporter may be on another host */
+/**
+ * Runs the checks that apply to this host and exporter.
+ * @param host undefined to skip the checks of the local host, because the exporter may run elsewhere
+ */
 export async function examine(
   { exporter, failures }: ExporterSearch,
   host: Host | undefined,

@@ -1,4 +1,5 @@
-// What the running exporter reports. It sees corosync and the receivers with its own user and sandbox, unlike root.
+// Checks based on the status of the running exporter. Unlike a test run as root, it shows whether corosync and the
+// receivers can be reached with the service's user and sandbox.
 import { isWorking } from "../../api/health.ts";
 import type {
   AlertmanagerStatus,
@@ -52,7 +53,7 @@ export function checkQuorum(
       .filter((each) => !isAboutExporter(each))
       .map((finding) => ({
         code: finding.code,
-        // During an outage, any finding may be its cause.
+        // During an outage, report every finding as a failure, because any of them may be the cause.
         outcome: works ? outcomes[meaningOf(finding).effect] : "failed",
         text: findingText(finding),
       })),

@@ -1,5 +1,5 @@
-// What the checks can read on this host. Nothing here rejects, and everything has a time limit: `doctor` is run on hosts
-// whose name servers and file systems may be stuck.
+// Gives the checks access to this host's files, programs and resolver. Calls time out and never reject, because `doctor`
+// is run on hosts whose name servers and file systems may be stuck.
 import { lookup } from "node:dns/promises";
 import { readFile, statfs } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
@@ -36,7 +36,7 @@ type ProgramResult =
 
 const TIMEOUT_MS = 3_000;
 /**
- * The limit is generous, because `doctor` also runs votequorum-exporter itself, and Node.js takes seconds to start on a
+ * The timeout is generous, because `doctor` also runs votequorum-exporter itself, and Node.js takes seconds to start on a
  * busy host.
  */
 const RUN_TIMEOUT_MS = 10_000;

@@ -1,4 +1,4 @@
-// Whether the exporters can still query each other when the ring is cut, which is when it matters.
+// Checks that the exporters can reach each other outside the ring network, because they need to most when it is down.
 import type { NamedNode } from "../../api/node-names.ts";
 import type { FirstExporter } from "../../peers/find-exporter.ts";
 import { type NodeAnswer, reachPeer } from "../../peers/peers.ts";
@@ -30,8 +30,8 @@ export async function checkOtherNetwork(
 }
 
 /**
- * Whether the ring has a network of its own. If its interface has the default route, assume that it has not: the other
- * interfaces may be bridges for guests.
+ * Whether the host has another network besides the ring's. If the ring's interface has the default route, assume that
+ * there is none, because the other interfaces may only be bridges for guests.
  */
 async function isRingDedicated(
   host: Host,
@@ -55,7 +55,10 @@ async function isRingDedicated(
   );
 }
 
-/** Without its ring addresses, a node is tried under `peers` of the client file, or else by its name. */
+/**
+ * Whether a peer's exporter answers at an address outside the ring: the one under `peers` in the client file, or else the
+ * one that its name resolves to.
+ */
 async function isReachedBesideRing(
   host: Host,
   first: FirstExporter,

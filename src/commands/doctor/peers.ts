@@ -1,4 +1,4 @@
-// The exporters of the other nodes, which `status --cluster`, `why`, `ok-to-stop` and molly-guard depend on.
+// Checks the exporters of the other nodes, which `status --cluster`, `why`, `ok-to-stop` and molly-guard depend on.
 import { isWorking } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { compareSettings } from "../cluster/compare-settings.ts";
@@ -16,8 +16,8 @@ import type { NodeAnswer } from "../../peers/peers.ts";
 import { type Check, failed, passed, warning } from "./check.ts";
 
 /**
- * Nothing answered: the node may be off, have no exporter yet, or be behind a firewall on purpose. After any other
- * failure, something did answer, and the setup is wrong.
+ * These failures are only warnings, because the node may be off, have no exporter yet, or be firewalled on purpose. Any
+ * other failure means that a server did answer, so the setup is wrong.
  */
 const NO_ANSWER_CODES: readonly FailureCode[] = [
   "refused",

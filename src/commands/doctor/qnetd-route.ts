@@ -1,4 +1,5 @@
-// Whether the quorum device fails together with the ring. Then it cannot decide between the nodes when it is needed.
+// Warns if qnetd is reached over the same interface as the only ring. One network failure would then split the nodes and
+// also cut off the quorum device that should break the tie.
 import * as v from "valibot";
 import { ownNodeId } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
@@ -40,7 +41,10 @@ export async function checkQnetdRoute(
   ];
 }
 
-/** Only looks up the route, and sends nothing. undefined if there is none, or `ip` cannot print JSON. */
+/**
+ * Looks up the interface that routes to a host, without sending to that host. Returns undefined if there is no route, or
+ * `ip` cannot print JSON.
+ */
 async function interfaceTo(
   host: Host,
   name: string,

@@ -1,4 +1,4 @@
-// The host of a quorum device, where the checks of a cluster node do not apply.
+// The checks for a host that runs corosync-qnetd, where those for a cluster node do not apply.
 import * as v from "valibot";
 import { controlSocketPath } from "../../config/control-socket.ts";
 import { nodeUnit, qnetdUnit } from "../../config/flags/environment-file.ts";
@@ -10,7 +10,10 @@ import { checkServiceFiles, checkUnit } from "./service.ts";
 
 const statusSchema = v.object({ up: v.boolean(), summary: v.string() });
 
-/** Whether this host has corosync-qnetd, and either no corosync or the exporter for nodes turned off. */
+/**
+ * Whether this host only serves as a quorum device: corosync-qnetd is installed, and either corosync is not, or the unit
+ * votequorum-exporter is disabled.
+ */
 export async function isOnlyQnetdHost(host: Host): Promise<boolean> {
   async function has(unit: string, setting: RegExp): Promise<boolean> {
     const shown = await host.run("systemctl", [

@@ -1,4 +1,4 @@
-// Whether the ring addresses lead to the right hosts, as seen from this one.
+// Checks that the ring addresses, as resolved on this host, belong to the right nodes.
 import { isIP, isIPv6, SocketAddress } from "node:net";
 import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
@@ -35,7 +35,8 @@ export async function checkRingAddresses(
     .filter(
       ({ code }) => !(isLoopbackReported && code === "ring-address-loopback"),
     );
-  // A node that has joined still works: over another link, or with what the name resolved to when corosync started.
+  // Report only warnings if the node has joined the cluster. It then works over another link, or with the address that
+  // the name had when corosync started.
   const hasJoined = memberIds(status.quorum).length > 1;
   return hasJoined
     ? checks.map(({ code, text }) => warning(code, text))
@@ -98,7 +99,9 @@ async function checkOwnAddress(
   ];
 }
 
-/** The same name can stand for different addresses on different nodes. */
+/**
+ * Checks that a peer's ring name resolves here to an address that the peer has bound. Hosts can resolve it differently.
+ */
 async function checkPeerAddress(
   host: Host,
   peer: NodeView,
@@ -108,7 +111,8 @@ async function checkPeerAddress(
   const resolved = await host.resolve(address);
   if (resolved.length === 0) return [unresolved(address)];
   const bound = peer.status.config?.boundAddresses ?? [];
-  // corosync records these addresses when the node joins, so a link that was added later is missing.
+  // Skip the check if the peer has fewer bound addresses than links. corosync records them when the node joins, so a link
+  // that was added later has none.
   const linkCount = peer.status.config?.totem?.links.length ?? 1;
   if (bound.length < linkCount || shareAddress(resolved, bound)) return [];
   return [
@@ -140,7 +144,7 @@ export function shareAddress(
   );
 }
 
-/** An IPv6 address can be written in many ways. */
+/** Normalizes an address for comparison, because an IPv6 address can be written in many ways. */
 function canonicalAddress(text: string): string {
   const address = text.replace(/%.*/, "");
   return isIPv6(address)

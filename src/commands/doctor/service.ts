@@ -1,4 +1,4 @@
-// The exporter as a service of this host.
+// Checks the exporter's systemd service on this host: its unit, its files and its access to corosync.
 import type { ConfigReport } from "../../api/config.ts";
 import {
   nodeUnit,
@@ -35,7 +35,8 @@ export async function checkServiceFiles(
   const checks = await Promise.all([
     checkDisk(host, unit),
     ...unit.environmentFiles.map((path) => checkFlagFile(host, path)),
-    // The service knows best what it can read, so a check from outside must not contradict it.
+    // If the running service reports an error, show it and skip --config.check, which could contradict it: only the
+    // service knows for sure what it can read.
     report?.error === undefined
       ? checkConfiguration(host, unit)
       : [failed("config", cannotLoad(report.error))],
@@ -125,7 +126,8 @@ async function checkAccess(host: Host): Promise<Check> {
     "-u",
     SERVICE,
     "--",
-    // corosync spins on a request that arrives during a sync, until the client ends. Our own timeout only ends runuser.
+    // Kill corosync-cmapctl after 1 s: a request during a sync makes corosync busy-loop until the client exits. The
+    // timeout of `host.run` would kill only runuser.
     ...["timeout", "--signal=KILL", "1"],
     "corosync-cmapctl",
     "-g",
@@ -157,8 +159,8 @@ async function checkDisk(
 }
 
 /**
- * Runs --config.check in another process, because the check takes on the user of the service. Other users cannot read its
- * files.
+ * Runs --config.check in another process, because that check switches to the service's user. It is skipped unless
+ * `doctor` runs as root, because other users cannot read the service's files.
  */
 async function checkConfiguration(
   host: Host,
@@ -186,7 +188,7 @@ async function checkConfiguration(
   }
 }
 
-/** Never quotes the file, because flags can contain secrets. */
+/** Checks the ARGS= lines of an environment file. The messages never quote them, because flags can contain secrets. */
 async function checkFlagFile(
   host: Host,
   path: string,

@@ -1,11 +1,11 @@
-// A host that is in no cluster. To the service, that looks like a corosync that is stopped: only a command on the host can
-// see corosync.conf.
+// Detects from corosync.conf that this host is in no cluster. Only a command on the host can see that file: to the
+// service, such a host looks as if corosync were stopped.
 import type { Environment } from "../../config/flags/command-line.ts";
 import type { FirstExporter } from "../../peers/find-exporter.ts";
 import { COROSYNC_CONF } from "./corosync-conf.ts";
 import { type FileContent, thisHost } from "./host.ts";
 
-/** Resolves with a clause for people if the exporter runs on this host, and this host is in no cluster. */
+/** Returns an explanation if the exporter runs on this host and this host is in no cluster, and otherwise undefined. */
 export async function findStandalone(
   { isLocal, status }: FirstExporter,
   env: Environment,

@@ -1,4 +1,4 @@
-// Whether corosync decides, and pmxcfs answers, before a watchdog resets the node.
+// Checks that corosync can form a new membership, and that pmxcfs answers, before a watchdog resets the node.
 import type { StatusDocument } from "../../api/status.ts";
 import { type Check, passed, warning } from "./check.ts";
 import type { Host } from "./host.ts";
@@ -12,7 +12,7 @@ const DEFAULT_SBD_WATCHDOG_SECONDS = 5;
 const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
 const SBD_MARGIN_SECONDS = 5;
 
-/** corosync looks healthy while pmxcfs hangs. */
+/** A hanging pmxcfs (Proxmox VE's /etc/pve) needs its own warning, because corosync looks healthy meanwhile. */
 const pmxcfsHangs = warning(
   "proxmox-files",
   '/etc/pve hangs: pmxcfs does not answer, and nodes with active HA can be reset. The cause can be on another node, so check "systemctl status pve-cluster" and "journalctl -eu pve-cluster" on all of them.',
@@ -55,7 +55,10 @@ function checkProxmox({ config }: StatusDocument): readonly Check[] {
   ];
 }
 
-/** A reload derives knet's ping timeout from the previous token timeout, except in Proxmox VE's builds since 3.1.10-pve1. */
+/**
+ * Warns if knet's ping timeout exceeds the token timeout. That can follow a reload, which derives the ping timeout from
+ * the previous token timeout, except in Proxmox VE's builds since 3.1.10-pve1.
+ */
 function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
   if (!config?.totem) return [];
   const { knetPingTimeoutSeconds = 0, tokenTimeoutSeconds } = config.totem;

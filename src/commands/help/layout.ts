@@ -5,7 +5,7 @@ const WIDTH = 80;
 
 export type Row = readonly (string | number)[];
 
-/** Columns as wide as their longest cell, two spaces apart. */
+/** Formats rows as a table. Each column is as wide as its longest cell, with two spaces between columns. */
 export function table(rows: readonly Row[]): readonly string[] {
   const texts = rows.map((row) => row.map((cell) => printable(String(cell))));
   const widths: number[] = [];

@@ -18,7 +18,7 @@ import {
 export function manPage(version: string): string {
   return [
     `.TH ${roff(PROGRAM.toUpperCase())} 1 "" "${roff(PROGRAM)} ${version}"`,
-    // Hyphenation and justification would tear up paths and flags.
+    // Turn off hyphenation and justification, which would break up paths and flags.
     ".nh",
     ".ad l",
     ".nr HY 0",
@@ -68,7 +68,7 @@ function entry(term: string, text: string): readonly string[] {
   return [".TP", `.B ${roff(term)}`, roff(text)];
 }
 
-/** One line of text. Literals become bold, and hyphens stay ASCII so that flags can be copied. */
+/** Converts a line to roff. Text in backticks becomes bold, and hyphens stay ASCII so that flags can be copied. */
 function roff(text: string): string {
   return text
     .replaceAll("\\", "\\e")

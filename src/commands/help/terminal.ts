@@ -83,7 +83,7 @@ function definitions(list: readonly Definition[]): readonly string[] {
   );
 }
 
-/** Flags and paths stand out by themselves. Other literals need quotes. */
+/** Replaces backticks with double quotes. Flags and paths get no quotes, because they are recognizable without them. */
 function withoutBackticks(text: string): string {
   return text.replace(/`([^`]*)`/g, (_match, literal: string) =>
     /^[-/]/.test(literal) ? literal : `"${literal}"`,

@@ -1,4 +1,4 @@
-// What the help says about each command, beside its flags. Literals are in backticks.
+// The help text of each command, except for its flags. Backticks mark literal text, as in Markdown.
 import type { Flag, Syntax } from "../../config/flags/command-line.ts";
 import { flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
 
@@ -162,7 +162,7 @@ export function flagSyntax({ name, value }: Flag): string {
   return value === undefined ? `--${name}` : `--${name}=${value}`;
 }
 
-/** Everything about a flag, in whole sentences. */
+/** Joins a flag's summary, details and default value into one paragraph. */
 export function flagDescription(flag: Flag): string {
   const sentences = [`${flag.summary}.`];
   if (flag.details !== undefined) sentences.push(flag.details);

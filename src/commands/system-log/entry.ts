@@ -4,7 +4,7 @@ import { dateText, printable } from "../../text.ts";
 
 const MAX_MESSAGE_LENGTH = 500;
 
-/** An entry of the system log. Its text is safe to print, and so is every part of it. */
+/** An entry of the system log. Control characters are already escaped, so any part of its text is safe to print. */
 export interface LogEntry {
   readonly timeMs: number;
   /** The time since the boot in which the entry was written. */
@@ -26,7 +26,7 @@ const bytesAsText = v.pipe(
 );
 const safeText = v.pipe(
   v.union([v.string(), bytesAsText]),
-  // Drivers append dumps of their registers.
+  // Keep only the first line, because drivers append register dumps.
   v.transform((text) => text.trim().replace(/\n.*/s, "")),
   v.transform((line) => printable(line.slice(0, MAX_MESSAGE_LENGTH))),
 );
@@ -55,7 +55,10 @@ export function parseEntries(text: string): readonly LogEntry[] {
   });
 }
 
-/** A kind of entry. Anchor `pattern` at the start: programs also log text that others chose. */
+/**
+ * A pattern for one program's log messages. Anchor it at the start, because a message can quote untrusted text that
+ * imitates another message.
+ */
 export interface EntryKind {
   readonly identifier: string;
   readonly pattern: RegExp;

@@ -1,4 +1,5 @@
-// What the system log of this host adds to an incident. A missing entry proves nothing: a reset loses the last ones.
+// Searches this host's system log for evidence about an incident. A missing entry proves nothing, because a host that is
+// reset loses its last entries.
 import { printable } from "../../text.ts";
 import { ringInterfaces } from "./interfaces.ts";
 import { readSystemLog, type SystemLog } from "./journalctl.ts";
@@ -11,7 +12,7 @@ import { ownFencing, proxmoxAcknowledgements } from "./watchdog.ts";
 const TIMEOUT_MS = 5000;
 const MAX_NODES_TO_ASK = 3;
 
-/** Never rejects: what cannot be read becomes a note. */
+/** Collects evidence about the affected nodes. Never rejects: a failure to read the log is reported in `notes`. */
 export async function readEvidence(
   query: EvidenceQuery,
   env: NodeJS.ProcessEnv = process.env,
@@ -44,7 +45,7 @@ export async function readEvidence(
     .sort((a, b) => a.timeMs - b.timeMs);
 
   const gap = describeLogGap(log, evidence);
-  // If the log of this node is not usable, those of the other nodes are unlikely to be.
+  // Suggest the logs of other nodes only if the local log is usable. Otherwise theirs are unlikely to be usable either.
   const isUsable = log.failure === undefined && !log.isEmpty;
   const notes = [
     ...(gap === undefined ? [] : [`The system log of ${local.name} ${gap}.`]),

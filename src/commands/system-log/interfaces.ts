@@ -1,4 +1,5 @@
-// The network interfaces that carry corosync's rings. os.networkInterfaces() would leave out those without carrier.
+// Finds the network interfaces that carry corosync's rings. It runs `ip`, because os.networkInterfaces() leaves out
+// interfaces without carrier.
 import { isIP } from "node:net";
 import * as v from "valibot";
 import type { RunTool } from "../subprocess.ts";
@@ -22,7 +23,10 @@ const outputSchema = v.pipe(
 );
 type Interface = v.InferOutput<typeof interfaceSchema>;
 
-/** The names of the interfaces that have one of these addresses, and of those below them. Empty if unknown. */
+/**
+ * Returns the names of the interfaces with these addresses, including their VLAN parents and bridge ports. The list is
+ * empty if they cannot be determined.
+ */
 export async function ringInterfaces(
   ringAddresses: readonly string[],
   run: RunTool,
@@ -59,7 +63,7 @@ function directlyBelow(
       return all.filter(({ master }) => master === upper.ifname);
     case undefined:
     default:
-      // The ports of a bond are left out too: it survives the loss of a port, and logs when it has lost the last one.
+      // Do not descend into a bond: it survives the loss of one port, and itself logs the loss of the last one.
       return [];
   }
 }

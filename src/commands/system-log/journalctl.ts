@@ -1,5 +1,5 @@
-// Reads the entries that can be trusted. Any user can log under any identifier, but fields that start with an
-// underscore are set by journald.
+// Reads the system log entries of the kernel and the cluster daemons. Any user can log under any identifier, so entries
+// are also filtered by _UID or _TRANSPORT, which only journald can set.
 import { type LogEntry, parseEntries } from "./entry.ts";
 import type { RunTool, ToolFailure } from "../subprocess.ts";
 import type { TimeRange } from "./types.ts";
@@ -20,7 +20,7 @@ export interface SystemLog {
   readonly entries: readonly LogEntry[];
   /** Whether the log has no entries at all, as on a host without journald. */
   readonly isEmpty: boolean;
-  /** Whether the log has anything from before the range. */
+  /** Whether the log has an entry from before the requested time range, and so covers its start. */
   readonly reachesBack: boolean;
   /** Why entries may be missing. */
   readonly failure: ToolFailure | undefined;

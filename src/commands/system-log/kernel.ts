@@ -8,14 +8,14 @@ import {
 } from "./entry.ts";
 import type { Evidence, LogNode } from "./types.ts";
 
-// Any user can name a process corosync, hence the UID.
+// The pattern requires UID 0, because any user can name a process corosync.
 const COROSYNC_OOM_KILLED: EntryKind = {
   identifier: "kernel",
   pattern:
     /^(?:Memory cgroup out|Out) of memory[^:]*: Killed process \d+ \(corosync\) total-vm:.* UID:0\b/,
 };
 const CARRIER_LOST: readonly EntryKind[] = [
-  // igb repeats driver and interface, and bnx2 names the medium.
+  // The optional parts are for the igb driver, which repeats its name and the interface, and bnx2, which adds the medium.
   fromDriver(
     /(?:igb: \S+ )?(?:NIC (?:(?:Remote )?Copper |SerDes )?)?Link (?:is )?Down/,
   ),
@@ -32,7 +32,7 @@ const CARRIER_LOST: readonly EntryKind[] = [
 ];
 const CARD_HUNG = fromDriver(/Detected (?:Hardware|Tx) Unit Hang:? ?/);
 
-/** Some drivers report a link as down while they bring it up. */
+/** Ignore carrier losses for this long after boot, because some drivers report a link as down while they bring it up. */
 const BOOTING_MS = 120_000;
 const BURST_GAP_MS = 30_000;
 const MAX_BURSTS = 5;
@@ -97,7 +97,7 @@ function fromDriver(text: RegExp): EntryKind {
   };
 }
 
-/** A bad cable can cause thousands of entries. */
+/** Keeps only the first entry of each burst, up to `MAX_BURSTS`, because a bad cable can cause thousands of entries. */
 function firstOfEachBurst(entries: readonly LogEntry[]): readonly LogEntry[] {
   return entries
     .filter(

@@ -1,7 +1,10 @@
 import { isIP } from "node:net";
 import type { LogNode } from "./types.ts";
 
-/** Pacemaker calls a node without a name by its ring address or its host name, with or without the domain. */
+/**
+ * Whether a name in the log refers to this node. If corosync.conf gives a node no name, Pacemaker uses its ring address
+ * or its host name, with or without the domain.
+ */
 export function isNameOf(node: LogNode, logged = ""): boolean {
   const wanted = logged.toLowerCase();
   return [node.name, node.hostname, ...node.addresses]

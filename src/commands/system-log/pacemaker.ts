@@ -1,4 +1,5 @@
-// Who fenced a node, and why. Every survivor logs the result, but only the DC logs the reason.
+// Finds in Pacemaker's log who fenced a node, and why. Every surviving node logs the result, but only the designated
+// controller (DC) logs the reason.
 import {
   type LogEntry,
   type EntryKind,
@@ -20,7 +21,7 @@ const WATCHDOG_ASSUMED: EntryKind = {
   pattern:
     /^notice: Self-fencing \(\w+\) by (?<victim>\S+) for \S+ assumed complete/,
 };
-// This entry shows only an intention: a partition without quorum logs it too.
+// This entry does not prove that fencing happened: a partition without quorum logs it too.
 const FENCING_PLANNED: EntryKind = {
   identifier: "pacemaker-schedulerd",
   pattern:
@@ -81,7 +82,8 @@ export function pacemakerFencing(
       isCause: reason?.isCause ?? false,
       message: `${victim.name} ${action}${clause}.`,
       quotes: [...(reason?.entries ?? []), ...assumed, result].map(quote),
-      // The cluster's own requests originate from the DC.
+      // If the reason is not in the local log, point to the requesting node. For Pacemaker's own requests, that is the
+      // DC.
       ...(reason === undefined &&
         !isNameOf(local, origin) && { reasonOn: origin }),
     };
@@ -93,7 +95,8 @@ function schedulerReason(
   failedStops: readonly Match[],
 ): Reason | undefined {
   const reasons = plans.map((plan) => reasonOfPlan(plan, failedStops));
-  // A node leaves while it is being fenced, and the scheduler may then log that as the reason.
+  // Prefer a root cause to the latest reason: fencing makes the node leave, which the scheduler may then log as the
+  // reason.
   return reasons.findLast(({ isCause }) => isCause) ?? reasons.at(-1);
 }
 
@@ -101,7 +104,7 @@ function reasonOfPlan(plan: Match, failedStops: readonly Match[]): Reason {
   const { reason = "", resource } = plan.fields;
   const entries = [plan];
   if (resource !== undefined) {
-    // With on-fail=fence, any operation can be the one that failed.
+    // Say "failed to stop" only if a failed stop was logged. With on-fail=fence, any failed operation leads to fencing.
     const stop = failedStops.find(
       ({ fields }) => fields["resource"] === resource,
     );
@@ -137,7 +140,7 @@ function reasonOfPlan(plan: Match, failedStops: readonly Match[]): Reason {
 }
 
 function clientReason(client: string, origin: string): Reason {
-  // Other clients, such as dlm, react to a failure.
+  // Only a request by stonith_admin counts as a root cause. Other clients, such as dlm, react to an earlier failure.
   const isManual = client === "stonith_admin";
   const clause = isManual
     ? `because a person or a script on ${origin} requested it`

@@ -1,4 +1,4 @@
-// What the system log is asked, and what it can prove.
+// The types of a search in the system log, and of the evidence that it returns.
 
 export interface LogNode {
   readonly nodeId: number;
@@ -20,22 +20,22 @@ export interface EvidenceQuery extends TimeRange {
   readonly nodes: readonly LogNode[];
   /** The nodes whose failure is to be explained. */
   readonly affectedNodeIds: readonly number[];
-  /** Whether this host went down without a clean shutdown in that time. */
+  /** Whether this host went down without a clean shutdown within the time range. */
   readonly wasReset?: boolean;
 }
 
 export interface Evidence {
   /** A network card that hangs counts as a lost carrier. */
   readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
-  /** The node that it happened to. */
+  /** The ID of the affected node. */
   readonly nodeId: number;
   readonly timeMs: number;
-  /** False if it may only be the reaction to an earlier failure, such as fencing a node that had already left. */
+  /** Whether this is a root cause, rather than a possible reaction such as fencing a node that had already left. */
   readonly isCause: boolean;
   readonly message: string;
-  /** The entries that prove it. */
+  /** The log entries that support `message`, formatted for printing. */
   readonly quotes: readonly string[];
-  /** The name of another node whose log has the reason. */
+  /** The name of another node whose system log has the reason for the fencing. */
   readonly reasonOn?: string;
 }
 
@@ -43,6 +43,6 @@ export interface Evidence {
 export interface LogReport {
   /** The evidence, oldest first. */
   readonly evidence: readonly Evidence[];
-  /** What is missing, and where to find it. */
+  /** Notes on what could not be read from the log, and on which nodes to look for more. */
   readonly notes: readonly string[];
 }

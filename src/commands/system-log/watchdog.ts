@@ -1,9 +1,9 @@
-// A node that reset itself, through SBD or the watchdog of Proxmox VE.
+// Finds log entries which show that a node reset itself, through SBD or the watchdog of Proxmox VE.
 import { type LogEntry, type EntryKind, findAll, quote } from "./entry.ts";
 import { isNameOf } from "./node-name.ts";
 import type { Evidence, EvidenceQuery, LogNode } from "./types.ts";
 
-// sbd starts its entries with the servant if there is one, the level and the function.
+// The patterns skip sbd's prefixes: the name of the servant process (if any), the log level and the function name.
 const SBD_COMMAND: EntryKind = {
   identifier: "sbd",
   pattern:
@@ -29,7 +29,10 @@ const PROXMOX_FENCING_ACKNOWLEDGED: EntryKind = {
     /^fencing: acknowledged - got agent lock for node '(?<victim>[^']+)'/,
 };
 
-/** Matches a warning about a `subject`, or with `recovered` its end. */
+/**
+ * A pattern for a watchdog's warning and for its all-clear. The group `subject` captures what is being watched, and the
+ * group `recovered` matches only in the all-clear.
+ */
 interface WatchdogWarning extends EntryKind {
   readonly text: string;
 }
@@ -49,7 +52,7 @@ const WARNINGS: readonly WatchdogWarning[] = [
   },
 ];
 
-/** sbd obeys a command at once. A reset that comes later than this has another reason. */
+/** sbd executes a fencing command at once, so a reset more than this long after a command was not caused by it. */
 const SBD_OBEYS_WITHIN_MS = 10_000;
 
 /** Finds the entries with which this node announced its own reset. No other node's log has them. */
@@ -63,7 +66,8 @@ export function ownFencing(
     ...proxmoxFencing(entries, local),
   ];
   if (certain.length > 0 || wasReset !== true) return certain;
-  // The last entry before a reset seldom reaches the disk. A warning some seconds earlier may.
+  // Fall back to watchdog warnings from before the reset. The final entry seldom reaches the disk, but a warning some
+  // seconds earlier may.
   const beforeReset = entries.filter(
     ({ timeMs, uptimeMs }) => timeMs - uptimeMs < fromMs,
   );
@@ -117,7 +121,7 @@ function sbdFencing(
   local: LogNode,
 ): readonly Evidence[] {
   const commands = findAll(entries, SBD_COMMAND)
-    // With several disks, the command arrives once on each.
+    // Drop duplicates: with several SBD disks, the same command is logged once for each.
     .filter((command, index, all) => !follows(command, all[index - 1]));
   const fencings = commands.map((command): Evidence => {
     const { sender = "" } = command.fields;

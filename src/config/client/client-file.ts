@@ -29,7 +29,7 @@ export interface ClientFile {
 
 type Scheme = "http" | "https";
 
-/** Without scheme or port, those of the local exporter apply. */
+/** The address of a peer's exporter. Scheme and port default to those of the local exporter. */
 export interface PeerAddress {
   readonly scheme?: Scheme;
   /** An IPv6 address has no brackets, and can have an interface: fe80::1%eth0 */
@@ -39,13 +39,13 @@ export interface PeerAddress {
   readonly prefix?: string;
 }
 
-/** Ends every command with exit code 3. */
+/** The client file is invalid or unreadable. Commands exit with code 3 for this error. */
 export class ClientFileError extends UsageError {}
 
-/** Exporters answer from memory, and never redirect. */
+/** The timeout is short and redirects are off, because exporters answer from memory and never redirect. */
 const defaults = { timeoutMs: 3_000, followRedirects: false };
 
-/** @param chosen the value of the flag */
+/** Reads the file that `--http.config.file` names (`chosen`), or else the default file if it exists. */
 export async function readClientFile(
   chosen: string | undefined,
 ): Promise<ClientFile> {
@@ -90,7 +90,7 @@ export function addressOfUrl(text: string): Required<PeerAddress> | undefined {
 function readPeer(item: Item): PeerAddress {
   const text = textOf(item).trim();
   const address = /[@?#\s,]/.test(text) ? undefined : parsePeer(text);
-  // The URL parser reads a leading zero as octal, so 10.0.0.010 would become 10.0.0.8.
+  // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
   const isMisread =
     address && isIPv4(address.host) && !text.includes(address.host);
   if (address && address.port !== 0 && !isMisread) return address;

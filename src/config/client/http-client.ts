@@ -18,7 +18,7 @@ import {
 } from "../files/item.ts";
 import { loadOnce } from "../files/load-once.ts";
 
-/** The client settings of Prometheus. */
+/** The settings for HTTP requests to one server, parsed from keys like those of Prometheus' `http_config`. */
 export interface HttpClient {
   /** These headers are sent with each request. */
   readonly headers: Readonly<Record<string, string[]>>;
@@ -58,7 +58,10 @@ export const defaultClient: HttpClient = {
   timeoutMs: 9_000,
 };
 
-/** A request that hangs holds back the next attempt, and an urgent message has to be repeated within 10 minutes. */
+/**
+ * Configured timeouts are capped at this value, because a hanging request delays the next attempt, and an urgent message
+ * has to be retried within 10 minutes.
+ */
 const MAX_TIMEOUT_MS = 600_000;
 
 /** Reads the client settings, and the files that they name. */
@@ -102,7 +105,7 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   ]);
   const user = await readSecret(basic.username, basic.username_file);
   const password = await readSecret(basic.password, basic.password_file);
-  // ntfy takes a token as the password of an empty user, and other services as a user without a password.
+  // User or password may be empty: ntfy takes a token as the password alone, and other services as the user alone.
   if (user || password) return basicLogin(user ?? "", password ?? "");
   const { type, credentials, credentials_file } = keysOf(authorization, [
     "type",
@@ -119,7 +122,9 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   throw invalidItemError(first, `${accepted}, each as text or as file`);
 }
 
-/** A header cannot have line breaks. One at the end comes from YAML's `|`. */
+/**
+ * Refuses a text that is not a valid header value. Trailing newlines, which YAML's block style adds, are removed first.
+ */
 function oneLine(item: Item, text: string): string {
   const line = text.replace(/\n+$/, "");
   if (/^[\t\x20-\x7e\x80-\xff]*$/.test(line)) return line;
@@ -135,7 +140,7 @@ export function loginOfUrl({ username, password }: URL): string | undefined {
   );
 }
 
-/** The header `Authorization`. Both arguments have one character for each byte. */
+/** Builds the `Authorization` header for basic authentication. Both arguments are byte strings (latin1). */
 export function basicLogin(user: string, password: string): string {
   const bytes = Buffer.from(`${user}:${password}`, "latin1");
   return `Basic ${bytes.toString("base64")}`;
@@ -146,7 +151,7 @@ function toByteString(text: string): string {
   return Buffer.from(text).toString("latin1");
 }
 
-/** Reads a secret from one of two keys: the text itself, or its file. */
+/** Reads a secret that is given either inline or as a file, such as `password` or `password_file`. */
 async function readSecret(
   text: Item | undefined,
   file: Item | undefined,
@@ -161,8 +166,8 @@ async function readSecret(
 }
 
 /**
- * The names of headers that can be set: as in Prometheus, without those that belong to the connection or have their own
- * key.
+ * Matches the header names that `http_headers` may set. As in Prometheus, it excludes headers that the HTTP client
+ * manages, or that have a setting of their own.
  */
 const headerName =
   /^(?!(?:authorization|host|user-agent|connection|keep-alive|transfer-encoding|content-\w+|proxy-\w+|accept-encoding)$)[\w!#$%&'*+.^`|~-]+$/i;

@@ -1,5 +1,5 @@
-// Values of a configuration file. Errors are one line with file, line, key and what is accepted. They never quote the file,
-// which can have secrets in the wrong place.
+// Typed access to the values of a YAML configuration file. An error names file, line, key and what is accepted. It does
+// not quote the line, which could contain a misplaced secret.
 import { dirname, resolve } from "node:path";
 import { closestName } from "../flags/command-line.ts";
 import { parseDuration } from "../duration.ts";
@@ -9,18 +9,21 @@ import { UsageError } from "../usage-error.ts";
 /** A value of a configuration file, with its position. The functions below accept undefined for a missing key. */
 export interface Item {
   readonly path: string;
-  /** The file itself, and those that it names, as they were read. */
+  /** The contents of the configuration file and of the files that it refers to, by path. */
   readonly files: Map<string, Buffer>;
   /** Reads the files that the configuration refers to, such as passwords. */
   readonly read: ReadFile;
   readonly line: number;
-  /** The last known key on the way to this value, for errors. Unknown keys can be secrets. */
+  /** The nearest recognized key above this value, for error messages. Unknown keys are not used: they can be secrets. */
   readonly name: string;
   /** The value, or undefined for a key without a value. */
   readonly value: string | Item[] | Map<string, Item> | undefined;
 }
 
-/** @param shown the value, if it cannot be a secret and the reader needs it */
+/**
+ * Creates the error "FILE:LINE: KEY: expected …" for an invalid value.
+ * @param shown the value to quote; pass it only if it cannot be a secret and helps to find the mistake
+ */
 export function invalidItemError(
   { path, files, line, name }: Item,
   accepted: string,
@@ -52,9 +55,9 @@ function lineWithNoBreakSpace(file: Buffer | undefined): number | undefined {
 export type Items<Key extends string> = Readonly<Partial<Record<Key, Item>>>;
 
 /**
- * The values of a map with these keys only. Keys without a value are left out.
- * @param names the most common one first
- * @param ignored accepted as well, but neither returned nor suggested
+ * Returns the values of a map by key, and throws on an unknown key. Keys without a value are left out.
+ * @param names the allowed keys; the first one serves as the example in error messages
+ * @param ignored keys that are accepted as well, but neither returned nor suggested
  */
 export function keysOf<const Key extends string>(
   item: Item | undefined,
@@ -68,7 +71,8 @@ export function keysOf<const Key extends string>(
     if (ignored.includes(key)) continue;
     const name = names.find((each) => each === key);
     if (name === undefined) {
-      // A key without a value can be a secret: in { dave, s3cret } both are keys, and so is dave:s3cret.
+      // Quote an unknown key in the error only if it is a plain word with a value. Otherwise it can be a secret: YAML
+      // reads both words of { dave, s3cret } as keys, and also dave:s3cret.
       const isKey = /^[\w-]+$/.test(key) && value.value !== undefined;
       const meant = isKey ? closestName(key, names) : undefined;
       throw invalidItemError(
@@ -117,7 +121,7 @@ export function textOf(item: Item | undefined): string {
   );
 }
 
-/** The value of a header. Its lines become one, as with `>`. */
+/** Reads the value of an HTTP header. Several lines are joined with spaces, as in YAML's folded style. */
 export function headerOf(item: Item): string {
   const text = textOf(item)
     .trim()
@@ -153,7 +157,7 @@ export function durationOf(item: Item | undefined): number {
   throw invalidItemError(item, "a duration such as 100ms or 5s", text);
 }
 
-/** The content of a file that is named relative to this one; undefined if none is named. */
+/** Reads the file whose path is this value, relative to the configuration file. Returns undefined if no path is given. */
 export async function contentOf(
   item: Item | undefined,
 ): Promise<Buffer | undefined> {
@@ -163,7 +167,7 @@ export async function contentOf(
   try {
     const bytes = await item.read(path);
     item.files.set(path, bytes);
-    // A full disk can truncate a file.
+    // An empty file is refused below, because it may have been truncated on a full disk.
     if (bytes.length > 0) return bytes;
   } catch (error) {
     throw invalidItemError(

@@ -25,7 +25,7 @@ async function readPem(inline?: Item, file?: Item): Promise<string> {
   return content === undefined ? textOf(inline) : decode(content);
 }
 
-/** Node.js accepts any text as certificate authority, and then trusts nobody. */
+/** Parses a certificate, or throws. Node.js itself would accept any text as a CA, and then trust no peer. */
 function certificateOf(item: Item, text: string): X509Certificate {
   try {
     return new X509Certificate(text);
@@ -39,7 +39,10 @@ const trustsOnlyRoots = /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(
   process.versions.node,
 );
 
-/** CA certificates. @param isNeeded whether certificates are verified against them */
+/**
+ * Reads and validates CA certificates.
+ * @param isNeeded whether peers are verified against them, for which older versions of Node.js need a root CA
+ */
 export async function readAuthorities(
   inline: Item | undefined,
   file: Item | undefined,

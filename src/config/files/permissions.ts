@@ -3,8 +3,8 @@ import { readFile, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 
 /**
- * Describes owner and mode of the file, or of the folder that hides it. The path is left out, because somebody may have
- * typed a password in its place.
+ * Describes owner and mode of the file, or of the folder that blocks access to it. The path is left out, because somebody
+ * may have typed a password in its place.
  */
 export async function whyDenied(path: string): Promise<string> {
   const user = await nameOf("/etc/passwd", process.geteuid?.() ?? 0);
@@ -23,7 +23,10 @@ export async function whyDenied(path: string): Promise<string> {
   return denied;
 }
 
-/** Node.js cannot look up other users or any group. An ID that only a directory service knows stays a number. */
+/**
+ * Looks up an ID in /etc/passwd or /etc/group, because Node.js has no API for that. An ID that is not listed there, such
+ * as one from LDAP, is returned as a number.
+ */
 async function nameOf(database: string, id: number): Promise<string> {
   const text = await readFile(database, "utf8").catch(() => "");
   const [, name] =

@@ -1,4 +1,4 @@
-// Reads configuration files, certificates and passwords. No file can fill the memory.
+// Reads configuration files, certificates and passwords, with a size limit so that no file can exhaust the memory.
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { codeOf, errorText } from "../../text.ts";
@@ -30,17 +30,17 @@ export function readFailure(error: unknown): string {
   return errorText(error).replace(/, \w+(?: '.*')?$/s, "");
 }
 
-/** Text in UTF-8 or UTF-16, with any line breaks. What is in another encoding becomes U+FFFD. */
+/** Decodes UTF-8 or UTF-16, and normalizes line breaks. Bytes in another encoding become U+FFFD. */
 export function decode(bytes: Buffer): string {
   return new TextDecoder(encodingOf(bytes))
     .decode(bytes)
     .replace(/\r\n?|[\x85\u2028\u2029]/g, "\n");
 }
 
-/** Recognizes the encoding by the byte order mark, or because the first character is in ASCII. */
+/** Detects the encoding by the byte order mark, or by the zero bytes that pad a first character in ASCII. */
 function encodingOf(bytes: Buffer): string {
   const start = bytes.toString("hex", 0, 4);
-  // `TextDecoder` does not support UTF-32, and its error says so.
+  // UTF-32 is detected only so that `TextDecoder` throws an error that names the unsupported encoding.
   if (/^(?:fffe0000|0000feff|000000..|..000000)$/.test(start)) return "utf-32";
   if (/^(?:fffe|..00)/.test(start)) return "utf-16le";
   return /^(?:feff|00)/.test(start) ? "utf-16be" : "utf-8";

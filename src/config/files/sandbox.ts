@@ -23,7 +23,7 @@ export const sandboxRules: readonly SandboxRule[] = [
   },
 ];
 
-/** Returns undefined unless one of these rules hides the file, or the file that it links to. */
+/** Explains which sandbox rule hides the file or its symlink target. Returns undefined if none does. */
 export async function whyHidden(
   path: string,
   rules: readonly SandboxRule[],
@@ -40,7 +40,7 @@ export async function whyHidden(
   return undefined;
 }
 
-/** Returns undefined unless this process runs in a sandbox that hides the file. */
+/** Explains how the sandbox of this process hides the file. Returns undefined if it does not. */
 export async function whyHiddenHere(path: string): Promise<string | undefined> {
   const mounts = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
   return whyHidden(

@@ -1,4 +1,4 @@
-// YAML files. A value stays text as it was written, and the caller decides what it means: `00123` can be a user, and
+// Parses YAML files. Scalars are kept as strings for the caller to interpret, because `00123` can be a user name, and
 // `True` a password.
 import type { ErrorCode, Node, Pair } from "yaml";
 import { decode, readBytes, readFailure, type ReadFile } from "./read.ts";
@@ -43,7 +43,7 @@ function expectedSyntax(code: ErrorCode): string {
 }
 
 export interface ReadOptions {
-  /** Reads the file and those that it names, by default from the disk. */
+  /** The function that reads the YAML file and the files that it refers to. The default reads from the disk. */
   readonly read?: ReadFile;
   /** Whether to leave out the parts that have a mistake, instead of refusing the whole file. */
   readonly skipsMistakes?: boolean;
@@ -143,7 +143,7 @@ export async function readYaml(
       throw invalidItemError(place, "YAML without the ``` lines around it");
     throw invalidItemError(place, expectedSyntax(problem.code));
   });
-  // A last line `---` begins an empty document.
+  // Ignore empty documents, such as the one that a trailing `---` begins.
   const [first, second] = items.filter(({ value }) => value !== undefined);
   if (second !== undefined)
     throw invalidItemError(second, "only one YAML document");
@@ -151,8 +151,8 @@ export async function readYaml(
 }
 
 /**
- * If an example of the shipped file is uncommented without its key, the file begins with a list, and the parser objects
- * only to the next key.
+ * Finds a key such as `#notify:` that was left commented out, although the example list below it was uncommented. The
+ * file then begins with a list, and the parser would report the error only at the next key.
  */
 function offsetOfCommentedKey(text: string): number | undefined {
   const first = /^ *[^#\s]/m.exec(text);

@@ -6,7 +6,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** How to parse the text of a flag. */
 export interface Format<T> {
-  /** For errors: what is accepted. */
+  /** A description of the valid values, which error messages print after "expected". */
   readonly accepted: string;
   /** Returns undefined if the text is not accepted, or throws a `Mistake` to be more specific. */
   readonly parse: (text: string) => T | undefined;
@@ -19,7 +19,7 @@ interface NamedFlag {
   readonly name: string;
   /** A description in half a line, without a full stop. */
   readonly summary: string;
-  /** Further sentences, with literals in backticks. */
+  /** Further help text in whole sentences. Backticks mark literal text. */
   readonly details?: string;
 }
 
@@ -36,20 +36,20 @@ interface FlagWithValue extends NamedFlag {
   readonly value: string;
   readonly format: Format<unknown>;
   readonly default?: string;
-  /** Whether all its values count. Otherwise the last one wins, so that appending a flag overrides it. */
+  /** Whether the flag can be repeated to give a list. Otherwise the last value wins, so appending a flag overrides it. */
   readonly isRepeatable?: true;
 }
 
 export type Flag = Switch | FlagWithValue;
 
-/** What a command accepts. */
+/** The flags and positional arguments that a command accepts. */
 export interface Syntax {
   readonly flags: readonly Flag[];
   /** The arguments other than flags, such as "[NODE]". If absent, none are accepted. */
   readonly words?: string;
 }
 
-/** What `valueOf` returns for this row of the flag table. */
+/** The type of a flag's parsed value, derived from its row in the flag table. */
 type ValueOf<Row> = Row extends { readonly format: Format<infer T> }
   ? Row extends { readonly isRepeatable: true }
     ? readonly T[]
@@ -58,7 +58,7 @@ type ValueOf<Row> = Row extends { readonly format: Format<infer T> }
       : T | undefined
   : boolean;
 
-/** The parsed values of these rows, by name. */
+/** The parsed values of a list of flags, by flag name. */
 export type FlagValues<Rows extends readonly Flag[]> = {
   readonly [Row in Rows[number] as Row["name"]]: ValueOf<Row>;
 };
@@ -80,12 +80,12 @@ export function readCommandLine<Of extends Syntax>(
     flag.name,
     valueOf(flag, texts.get(flag.name)),
   ]);
-  // `Object.fromEntries` forgets which value belongs to which name.
+  // The cast is needed because `Object.fromEntries` loses the type of each key's value.
   const flags = Object.fromEntries(values) as FlagValues<Of["flags"]>;
   return { flags, words, warnings };
 }
 
-/** @param given undefined if the flag is not on the command line */
+/** Parses a flag's values, or its default. `given` is undefined if the flag is not on the command line. */
 function valueOf(flag: Flag, given: readonly string[] | undefined): unknown {
   if (flag.value === undefined) return given !== undefined;
   const texts = given ?? (flag.default === undefined ? [] : [flag.default]);
@@ -102,7 +102,10 @@ function parseValue({ name, format }: FlagWithValue, text: string): unknown {
   );
 }
 
-/** @param refusal creates the error, which names the flag or line that the text is from */
+/**
+ * Parses a text in the given format, and throws if it is invalid.
+ * @param refusal creates the error, which names the flag or line that the text is from
+ */
 export function parseOrRefuse<T>(
   { parse, accepted }: Format<T>,
   text: string,
@@ -193,7 +196,7 @@ function unknownArgument(word: string, { flags }: Syntax): UsageError {
   return new UsageError(`Unknown flag ${withoutSecrets(typed)}: ${hint}`);
 }
 
-/** The name that was probably meant. */
+/** Returns the name that is closest to a mistyped one, or undefined if none is similar enough. */
 export function closestName(
   typed: string,
   names: readonly string[],
@@ -218,7 +221,7 @@ function editDistance(from: string, to: string): number {
   return row.at(-1) ?? 0;
 }
 
-/** The login, the path and the query of a URL can all be secrets, also if its scheme was forgotten. */
+/** Masks the login, path and query of a URL, all of which can be secrets. It also works on a URL without a scheme. */
 export function withoutSecrets(text: string): string {
   return text
     .replace(/^([^@]*?\/\/)?.*@/s, "$1***@")

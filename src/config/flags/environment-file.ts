@@ -5,10 +5,10 @@ export const SERVICE = "votequorum-exporter";
 
 export interface Unit {
   readonly name: string;
-  /** The words before the flags on the unit's command line. */
+  /** The subcommand in the unit's ExecStart=, such as ["qnetd"]. It is empty for the exporter of a node. */
   readonly command: readonly string[];
   readonly user: string;
-  /** The files with its variables, in the order of the unit: a later one overrides variables of an earlier one. */
+  /** The unit's EnvironmentFile= paths, in order: a later file overrides the variables of an earlier one. */
   readonly environmentFiles: readonly string[];
 }
 
@@ -26,7 +26,7 @@ function unitOf(name: string, command: readonly string[], user: string): Unit {
 
 const QUOTED = /[ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)")/gs;
 
-/** Quotes count only at the start of a value. A backslash continues a line. */
+/** Matches NAME=VALUE. Quotes are special only at the start of the value, and a backslash continues a line. */
 const ASSIGNMENT = new RegExp(
   String.raw`^[ \t]*(?<name>\w+)[ \t]*=(?<quoted>(?:${QUOTED.source})*)(?<rest>(?:[^\\\n]|\\.)*)`,
   "gms",

@@ -1,5 +1,5 @@
-// Every flag of the program. A row gives the parser its name, format and default, the compiler the type of its value, and
-// src/commands/help the text of --help, the command reference and the man page.
+// Declares every flag of the program. The parser, the TypeScript types of the values, --help, the command reference and
+// the man page are all derived from this table.
 import { severities } from "../../state/health/finding.ts";
 import { alertmanagerUrl } from "../receivers/receivers-file.ts";
 import { notifyUrl } from "../receivers/notify-config.ts";

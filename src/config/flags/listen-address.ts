@@ -12,7 +12,7 @@ export type ListenAddress =
 
 /** The kernel allows no longer path for a Unix socket. */
 const MAX_SOCKET_PATH_BYTES = 107;
-/** Where systemd's sockets begin, see sd_listen_fds(3). */
+/** The file descriptor of the first socket that systemd passes, see sd_listen_fds(3). */
 const FIRST_FD = 3;
 
 /** The format of `--web.listen-address`. */
@@ -33,7 +33,7 @@ function parseListenAddress(text: string): ListenAddress | undefined {
   if (match === null || Number(match[3]) > 65535) return undefined;
   const [, ipv6, name = "", port] = match;
   const host = ipv6 ?? name;
-  // 10.0.0.300 is neither an address nor a host name.
+  // A host of only digits and dots must be a valid IPv4 address, so that 10.0.0.300 does not pass as a host name.
   const isAddress = /^[\d.]+$/.test(host) ? isIP(host) === 4 : true;
   if (ipv6 === undefined ? !isAddress : !isIPv6(host)) return undefined;
   return { kind: "tcp", host, port: Number(port) };

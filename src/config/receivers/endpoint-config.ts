@@ -42,13 +42,16 @@ export const endpointKeys = [
 
 type EndpointItems = Items<(typeof endpointKeys)[number]>;
 
-/** An entry of the configuration file. @param format of the flag that takes the same URLs */
+/**
+ * Reads a receiver's URL and client settings from its entry in the configuration file.
+ * @param format the URL parser, which is shared with the flag for this kind of receiver
+ */
 export async function readEndpoint<To extends ReceiverTarget>(
   item: Item,
   map: EndpointItems,
   format: Format<To>,
 ): Promise<EndpointConfig<To>> {
-  // Alertmanager has the client settings below `http_config`, Prometheus beside the URL.
+  // Accept client settings both under `http_config`, as Alertmanager does, and next to the URL, as Prometheus does.
   const settings = { ...map, ...keysOf(map.http_config, httpClientKeys) };
   const reload = async () => ({
     ...(await readUrl(item, map, format)),
@@ -92,11 +95,11 @@ export function parseSecretUrl(input: string): URL | undefined {
   }
   const url = new URL(text);
   const { hostname, pathname } = url;
-  // In https://to/ken@example.org, the start of the login would be logged and looked up as the host. Microsoft's
-  // webhooks have an @ in their path, but also a domain.
+  // Refuse an unescaped / in the login: in https://to/ken@example.org, part of the secret would be logged and resolved as
+  // the host. A host with a domain is accepted, because Microsoft's webhooks have an @ in their path.
   if (/^[^.:]+$/.test(hostname) && pathname.includes("@"))
     throw new Mistake("%2F for a / in the login, or %40 for an @ in the path");
-  // The URL parser reads a leading zero as octal, so 10.0.0.010 would become 10.0.0.8.
+  // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
   if (isIPv4(hostname) && !text.includes(hostname))
     throw new Mistake("an IPv4 address of four numbers without leading zeros");
   return url;
@@ -127,8 +130,8 @@ function withDistinctHeaders<Config extends EndpointConfig>(
 }
 
 /**
- * Numbers the receivers that share a name, as in "https://ntfy.sh (2)". Names are labels of metrics, so they stay
- * distinct when a `url_file` moves to the host of another entry.
+ * Numbers the receivers that share a name, as in "https://ntfy.sh (2)". Names are metric labels and must be unique, so a
+ * receiver is numbered again when its `url_file` changes to another host.
  */
 function withDistinctNames<Config extends EndpointConfig>(
   configs: readonly Config[],

@@ -84,7 +84,8 @@ function missingPart(service: WebService, url: URL): string | undefined {
       return url.searchParams.get("chat_id")
         ? undefined
         : "?chat_id=ID after the token";
-    // Gotify's token can be in a header, and compatible chats have any path.
+    // These URLs need no particular part: Gotify's token can be in a header, and servers that are compatible with Slack
+    // or Discord can use any path.
     case "gotify":
     case "slack":
     case "discord":
@@ -95,7 +96,7 @@ function missingPart(service: WebService, url: URL): string | undefined {
 function parseMailUrl(text: string): MailTarget | undefined {
   const url = parseSecretUrl(text);
   if (url === undefined || !/^smtps?:$/.test(url.protocol)) return undefined;
-  // In a query, + stands for a space, but people write ops+cluster@example.org as it is.
+  // Keep a literal +, as in ops+cluster@example.org, which a query parser would turn into a space.
   const query = new URLSearchParams(url.search.replaceAll("+", "%2B"));
   const to = query.getAll("to").flatMap((list) => list.split(","));
   const from = query.getAll("from");

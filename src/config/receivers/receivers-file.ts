@@ -33,7 +33,7 @@ import {
 import { Mistake, UsageError } from "../usage-error.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
-/** Whom a node notifies. */
+/** The receivers that a node notifies, by kind. */
 export interface ReceiversConfig {
   readonly alertmanagers: readonly AlertmanagerConfig[];
   readonly notifiers: readonly NotifierConfig[];
@@ -43,9 +43,9 @@ export interface ReceiversConfig {
   readonly externalLabels: Readonly<Record<string, string>>;
 }
 
-/** What the flags or one file contribute. */
+/** The receivers, labels and relabel rules from one source: the flags, or one file. */
 export interface ReceiversSource extends ReceiversConfig {
-  /** The rules for the Alertmanagers of all sources, before their own rules. */
+  /** Relabel rules that apply to every Alertmanager, wherever it is configured, before that Alertmanager's own rules. */
   readonly relabelRules?: readonly RelabelRule[];
 }
 
@@ -55,7 +55,7 @@ export interface ReceiversFile extends ReceiversSource {
   readonly files: ReadonlyMap<string, Buffer>;
 }
 
-/** Its URL has no credentials, and is also its name: `http://10.0.0.9:9093/prefix`. */
+/** An Alertmanager's URL has no credentials, so it also serves as its name: `http://10.0.0.9:9093/prefix`. */
 export interface AlertmanagerConfig extends EndpointConfig {
   /** The rules of `alert_relabel_configs`. */
   readonly relabelRules?: readonly RelabelRule[];
@@ -88,7 +88,7 @@ export function normalizeUrl(text: string): string | undefined {
   const [, typed] = /^https?:\/\/([^@?#\s,/]+)[^@?#\s,]*$/i.exec(text) ?? [];
   if (typed === undefined || !URL.canParse(text)) return undefined;
   const { origin, hostname, pathname } = new URL(text);
-  // The URL parser reads a leading zero as octal, so 10.0.0.010 would become 10.0.0.8.
+  // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
   if (isIPv4(hostname) && !typed.startsWith(hostname)) return undefined;
   return origin + pathname.replace(/\/+$/, "");
 }
@@ -116,7 +116,7 @@ const ignoredKeys = [
   "runtime",
 ] as const;
 
-/** The file can be a whole prometheus.yml. */
+/** Reads a file with receivers. It can be a complete prometheus.yml, whose unrelated sections are ignored. */
 export async function readReceiversFile(
   path: string,
   env: Environment,
@@ -124,7 +124,7 @@ export async function readReceiversFile(
 ): Promise<ReceiversFile> {
   const { skipsMistakes = false } = options;
 
-  /** Resolves with undefined for a part that is skipped. */
+  /** Reads one part of the file. With `skipsMistakes`, an invalid part yields undefined instead of an error. */
   async function part<Value>(
     read: () => Value | Promise<Value>,
   ): Promise<Value | undefined> {
@@ -182,7 +182,10 @@ export function allReceivers(
   return [...alertmanagers, ...notifiers, ...webhooks, ...heartbeats];
 }
 
-/** Each Prometheus release adds keys to `global`, so only a misspelt `external_labels` is refused. */
+/**
+ * Reads `global.external_labels`. Other keys of `global` are ignored, because each Prometheus release adds some, unless
+ * they look like a misspelt `external_labels`.
+ */
 function readGlobalLabels(
   item: Item | undefined,
   env: Environment,
@@ -243,7 +246,7 @@ function urlsOf(
   if (groups.length === 0)
     throw invalidItemError(item, "static_configs or url");
   const targets = groups.flatMap((group) => {
-    // Without relabelling, labels have no effect.
+    // A target's `labels` are accepted but ignored, because only target relabelling would use them.
     const { targets } = keysOf(group, ["targets", "labels"]);
     return listOf(targets);
   });

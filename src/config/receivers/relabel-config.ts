@@ -1,4 +1,5 @@
-// `alert_relabel_configs`, as in prometheus.yml. What cannot be applied as Prometheus applies it is refused.
+// Parses `alert_relabel_configs`, as in prometheus.yml. A rule that would behave differently than in Prometheus is
+// refused.
 import { getFips } from "node:crypto";
 import type { RE2JS } from "re2js";
 import { errorText, printable } from "../../text.ts";
@@ -33,13 +34,16 @@ type RuleItems = Items<(typeof ruleKeys)[number]>;
 type Compile = (regex: string) => RE2JS;
 
 /**
- * This limit is for all rules together. RE2 takes time in proportion to the text and to its program, which has about one
- * instruction for each character of a plain expression.
+ * Limits the compiled size of all regular expressions together, because RE2's matching time grows with the length of the
+ * text times that size. A plain expression has about one instruction per character.
  */
 const MAX_INSTRUCTIONS = 5_000;
-/** RE2 makes 500 copies of what {500} repeats, so compiling even a short expression can fill the heap. */
+/**
+ * Limits an expression's length with its repetitions expanded. RE2 compiles x{500} to 500 copies of x, so even a short
+ * expression can fill the heap.
+ */
 const MAX_EXPANDED_LENGTH = 100_000;
-/** RE2 refuses nested counts whose product is larger. */
+/** RE2 refuses nested repetitions such as (x{50}){50} if the product of their counts exceeds this value. */
 const MAX_COUNT = 1_000;
 
 /** Rejects with a `UsageError`. */
@@ -71,7 +75,7 @@ export async function readRelabelRules(
 
 /** One warning for each external label that never reaches a receiver. */
 export function externalLabelWarnings(labels: LabelSet): readonly string[] {
-  // `cluster_name` and `peer_name` do apply to alerts that lack them.
+  // `cluster_name` and `peer_name` are not listed, because some alerts lack them and then do get the external label.
   return ["alertname", "severity", "node_name", "source"]
     .filter((name) => Object.hasOwn(labels, name))
     .map(
@@ -123,7 +127,7 @@ function readRegex(item: Item, text: string, compile: Compile): RE2JS {
   }
 }
 
-/** At most this many copies are made of any part of the expression. */
+/** Returns an upper bound on how often RE2 copies any part of the expression to expand repetitions such as {500}. */
 function repetitions(regex: string): number {
   const counts = [...regex.matchAll(/\{(?:\d+,)?(\d+),?\}/g)];
   const product = counts.reduce(
@@ -136,7 +140,7 @@ function repetitions(regex: string): number {
 function readModulus(item: Item | undefined): bigint {
   if (item === undefined) return 0n;
   const text = textOf(item);
-  // Prometheus reads a number with a leading zero as octal.
+  // Refuse a leading zero, because Prometheus would read the number as octal.
   if (/^(?:0|[1-9]\d{0,18})$/.test(text)) return BigInt(text);
   throw invalidItemError(
     item,
@@ -145,7 +149,7 @@ function readModulus(item: Item | undefined): bigint {
   );
 }
 
-/** Prometheus refuses the same rules, because they cannot do what they seem to say. */
+/** Throws if a rule lacks a key that its action needs, or sets one that it would ignore. Prometheus refuses these too. */
 function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
   const { action } = rule;
   const isSet: Readonly<Record<Exclude<keyof RuleItems, "action">, boolean>> = {
@@ -166,7 +170,7 @@ function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
       );
   }
 
-  // Prometheus 2 and 3 disagree on other names, and on targets with variables.
+  // Accept only a classic label name as target: Prometheus 2 and 3 treat other names, and variables, differently.
   function requireTarget(): void {
     if (/^[a-zA-Z_]\w*$/.test(rule.targetLabel)) return;
     throw invalidItemError(

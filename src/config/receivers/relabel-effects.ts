@@ -1,4 +1,4 @@
-// Tries `alert_relabel_configs` on each alert that a node sends to Alertmanager, to find rules that would cost a page.
+// Applies `alert_relabel_configs` to samples of a node's alerts, to find rules that would drop or merge critical alerts.
 import { isDeepStrictEqual } from "node:util";
 import { type LabelSet, relabel, type RelabelRule } from "./relabel.ts";
 
@@ -35,13 +35,13 @@ const sampleAlerts: readonly LabelSet[] = [
  * resolving one would resolve the other, even another node's page.
  */
 export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
-  // A rule that selects by the name of the cluster would drop the samples, but not the real alerts.
+  // Ignore keep and drop rules: one that selects by cluster name would drop the sample alerts, but not the real ones.
   const changes = rules.filter((rule) => !isKeepOrDrop(rule));
   const areMerged = (a: LabelSet, b: LabelSet) =>
     a !== b && isDeepStrictEqual(relabel(a, changes), relabel(b, changes));
 
   function isLost(name: string, alert: LabelSet): boolean {
-    // All nodes with this file are in one cluster, so a rule may give that a fixed name.
+    // A rule may set `cluster_name` to a constant, because all nodes that use this file are in the same cluster.
     const isNamed =
       name === "cluster_name" && relabel(alert, changes)?.[name] !== undefined;
     return (
@@ -58,7 +58,7 @@ export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
   );
 }
 
-/** Whether these rules drop the page for a lost quorum, whatever cluster and node are called. */
+/** Whether these rules drop the alert CorosyncQuorumLost, regardless of the names of cluster and node. */
 export function dropsPage(
   rules: readonly RelabelRule[],
   externalLabels: LabelSet,

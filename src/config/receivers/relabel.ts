@@ -86,7 +86,7 @@ function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
   }
 }
 
-/** In Prometheus, a label with an empty value does not exist. */
+/** Adds `values` to the labels, and removes labels with an empty value, which Prometheus treats as absent. */
 function withoutEmptyLabels(
   labels: LabelMap,
   values: readonly (readonly [string, string])[],
@@ -132,13 +132,13 @@ function hashOf(text: string): bigint {
   return createHash("md5").update(text).digest().readBigUInt64BE(8);
 }
 
-/** Go maps one letter to one letter, whereas JavaScript turns İ into an i and a combining dot. */
+/** Lowercases a letter to exactly one letter, as Go does. JavaScript alone turns İ into an i and a combining dot. */
 function lowerCase(letter: string): string {
   const [first = letter] = letter.toLowerCase();
   return first;
 }
 
-/** Go keeps a letter that has no single capital, whereas JavaScript turns ß into SS. */
+/** Uppercases a letter as Go does, which keeps it if it has no single capital. JavaScript alone turns ß into SS. */
 function upperCase(letter: string): string {
   const [first = letter, second] = letter.toUpperCase();
   return second === undefined ? first : letter;

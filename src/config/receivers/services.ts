@@ -10,7 +10,7 @@ export const webServices = [
 
 export type WebService = (typeof webServices)[number];
 
-/** Teams takes its webhooks through connectors, Logic Apps and Power Automate. */
+/** Matches the hosts of Microsoft Teams webhooks: connectors, Logic Apps and Power Automate. */
 const TEAMS = /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
 
 export function hostedService({

@@ -35,7 +35,10 @@ function placeholderWarnings(config: ReceiversConfig): readonly string[] {
   });
 }
 
-/** One Alertmanager may be meant for tickets only, as long as another gets the pages. */
+/**
+ * Warns if relabelling drops the quorum alert for every Alertmanager. Dropping it for only some is fine, because those
+ * may be meant for warnings only.
+ */
 function droppedPageWarnings({
   alertmanagers,
   externalLabels,

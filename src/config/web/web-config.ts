@@ -21,7 +21,7 @@ export interface WebConfig {
   /** These headers are added to every response. */
   readonly headers: Readonly<Record<string, string>>;
   readonly rateLimit: RateLimit | undefined;
-  /** The file itself, and the certificates and keys that it names, by path. */
+  /** The contents of the web config file, and of the certificates and keys that it refers to, by path. */
   readonly files: ReadonlyMap<string, Buffer>;
 }
 

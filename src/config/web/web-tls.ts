@@ -145,7 +145,10 @@ export async function readTls(
   return { options, clientAuth, clientAllowedSans: sans };
 }
 
-/** @param chosen OpenSSL's names of the cipher suites, with "" for each of TLS 1.3 */
+/**
+ * Builds OpenSSL's cipher string.
+ * @param chosen OpenSSL's names of the configured suites, with "" in place of each TLS 1.3 suite
+ */
 function cipherList(chosen: readonly string[], minVersion: string): string {
   const older = chosen.filter(Boolean);
   const list =

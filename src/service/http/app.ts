@@ -8,7 +8,7 @@ import { HttpError, type Warn } from "./http-error.ts";
 
 export interface AppOptions {
   readonly web: () => WebConfig;
-  /** Whether only root and the service's user can connect. */
+  /** Whether the app serves the control socket, to which only root and the service's user can connect. */
   readonly isControl: boolean;
 }
 
@@ -48,7 +48,7 @@ export function createApp(
   addRoutes(app, options);
 
   return (request, response) => {
-    // Express would parse such a URL with a function that prints a warning to standard error.
+    // Refuse an invalid URL here, because Express would parse it with a function that prints a warning to standard error.
     if (!URL.canParse(request.url ?? "", "http://localhost")) {
       response.writeHead(400).end("Bad request\n");
       return;
@@ -71,7 +71,7 @@ export function sendText(
 /** @param error undefined if no route matched */
 function sendError(response: Response, error: unknown, warn: Warn): void {
   if (response.headersSent) {
-    // A truncated response must not look complete.
+    // The response has already begun, so destroy the connection. Otherwise the truncated body could look complete.
     response.destroy();
   } else if (!error) {
     sendText(response, 404, "Not found");

@@ -16,9 +16,14 @@ type CheckLogin = (
   credentials: Credentials,
 ) => Promise<boolean>;
 
-/** More logins are cached than can wait for a comparison, so that guesses do not displace logins that succeeded. */
+/**
+ * The login cache also holds pending attempts. It is larger than the bcrypt queues, so that a flood of password guesses
+ * cannot evict successful logins.
+ */
 const MAX_LOGINS = 2_000;
-/** A comparison at this cost takes about 0.3 s. Each step doubles the time. */
+/**
+ * Hashes up to this bcrypt cost use the worker for quick checks. Cost 12 takes about 0.3 s, and each step doubles that.
+ */
 const MAX_QUICK_COST = 12;
 /** This hash is compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
 const UNKNOWN_USER_HASH =
@@ -55,11 +60,11 @@ function readCredentials(header = ""): Credentials | undefined {
 }
 
 function createLogins(web: () => WebConfig): CheckLogin {
-  // Remember an HMAC instead of the password.
+  // The cache is keyed by an HMAC with this secret, so that it holds no passwords.
   const secret = randomBytes(32);
   /** Successful and pending logins, so that each is compared only once. */
   const logins = new Map<string, Promise<boolean>>();
-  // A hash with a high cost can block a thread for minutes. It must not delay logins of other users.
+  // Hashes with a high cost get their own worker thread, because they can take minutes and would delay other users.
   const quick = createBcrypt();
   const slow = createBcrypt();
 

@@ -16,7 +16,7 @@ const MAX_WAITING_PER_CLIENT = 8;
 
 /** Starts the thread on first use. Rejects immediately if too many comparisons are queued. */
 export function createBcrypt(): Bcrypt {
-  /** Queues by client. The first client is next. */
+  /** The queued comparisons of each client address. Clients are served in the order of the map. */
   const waiting = new Map<string, readonly (() => Promise<void>)[]>();
   let worker: Worker | undefined;
 

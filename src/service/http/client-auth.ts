@@ -23,7 +23,7 @@ export function refuseClients(
   });
   server.on("tlsClientError", (error: Error, client: TLSSocket) => {
     const code = "code" in error ? String(error.code) : error.message;
-    // The client closed the connection.
+    // ECONNRESET only means that the client closed the connection, so it is not logged as a refusal.
     if (code !== "ECONNRESET") refuse(client, code);
   });
 }

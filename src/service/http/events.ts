@@ -1,4 +1,4 @@
-// GET /api/v1/events and /api/v1/events/stream: recorded changes and new ones, which the API calls events.
+// GET /api/v1/events lists the events in the journal, and /api/v1/events/stream pushes new ones as they happen.
 import type { Request, RequestHandler, Response } from "express";
 import { defaultKinds } from "../../api/events.ts";
 import type { WebConfig } from "../../config/web/web-config.ts";
@@ -10,7 +10,7 @@ import {
 import { HttpError } from "./http-error.ts";
 
 export interface EventFeed {
-  /** The journal, oldest event first, including events of a newer version. */
+  /** Returns the journal's events, oldest first, including unknown kinds that a newer exporter version wrote. */
   readonly events: () => readonly RecordedEvent[];
   /** Returns a function that unsubscribes. */
   readonly subscribe: (
@@ -134,9 +134,10 @@ export function streamEvents(
     );
     const heartbeat = setInterval(() => {
       response.write(":\n\n");
-      // After a change of the web config the client has to log in again.
+      // End the stream if the web config has changed, so that the client has to authenticate again.
       if (web() === config) return;
-      // A slow client keeps an ended response open, and a further write to it would end the process.
+      // Stop writing before ending the response: a slow client keeps it open, and a write after end() would crash the
+      // process.
       stopWriting();
       response.end();
     }, HEARTBEAT_MS);
@@ -155,8 +156,8 @@ function send(response: Response, events: readonly RecordedEvent[]): void {
       `id: ${event.id}\nevent: ${event.kind}\ndata: ${JSON.stringify(event)}\n\n`,
   );
   response.write(frames.join(""));
-  // Flush the event now, because Node.js would send it only after the alert has been written.
+  // Flush now. Otherwise Node.js would buffer the event until the alert for the same change has been written.
   response.socket?.uncork();
-  // The client reads too slowly. It can reconnect and receive the rest.
+  // Disconnect a client that reads too slowly. It can reconnect and receive the events that it missed.
   if (response.writableLength > MAX_UNSENT_BYTES) response.destroy();
 }

@@ -17,7 +17,7 @@ export interface Binding {
   readonly close: () => Promise<void>;
 }
 
-/** This is not a `UsageError`, because the address may be available a moment later. */
+/** An address cannot be bound. This is not a `UsageError`, because the address may be available a moment later. */
 export class ListenError extends Error {}
 
 /** Each connection takes about 60 KB with TLS. */
@@ -39,7 +39,7 @@ export async function resolveAddress(
   if (address.kind !== "tcp" || address.host === "") return [address];
   try {
     const found = await dns.lookup(address.host, { all: true });
-    // /etc/hosts names ::1 also where IPv6 is disabled.
+    // Skip IPv6 addresses if IPv6 is disabled, because /etc/hosts lists ::1 even then.
     const usable = found.filter(({ family }) => family === 4 || hasIpv6());
     const hosts = new Set(
       (usable.length > 0 ? usable : found).map((each) => each.address),
@@ -60,8 +60,8 @@ function hasIpv6(): boolean {
 }
 
 /**
- * Passes each connection to the current `server()`, which can be replaced while the address stays bound.
- * @param mode of a Unix socket
+ * Binds an address and passes each connection to the current `server()`, which can be replaced without rebinding.
+ * @param mode the file permissions, if the address is a Unix socket
  */
 export async function listen(
   address: ListenAddress,
@@ -82,7 +82,7 @@ export async function listen(
     // Without a host, Node.js binds "::", or "0.0.0.0" if there is no IPv6.
     listener.listen(address);
     await once(listener, "listening");
-    // Until the mode is set, only this user can connect.
+    // Setting the mode after binding is safe, because until then only this user can connect.
     if (address.kind === "unix") chmodSync(address.path, mode);
   } catch (error) {
     throw failed(address, error);

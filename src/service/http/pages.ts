@@ -23,7 +23,7 @@ export interface PageDeps extends EventFeed {
 
 type Render = (request: Request) => string | Promise<string>;
 
-/** The expensive parts of the status page, which all tabs share until something happens. */
+/** The parts of the status page that are slow to compute. They are cached for all clients until the state changes. */
 interface CachedPageParts {
   readonly key: string;
   readonly incidents: readonly ExplainedIncident[];
@@ -31,7 +31,7 @@ interface CachedPageParts {
 }
 
 const MAX_WAITING_PAGES = 32;
-/** The timeline has to move on even if nothing happens. */
+/** The cache expires after this long even without new events, so that the timeline keeps advancing. */
 const CACHED_FOR_MS = 10_000;
 
 export function addPages(app: Express, deps: PageDeps): void {
@@ -105,7 +105,7 @@ function createQueue(): (render: Render) => RequestHandler {
     previous = previous
       .then(async () => {
         await yieldToEventLoop();
-        // The browser may have given up in the meantime.
+        // Skip rendering if the browser disconnected while its request was queued.
         if (request.socket.writable) response.send(await render(request));
       })
       .catch(next)

@@ -12,8 +12,8 @@ export interface RouteDeps extends PageDeps {
   readonly metrics: () => Promise<string>;
   readonly isReady: () => boolean;
   /**
-   * The message log of each receiver, and what this node is about to send. These are served with the status, from which a
-   * peer also learns that it has reached the right node.
+   * Returns the notifications that were sent, or are about to be sent, to each receiver. Peers read them as part of the
+   * status, which also lets them verify that they reached the right node.
    */
   readonly reports?: () => readonly Report[];
 }

@@ -6,10 +6,10 @@ import type { Express } from "express";
 
 /** The build writes this file. The path works from both src/ and dist/. */
 const PAGES = "../../../dist/docs.json";
-/** Keeps one copy for all servers of this process. */
+/** `require` caches the pages, so that all servers of this process share one copy. */
 const load = createRequire(import.meta.url);
 
-/** Earlier versions link to these pages, each of which is now a section of another. */
+/** Redirects for manual pages that older exporters link to: each maps to the page that has its content. */
 const mergedPages: Readonly<Record<string, string>> = {
   "early-warnings": "alerts",
   grafana: "prometheus",
@@ -34,7 +34,7 @@ export function addRunbooks(app: Express): void {
     });
   }
   const pages = load(PAGES) as Readonly<Record<string, string>>;
-  // Without the slash, the relative links of the page would lead elsewhere.
+  // Redirect to the path with a trailing slash, which the page's relative links need.
   app.get(["/docs", "/runbooks"], (request, response) => {
     response.redirect(`${request.path.slice(1)}/`);
   });

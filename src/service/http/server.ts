@@ -84,7 +84,7 @@ export async function startServer(
   try {
     for (const each of options.listen) {
       for (const address of await resolveAddress(each)) {
-        // The group may connect to a Unix socket, so that a reverse proxy can.
+        // Mode 660 lets a reverse proxy in the service's group connect to a Unix socket.
         bound.push(await listen(address, 0o660, () => server, warn));
       }
     }
@@ -131,7 +131,7 @@ export async function startServer(
   };
 }
 
-/** Creates a server that does not listen itself. */
+/** Creates an HTTP or HTTPS server without binding it. `listen` passes connections to it. */
 async function createHttpServer(
   app: RequestListener,
   tls: TlsConfig | undefined,

@@ -18,7 +18,8 @@ export function addTestAlert(
     if (severity === undefined) {
       throw new HttpError(400, `severity: expected ${severities.join(", ")}`);
     }
-    // A mail server may greet later than the server's limit for a silent connection. Each test has its own limit.
+    // Disable the idle timeout for this request, because a mail server can take longer than that to respond. The test of
+    // each receiver has its own timeout.
     request.setTimeout(0);
     response.json(await test(severity));
   });

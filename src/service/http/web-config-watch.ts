@@ -34,14 +34,14 @@ export async function watchWebConfig(
   let config = path === undefined ? openToAll : await readWebConfig(path);
   let problem: string | undefined;
   /**
-   * What the last check has read. It is undefined just after watching has begun, because a watch misses a change just
-   * before that.
+   * The file contents at the previous check. Starting a watch resets this to undefined to force another check, because
+   * the watch misses a change made just before it starts.
    */
   let seen: FileContents | undefined;
   let watched: readonly string[] = [];
   let isClosed = false;
 
-  /** Resolves with whether the config in use is that of the files. */
+  /** Reloads the files if they have changed. Resolves with true if they are stable and match the config in use. */
   async function check(file: string): Promise<boolean> {
     const now = await readFiles(config.files.keys());
     // Wait until two checks read the same. Certificate and key are rarely replaced at the same moment, and an editor
@@ -58,7 +58,8 @@ export async function watchWebConfig(
     try {
       const next = await readWebConfig(file);
       if (isOpen(next) && !isOpen(config)) {
-        // A full disk can truncate an edited file. That must not disable authentication.
+        // An empty file is a valid config without TLS or login. Refuse to switch to that, because a full disk can
+        // truncate a file while it is being saved.
         throw new UsageError(
           `${file} has neither TLS nor users any more; restart the exporter to use it like that`,
         );
@@ -104,7 +105,7 @@ export async function watchWebConfig(
   };
 }
 
-/** The contents of files by path. A text says why the file cannot be read. */
+/** The contents of files by path. For a file that cannot be read, the value is the error message. */
 type FileContents = ReadonlyMap<string, Buffer | string>;
 
 async function readFiles(paths: Iterable<string>): Promise<FileContents> {

@@ -5,7 +5,7 @@ import type { TimeSpan } from "./replay.ts";
 import { timeText } from "./time.ts";
 import type { Tone } from "./tone.ts";
 
-/** A later layer covers an earlier one. */
+/** Periods that are drawn in one colour. Layers are painted in order, so a later one covers an earlier one. */
 export interface Layer {
   readonly fill: Fill;
   /** The periods, oldest first. */
@@ -32,7 +32,7 @@ export function renderBar(
       columns.fill(fill, start, end);
     }
   }
-  // "unknown" is the background.
+  // "unknown" needs no path, because it is the bar's background.
   const fills: readonly Fill[] = ["plain", "good", "warning", "bad"];
   const paths = fills
     .filter((fill) => columns.includes(fill))

@@ -16,7 +16,7 @@ type Nodes = readonly ShownNode[];
 
 const RECENT_EVENTS = 12;
 const EVENTS_PER_PAGE = 100;
-/** An event of a newer version can have any size. */
+/** Events of an unknown kind, which a newer exporter version wrote, can have any size and are cut to this length. */
 const MAX_GENERIC_LENGTH = 200;
 const COMMON_FIELDS = ["id", "time", "kind"];
 
@@ -28,7 +28,7 @@ export function renderRecentEvents(
     ${renderNewest(RECENT_EVENTS, events, nodes)}`;
 }
 
-/** @param events those before the ones that the reader has seen */
+/** Renders one page of events. `events` must exclude the newer ones that previous pages have shown. */
 export function renderEventsPage(
   events: readonly RecordedEvent[],
   nodes: Nodes,
@@ -56,7 +56,8 @@ function renderNewest(
   const days = shown.map(({ time }) => dayText(Date.parse(time)));
   const rows = shown.map((event, index) => {
     const ms = Date.parse(event.time);
-    // Every event has a heading, because days begin elsewhere in the browser's time zone.
+    // Give every event a date heading, and hide the repeated ones. zone.js may show other ones, because midnight differs
+    // in the browser's time zone.
     return html`<tr class="day" ${days[index] === days[index - 1] && "hidden"}>
         <th colspan="2">${days[index]}, UTC</th>
       </tr>
@@ -155,7 +156,7 @@ function detailsOf(change: KnownEvent, nodes: Nodes): string {
   }
 }
 
-/** The name at the time. A node without one was recorded by its ID. */
+/** Returns the node name that the event recorded. If it recorded only the ID, the node's current name is used. */
 function peerName(
   { nodeId, nodeName }: Pick<DegradedLink, "nodeId" | "nodeName">,
   nodes: Nodes,

@@ -1,4 +1,4 @@
-// What this node has noticed, worst first, each with its runbook.
+// The status page's list of findings, worst first, each with a link to its runbook.
 import { problemsBesideFindings } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { meaningOf } from "../../state/health/table.ts";

@@ -18,14 +18,14 @@ import { clockText, renderPastTime, renderTime } from "./time.ts";
 const MAX_INCIDENTS = 8;
 /** This many of the newest incidents are shown even if they are only about links or the token. */
 const NEWEST_SHOWN = 3;
-/** A flapping network makes one incident of hundreds of faults. */
+/** At most this many faults are shown per incident, because a flapping network can cause hundreds. */
 const MAX_FAULTS = 6;
 const MAX_SUMMARIES = 2;
 const EVENTS_PER_STEP = 250;
 
 /**
- * Returns the incidents, oldest first. Only a few hundred events can be explained in one step, so they are thinned out by
- * the rules for a full journal.
+ * Returns the incidents, oldest first. Analysing more than a few hundred events would block the event loop, so they are
+ * first reduced with the eviction rules of a full journal.
  */
 export async function findPageIncidents(
   state: State,
@@ -94,7 +94,7 @@ function renderIncident(
   const happened = [...new Set(shown.map(({ summary }) => summary))]
     .slice(0, MAX_SUMMARIES)
     .join(". ");
-  // For a node that kept quorum, every failure has much the same impact.
+  // If quorum was not affected, use the cause as the title, because the headlines of such incidents are nearly identical.
   const [title, subtitle] = affectsQuorum
     ? [headline, happened]
     : [happened, headline];

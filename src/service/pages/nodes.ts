@@ -24,7 +24,10 @@ export interface ShownNode {
 
 const NODES_PER_STEP = 16;
 
-/** Without corosync, the last known nodes are listed: that is when the links to their pages matter most. */
+/**
+ * Returns the nodes to display. While corosync does not answer, these are the last known nodes, because links to their
+ * status pages are most useful then.
+ */
 export function shownNodes(
   status: StatusDocument,
   host: string,

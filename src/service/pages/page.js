@@ -6,7 +6,7 @@ const TIMEOUT_MS = 3000;
 let timer = setTimeout(refresh, REFRESH_MS);
 let isFetching = false;
 
-// Browsers throttle the timers of hidden pages.
+// Refresh when the tab becomes visible, because browsers throttle the timers of hidden tabs.
 document.addEventListener("visibilitychange", refresh);
 
 async function refresh() {
@@ -28,7 +28,7 @@ async function refresh() {
 }
 
 function show(page) {
-  // Another version of the exporter has its own styles and script.
+  // The footer has the exporter's version. If it changed, reload to get the matching styles and script.
   if (
     !document.querySelector("footer").isEqualNode(page.querySelector("footer"))
   )
@@ -57,7 +57,7 @@ function update(shown, next) {
     shown.replaceWith(next);
     return;
   }
-  // The reader decides what is open.
+  // Keep each <details> element open or closed as the user left it.
   if (shown instanceof HTMLDetailsElement) next.open = shown.open;
   for (const name of shown.getAttributeNames()) {
     if (!next.hasAttribute(name)) shown.removeAttribute(name);

@@ -11,10 +11,13 @@ interface OwnPage {
 }
 
 const LOOPBACK = /^(?:127\.[\d.]+|::1)$/;
-/** A host name is not a bare number, which is the name of a node without one. */
+/** Matches a host name. A bare number is excluded, because it is the node ID that stands in for a missing name. */
 const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
 
-/** undefined if the exporters do not listen on the network, or the node has neither a usable name nor an address. */
+/**
+ * Returns the URL of a peer's status page. It is undefined if this exporter does not listen on the network, or the peer
+ * has neither a usable name nor an address.
+ */
 export function peerLink(own: OwnPage, peer: NamedNode): string | undefined {
   const listener = own.listeners.find(({ host }) => !LOOPBACK.test(host ?? ""));
   const host = [likeOwnHost(own, peer) ?? peer.name, ...peer.addresses].find(
@@ -24,7 +27,9 @@ export function peerLink(own: OwnPage, peer: NamedNode): string | undefined {
   return `${listener.scheme}://${isIPv6(host) ? `[${host}]` : host}:${listener.port}/`;
 }
 
-/** The peer's address on the same ring, or its name in the same domain. */
+/**
+ * Addresses the peer as the browser addressed this node: by its address on the same ring, or by name in the same domain.
+ */
 function likeOwnHost(
   { node, host }: OwnPage,
   peer: NamedNode,

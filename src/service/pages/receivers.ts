@@ -1,4 +1,4 @@
-// Whether this node can notify anybody.
+// The status page's list of receivers, with the delivery state of each.
 import type { ReceiverStatus, StatusDocument } from "../../api/status.ts";
 import { type Html, html } from "./html.ts";
 import { withToneSymbol } from "./tone.ts";

@@ -38,10 +38,10 @@ export interface ReplayedJournal {
 }
 
 interface Replay {
-  /** Only what falls into this window is kept. */
+  /** The time range of the timeline. Periods that do not overlap it are discarded. */
   readonly window: TimeSpan;
   readonly nodeIds: readonly number[];
-  /** The subjects whose state is known in this stretch of observation. */
+  /** The current up or down state of quorum, token, nodes and links, where known. A gap in observation clears it. */
   readonly states: Map<
     TimelineSubject,
     { readonly isUp: boolean; readonly sinceMs: number }
@@ -50,11 +50,11 @@ interface Replay {
     TimelineSubject,
     { readonly up: TimeSpan[]; readonly down: TimeSpan[] }
   >;
-  /** The subjects that were ever up, including before the window. */
+  /** The keys of `states` that have been up at any time, even before the window. */
   readonly wereUp: Set<TimelineSubject>;
   readonly nearMisses: NearMiss[];
   readonly unobserved: TimeSpan[];
-  /** The latest loss of the token, once it has ended. It is a near miss unless a node leaves with it. */
+  /** The latest period without the token, once it has ended. It counts as a near miss unless it made a node leave. */
   lastStall?: NearMiss;
   isObserving: boolean;
   /** When `isObserving` last changed. */
@@ -63,7 +63,7 @@ interface Replay {
 
 const EVENTS_PER_STEP = 500;
 
-/** @param window ends at the time of `status` */
+/** Computes the up and down periods within `window`, which must end at the time of `status`. */
 export async function replayJournal(
   journal: readonly RecordedEvent[],
   status: StatusDocument,
@@ -151,7 +151,8 @@ function apply(replay: Replay, change: KnownEvent): void {
       endStall(replay, atMs);
       break;
     case "token-late": {
-      // Late tokens are recorded up to an hour later. If several are combined, only the start of the first is known.
+      // The event is written up to an hour after the late token, so a single one ends after its measured gap. If the
+      // event combines several, only the start of the first is known, so the period extends to the event's time.
       const { count, gapSeconds } = change;
       const endMs =
         count === 1 ? Math.min(atMs, sinceMs + gapSeconds * 1000) : atMs;
@@ -195,7 +196,7 @@ function apply(replay: Replay, change: KnownEvent): void {
   }
 }
 
-/** A new node that reuses an ID does not inherit the past of that ID. */
+/** Clears the history of a node ID, so that a new node does not inherit the periods of a former node with that ID. */
 function forgetFormerNode(
   replay: Replay,
   subject: TimelineSubject,
@@ -207,7 +208,10 @@ function forgetFormerNode(
   setState(replay, subject, isUp, atMs);
 }
 
-/** Older versions do not record `node-added`. A node that was never a member may have been added just now. */
+/**
+ * When expected votes rise, treats nodes that were never members as newly added, so that they do not appear as missing
+ * before. Journals of older versions have no `node-added` event to show that.
+ */
 function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
   for (const nodeId of replay.nodeIds) {
     const subject: TimelineSubject = `node ${nodeId}`;
@@ -225,13 +229,16 @@ function endStall(replay: Replay, endMs: number): void {
   setState(replay, "token", true, endMs);
 }
 
-/** If a node left, the stall of the token before that was no near miss. */
+/** Removes the latest token loss from the near misses, because it ended with a node leaving. */
 function discardLastNearMiss(replay: Replay, atMs: number): void {
   setState(replay, "token", true, atMs);
   if (replay.nearMisses.at(-1) === replay.lastStall) replay.nearMisses.pop();
 }
 
-/** A change also reveals the state before it. `when` has a length if the change was not observed directly. */
+/**
+ * Records a change to up or down, and infers the opposite state before it. `when` is an instant, or the interval in which
+ * the change happened if it was not observed directly.
+ */
 function applyStateChange(
   replay: Replay,
   subject: TimelineSubject,
@@ -239,8 +246,8 @@ function applyStateChange(
   when: TimeSpan,
 ): void {
   if (when.startMs > replay.sinceMs) inferState(replay, subject, !isUp);
-  // Several changes can be found after one gap in the observation. Those that were applied before this one keep their new
-  // state.
+  // Mark a gap in observation only once, even if several changes happened in it. Marking it again would clear the states
+  // that the earlier changes have set.
   if (when.startMs < when.endMs && when.endMs !== replay.sinceMs)
     markUnobserved(replay, when.startMs, when.endMs);
   setState(replay, subject, isUp, when.endMs);
@@ -259,7 +266,7 @@ function inferFromStatus(
     inferState(replay, `link ${link} to ${nodeId}`, connected);
 }
 
-/** Without a recorded change, a subject has had its state since the observation began. */
+/** Sets a state that no event has set, assuming that it has held since observation last began. */
 function inferState(
   { states, isObserving, sinceMs }: Replay,
   subject: TimelineSubject,
@@ -278,7 +285,7 @@ function setState(
   const state = replay.states.get(subject);
   if (isUp || state?.isUp) replay.wereUp.add(subject);
   if (state?.isUp === isUp) return;
-  // If the clock was set back, the period is kept although its length is unknown.
+  // If the clock was set back, the period would end before it starts. Keep it with zero length instead of losing it.
   if (state !== undefined && state.sinceMs > atMs) {
     replay.states.set(subject, { ...state, sinceMs: atMs });
   }
@@ -310,11 +317,11 @@ function stopObserving(replay: Replay, atMs: number): void {
   replay.sinceMs = atMs;
 }
 
-/** Nothing was observed in between. */
+/** Records that corosync was not observed from `startMs` to `endMs`, and resumes observation at `endMs`. */
 function markUnobserved(replay: Replay, startMs: number, endMs: number): void {
   stopObserving(replay, startMs);
   const { unobserved, sinceMs } = replay;
-  // Several events can report the same gap, or parts of it.
+  // Merge overlapping gaps, because several events can report the same gap, or parts of it.
   const last = unobserved.at(-1);
   if (last !== undefined && sinceMs <= last.endMs && last.endMs <= endMs) {
     unobserved[unobserved.length - 1] = { startMs: last.startMs, endMs };

@@ -97,7 +97,9 @@ function renderVerdict(
   </section>`;
 }
 
-/** Whoever was paged may find that quorum is already back. */
+/**
+ * Mentions a quorum loss within the last day, because quorum may be back by the time the person on call opens the page.
+ */
 function renderRecentLoss({ counters, time }: StatusDocument): Html {
   const ageMs = Date.parse(time) - Date.parse(counters?.lastQuorumLoss ?? "");
   const isRecent = ageMs >= 0 && ageMs < DAY_MS;

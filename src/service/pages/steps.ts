@@ -1,7 +1,10 @@
 // Pages share the event loop with alerts and scrapes, so they are rendered in short steps.
 import { setTimeout as delay } from "node:timers/promises";
 
-/** This uses a timer rather than `setImmediate`, because sending an alert takes several turns of the event loop. */
+/**
+ * Lets alerts and scrapes run. It waits on a timer, because `setImmediate` yields for only one iteration of the event
+ * loop, and sending an alert takes several.
+ */
 export function yieldToEventLoop(): Promise<void> {
   return delay(1);
 }

@@ -1,4 +1,4 @@
-// The timeline picture: one bar each for quorum, near misses, the quorum device and the nodes.
+// The timeline chart: one bar each for quorum, near misses (late tokens), the quorum device and every node.
 import type { StatusDocument } from "../../api/status.ts";
 import type { RecordedEvent } from "../../state/quorum/change.ts";
 import { type Layer, renderBar } from "./bar.ts";
@@ -30,7 +30,7 @@ export interface Range {
 interface Row {
   readonly label: string;
   readonly layers: readonly Layer[];
-  /** The time without quorum or membership, or a count. Empty if there is none. */
+  /** The text beside the bar: the total downtime, or the number of near misses. It is empty if there were none. */
   readonly total: string;
 }
 
@@ -140,7 +140,7 @@ function nearMissRow(
   { periodsOf, nearMisses, unobserved }: ReplayedJournal,
   { quorum }: StatusDocument,
 ): Row {
-  // An empty bar would claim that the token was never late.
+  // If the token is not measured, draw the bar as unobserved. An empty bar would suggest that it was never late.
   const isMeasured = quorum?.token !== null;
   const { up, down } = periodsOf("quorum");
   const count = nearMisses.reduce((sum, each) => sum + each.count, 0);
@@ -174,7 +174,8 @@ function nodeRow(
   { nodeId, name, links }: ShownNode,
 ): Row {
   const { up, down } = past.periodsOf(`node ${nodeId}`);
-  // Without quorum, this node and its members are the ones in trouble. The nodes that it cannot reach may be healthy.
+  // While this node lacks quorum, draw the members of its partition as "No quorum". Draw the other nodes as "Out of
+  // reach" rather than "Missing", because they may be healthy.
   const inquorate = past.periodsOf("quorum").down;
   const withoutQuorum = inquorate.filter((each) => isMostlyIn(each, up));
   const unseen = new Set(down.filter((each) => isMostlyIn(each, inquorate)));
@@ -197,7 +198,10 @@ function nodeRow(
   };
 }
 
-/** Most of the period is enough, because quorum changes only at the end of a membership change. */
+/**
+ * Whether `periods` cover more than half of a time span. Periods of quorum and of membership do not align exactly,
+ * because quorum changes only at the end of a membership change.
+ */
 function isMostlyIn(
   { startMs, endMs }: TimeSpan,
   periods: readonly TimeSpan[],

@@ -1,6 +1,6 @@
 import { type Html, html } from "./html.ts";
 
-/** A tone is also the CSS class. */
+/** Selects the colour and symbol of a status. Each value is also a class in page.css. */
 export type Tone = "good" | "warning" | "bad" | "unknown";
 
 /** These symbols are for readers who cannot tell the colours apart. */

@@ -1,4 +1,4 @@
-// The headline of the status page: the worst thing that is true now, and where to read on.
+// The headline of the status page: the most severe current problem, with a link to its runbook.
 import { worstFinding } from "../../api/health.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
 import { type Effect, meaningOf } from "../../state/health/table.ts";
@@ -36,7 +36,7 @@ export function verdictOf(status: StatusDocument): PageVerdict {
   if (worst === undefined)
     return { ...judgeExporter(status), detail: marginText(quorum) };
   const { effect, headline, runbook, isInSummary } = meaningOf(worst);
-  // The summary leaves out the margin while a member may be failing.
+  // If the summary covers this finding, show the summary: it omits the tolerated failures while a member may be failing.
   const state = isInSummary ? `${capitalized(summary)}.` : marginText(quorum);
   return {
     tone: tones[effect],

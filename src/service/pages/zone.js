@@ -55,7 +55,7 @@ function convertTexts(main) {
   }
 }
 
-/** The headings in the table of events. */
+/** Converts the date headings of the event table to local time, and shows only the first heading of each day. */
 function convertDays(main) {
   let previous;
   for (const row of main.querySelectorAll("tr.day")) {
@@ -68,7 +68,7 @@ function convertDays(main) {
   }
 }
 
-/** Moves the ticks to round local times. All have today's offset, which the label beside them names. */
+/** Moves the axis ticks to round local times. All ticks use the current UTC offset, which the axis label shows. */
 function convertAxis(axis) {
   const [endMs, lengthMs, tickMs] = ["endMs", "lengthMs", "tickMs"].map(
     (name) => Number(axis.dataset[name]),
