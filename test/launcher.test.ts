@@ -27,7 +27,7 @@ async function longOutput(t: TestContext): Promise<string> {
   return `"$@" status --json --url=http://127.0.0.1:${port}`;
 }
 
-test("a slow reader gets the whole output", async (t) => {
+test("output that is piped to a slow reader is not truncated at exit", async (t) => {
   // The shell reads a pipe one byte at a time.
   const { stdout, exitCode } = await shell(
     `${await longOutput(t)} | { read -r line; printf %s "$line"; }`,
@@ -36,7 +36,7 @@ test("a slow reader gets the whole output", async (t) => {
   assert.equal(exitCode, 2);
 });
 
-test("a reader that leaves early causes no message, and does not change the exit code", async (t) => {
+test("piping the output to head causes no error message, and does not change the exit code", async (t) => {
   assert.deepEqual(await shell(`${await longOutput(t)} | head -c 1`), {
     exitCode: 2,
     stdout: "{",
@@ -69,7 +69,7 @@ test("an unexpected error is reported in one line without a stack trace, with a 
   );
 });
 
-test("only the services have a small heap", async (t) => {
+test("the launcher sets a small heap limit for the exporter and qnetd, but not for commands", async (t) => {
   const folder = folderOf(t, {
     "heap.cjs":
       'console.log(require("v8").getHeapStatistics().heap_size_limit); process.exit();',
@@ -87,7 +87,7 @@ test("only the services have a small heap", async (t) => {
     assert.ok((await heapMiB(args)) > 200, args);
 });
 
-test("help is about the command that was named", async () => {
+test("--help, -h and help with a command name print that command's usage", async () => {
   for (const args of ["why --help", "why node1 -h", "help why"]) {
     const { exitCode, stdout } = await shell(`"$@" ${args}`);
     assert.match(stdout, /^usage: votequorum-exporter why /);
@@ -95,7 +95,7 @@ test("help is about the command that was named", async () => {
   }
 });
 
-test("a command after its flags is refused with the right order", async () => {
+test("a command name after a flag is refused with a hint to put the command first", async () => {
   const { exitCode, stderr } = await shell('"$@" --since=1h why');
   assert.match(stderr, /The command comes first: votequorum-exporter why /);
   assert.equal(exitCode, 2);

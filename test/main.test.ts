@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "a wrong call of a command is exit code 2, but 3 and UNKNOWN for a check of Nagios, where 2 means no quorum",
+  "a usage error exits with 2, but with 3 (UNKNOWN) for status, because Nagios reads 2 as CRITICAL",
   HANG_GUARD,
   async (t) => {
     const run = async (...args: string[]) => {
@@ -138,7 +138,7 @@ test(
 );
 
 test(
-  "the link in an alert opens the status page, also with TLS",
+  "with TLS, an alert's generatorURL is an https:// link to this host",
   { ...HANG_GUARD, ...needs("openssl") },
   async (t) => {
     let alerts = "[]";

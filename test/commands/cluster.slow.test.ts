@@ -5,7 +5,7 @@ import { startCluster } from "../../lab/cluster.ts";
 import { startExporters } from "../../lab/exporter.ts";
 import { says } from "./doctor/says.ts";
 
-test("a node that is cut off does not call the others down; doctor fails there, and after a refused reload", async () => {
+test("status --cluster on an isolated node does not report its peers as down, and doctor fails without quorum or after a refused corosync reload", async () => {
   await using cluster = await startCluster({ nodes: 3 });
   await startExporters(cluster);
   const [cutOff, other] = [cluster.node(1), cluster.node(2)];

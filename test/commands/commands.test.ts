@@ -27,7 +27,7 @@ async function running(t: TestContext, deps: Partial<RouteDeps>) {
   return { env: { RUNTIME_DIRECTORY: folder }, port };
 }
 
-/** Its lines and its exit code. */
+/** Runs a command, and returns its output and exit code. */
 async function run<Name extends CommandName>(
   command: Command<Name>,
   env: Environment = {},
@@ -109,7 +109,7 @@ test("status --cluster shows the members that each node sees, missing answers an
   assert.ok(lines.every((line) => line.length <= 80));
 });
 
-test("status --cluster prints what nodes have noticed with their names, and each next step once, also if all agree", async (t) => {
+test("status --cluster prints each finding with the nodes that report it, and each next step once, even if all nodes agree", async (t) => {
   const url = await serveCluster(
     t,
     NODE_IDS.map((id) => ({
@@ -131,7 +131,7 @@ test("status --cluster prints what nodes have noticed with their names, and each
   ]);
 });
 
-test("a row in the table of health is enough for a finding to show in each command and on the page", async (t) => {
+test("every finding in healthTable is shown by status, status --cluster, doctor and the status page", async (t) => {
   const findings = Object.keys(healthTable).map((code) => ({
     ...findingOf("link-down"),
     code,
@@ -151,7 +151,7 @@ test("a row in the table of health is enough for a finding to show in each comma
     );
 });
 
-test("nodes that answer are not suspected to be down, and the firewall is named once", async (t) => {
+test("in a partition, status --cluster and doctor do not suggest that answering nodes are down, and give the firewall advice once", async (t) => {
   const findings = (["node-missing", "never-joined"] as const).map((code) => ({
     ...findingOf(code, "info"),
     message: "Unplugged?",
@@ -174,7 +174,7 @@ test("nodes that answer are not suspected to be down, and the firewall is named 
   }
 });
 
-test("a yes of ok-to-stop shows the warnings of status, whichever node has them", async (t) => {
+test("ok-to-stop prints another node's warnings below its YES", async (t) => {
   const findings = [
     { ...findingOf("link-loss"), message: "Link 0 loses pings." },
     findingOf("qdevice-needed", "info"),
@@ -208,7 +208,7 @@ test("status --cluster --json has each node's status as received, or its error",
   );
 });
 
-test("doctor reports what the service sees, not what root sees", async (t) => {
+test("doctor fails if the running exporter reports that corosync refuses its user, or that there is no quorum", async (t) => {
   let document = quorate;
   const { env } = await running(t, { status: () => document });
   assert.equal((await run(doctor, env)).exitCode, 0);

@@ -12,7 +12,7 @@ assert.ok(quorum && config);
 const provider = { "quorum.provider": "corosync_votequorum" };
 const quorate = { ...document, config: { ...config, quorum: provider } };
 
-test("the first line and the exit code are for scripts, and a wrong name shows the right ones", async (t) => {
+test("ok-to-stop exits with 1 for NO and 3 for UNKNOWN, and lists the valid nodes for an unknown name", async (t) => {
   const folder = folderOf(t);
   const nodes = [{ nodeId: 1, name: "pve1", addresses: [] }];
   const status = {

@@ -57,7 +57,7 @@ test("test-alert succeeds only if every receiver accepted the alert", async (t) 
   assert.equal((await run(t, () => [])).exitCode, 1);
 });
 
-test("--severity reaches the exporter, and fails if an old one ignores it", async (t) => {
+test("test-alert passes --severity to the exporter, and fails if an older exporter ignores it", async (t) => {
   const results = (severity: string) => [
     { kind: "webhook", url: "https://hooks.example.com", severity },
     { kind: "heartbeat", url: "https://hc-ping.com", severity },

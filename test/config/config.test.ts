@@ -19,7 +19,7 @@ function namesOf(config: Config): readonly string[] {
   );
 }
 
-test("a file that is missing, empty, only comments or as shipped means no receivers", async (t) => {
+test("a config.yml that is missing, empty, only comments or unedited gives no receivers and no warning", async (t) => {
   for (const text of [undefined, "", "# notify:\n", SHIPPED]) {
     const folder = folderOf(
       t,
@@ -30,7 +30,7 @@ test("a file that is missing, empty, only comments or as shipped means no receiv
   }
 });
 
-test("the shipped file takes an appended line, and its examples work without their #", async (t) => {
+test("the packaged config.yml is valid with its examples uncommented and a receiver appended", async (t) => {
   const examples = SHIPPED.replace(/^#(?=\w| +-)/gm, "");
   const text = `${examples}  - url: ntfy+http://appended/topic\n`;
   assert.deepEqual(namesOf(await read(folderOf(t, { "config.yml": text }))), [
@@ -91,7 +91,7 @@ test("a dangling link to the default file, or to its folder, is an error and not
   assert.deepEqual(namesOf(await read(join(folder, "no/such/folder"))), []);
 });
 
-test("an example that is uncommented without its key is refused at the line of that key", async (t) => {
+test("if an example entry is uncommented but its parent key is not, the error points to the line of that key", async (t) => {
   const text = SHIPPED.replace(/^#(?=.*hc-ping)/m, "");
   const line = SHIPPED.split("\n").indexOf("#heartbeats:") + 1;
   await assert.rejects(
@@ -100,14 +100,14 @@ test("an example that is uncommented without its key is refused at the line of t
   );
 });
 
-test("ntfy:// is refused with the prefix that was meant", async (t) => {
+test("an ntfy:// URL is refused with a hint to use ntfy+https://", async (t) => {
   await assert.rejects(
     read(folderOf(t), "--notify.url=ntfy://host/topic"),
     /expected ntfy\+https:/,
   );
 });
 
-test("a timeout of a minute is honoured", async (t) => {
+test("a webhook's timeout of 60s is not shortened", async (t) => {
   const text = "webhooks: [{ url: 'http://slow', timeout: 60s }]";
   const { webhooks } = await read(folderOf(t, { "config.yml": text }));
   assert.equal(webhooks[0]?.client.timeoutMs, 60_000);
@@ -119,22 +119,22 @@ const KEEP_PROD = "action: keep, source_labels: [env], regex: prod";
 
 for (const [title, text, warning] of [
   [
-    "the manual's placeholder in a URL gets a warning",
+    "a receiver URL that still has the placeholder YOUR-TOPIC gets a warning",
     "notify: [{ url: 'https://ntfy.sh/YOUR-TOPIC' }]",
     /placeholder YOUR-TOPIC/,
   ],
   [
-    "rules that drop every page get a warning",
+    "relabel rules that drop every quorum alert get a warning",
     relabelled(KEEP_PROD),
     /drops every alert/,
   ],
   [
-    "rules that keep pages by an external label get no warning",
+    "relabel rules that keep alerts by an external label get no warning",
     `${relabelled(KEEP_PROD)}external_labels: { env: prod }`,
     /^$/,
   ],
   [
-    "rules that keep pages by the name of the cluster get no warning",
+    "relabel rules that keep alerts by cluster name get no warning",
     relabelled(
       "source_labels: [cluster_name], regex: shop, target_label: env, replacement: prod",
       KEEP_PROD,

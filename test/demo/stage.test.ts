@@ -8,12 +8,12 @@ async function stageOf(words: string): Promise<string> {
   return (await run(command)).trim();
 }
 
-test("the recording, the help and a wrong command line install no system package", async () => {
+test("npm start installs no system package for --mode recording, -h or an invalid flag", async () => {
   for (const words of ["--mode recording", "-h", "--mod=recording"])
     assert.equal(await stageOf(words), "none", words);
 });
 
-test("a cluster installs Prometheus only if it is asked for", async () => {
+test("npm start with --mode cluster installs Prometheus only with --monitoring", async () => {
   assert.equal(await stageOf("--mode cluster"), "lab");
   assert.equal(await stageOf("--mode=cluster --monitoring"), "monitoring");
 });

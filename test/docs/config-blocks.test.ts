@@ -47,7 +47,7 @@ const withHeartbeat = paste(withPhone, heartbeat.yaml);
 for (const block of blocks) {
   const { path, yaml } = block;
   const key = /^[ -]*(\w+):/m.exec(yaml)?.[1] ?? "";
-  test(`the block with "${key}" in ${path} can be pasted, also after the steps for the phone`, async (t) => {
+  test(`the block with "${key}" in ${path} is valid when pasted into config.yml, with or without earlier receivers`, async (t) => {
     const files = [
       shipped,
       withPhone,

@@ -20,7 +20,7 @@ test("every relative link in the manual leads to a file, and to a heading in it"
   assert.deepEqual(broken, []);
 });
 
-test("every page that a message of the program names exists", () => {
+test("every docs/ path that is mentioned in src/ exists", () => {
   const named = sourcesIn("src").flatMap(
     (text) => text.match(/\bdocs\/[\w/-]+\.md/g) ?? [],
   );
@@ -59,7 +59,7 @@ test("every console example has its own name, and a test that compares it with r
   assert.deepEqual(names.sort(), [...new Set(asserted)].sort());
 });
 
-test("an example may differ in times and in omitted lines, but not in words or counts", () => {
+test("a console example matches output with other times or omitted lines, but not with other words or counts", () => {
   const shown = "Lost at 10:00:00 for 5 s\n…\n2 of 3 votes";
   assert.ok(matches(shown, "Lost at 23:59:01 for 66 s\na\nb\n2 of 3 votes\n"));
   assert.ok(!matches(shown, "Lost at 10:00:00 for 5 s\n1 of 3 votes"));

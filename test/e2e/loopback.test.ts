@@ -7,7 +7,7 @@ import { startDemo, untilQuorate } from "../demo/demo.ts";
 import { needs } from "../needs.ts";
 
 test(
-  "without namespaces, one real corosync is scraped, loses quorum, and that is counted and sent",
+  "without namespaces, the demo runs one corosync on loopback, whose quorum loss is counted and notified",
   needs("corosync"),
   async (t) => {
     const { host, wrapper } =
@@ -47,7 +47,7 @@ test(
 );
 
 test(
-  "no corosync is started on a host that belongs to a cluster, even if its own is stopped",
+  "the demo plays a recording instead of starting corosync if the host has a cluster's corosync.conf",
   needs("lab"),
   async (t) => {
     const { hub, wrapper } = await startContainer(t);

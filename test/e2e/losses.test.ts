@@ -1,4 +1,4 @@
-// Promise 2, misses nothing, and counts nothing that did not happen.
+// Every quorum loss is counted, and nothing else is counted as one.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
@@ -104,7 +104,7 @@ test("booting a node and restarting corosync are not quorum losses", async () =>
   assert.equal(losses(booted), before);
 });
 
-test("a stop of corosync is recorded although the exporter is stopped before its poll has failed", async () => {
+test("a clean stop of corosync is recorded even if the exporter stops while its last poll is still unanswered", async () => {
   const node = cluster.node(2);
   const own = await startExporter(node);
   await own.shows("quorum", isQuorate);

@@ -22,7 +22,7 @@ function untilAnnounced({ url, get }: Exporter): Promise<unknown> {
   });
 }
 
-test("with TLS and a password, the second node finds out that the first has delivered", async () => {
+test("with TLS and a password between exporters, a node learns that its peer has already sent the notification", async () => {
   await using cluster = await startCluster({
     nodes: 3,
     timers: "default",

@@ -60,7 +60,7 @@ test("a node that loses quorum sends one alert with its name, and a restart of c
   });
 });
 
-test("a restarted exporter resolves its open alert, and test-alert reaches Alertmanager", async () => {
+test("a restarted exporter sends its open alert again, and test-alert reaches every Alertmanager", async () => {
   const node = cluster.node(2);
   const exporter = exporters[1];
   assert.ok(exporter !== undefined);

@@ -4,7 +4,7 @@ import { listen, portOf } from "../../demo/ports.ts";
 import { until } from "../../lab/until.ts";
 import { startDemo, untilQuorate } from "../demo/demo.ts";
 
-test("the demo announces its recording and plays a quorum loss, without any input and although its port is taken", async (t) => {
+test("the demo in recording mode says so and replays a quorum loss, even with stdin closed and its port in use", async (t) => {
   const busy = await listen({ host: "127.0.0.1", port: 0 });
   t.after(() => busy.close());
   const demo = await startDemo(t, [

@@ -1,4 +1,4 @@
-// Promise 1, never lies: values in /metrics are current or absent.
+// Values in /metrics are either current or absent, never stale.
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
@@ -58,7 +58,7 @@ test("/metrics agrees with corosync-quorumtool when a node is isolated, healed, 
   await agree(node, exporter, "3 votes", (status) => status.totalVotes === 3);
 });
 
-test("no metric is absent on a healthy cluster, for example because its cmap key is not read", async () => {
+test("a healthy cluster exports every metric that needs no special setup or failure", async () => {
   const names = sections.flatMap(({ metrics }) => Object.keys(metrics));
   // These need a receiver, a web configuration, a failure, corosync 2, or a setting in corosync.conf.
   const optional =
@@ -89,7 +89,7 @@ test("while corosync is frozen there is votequorum_up 0 and no votequorum_quorat
   await agree(node, exporter, "quorum", (status) => status.quorate);
 });
 
-test("an exporter that was stopped for a while does not show old values", async () => {
+test("after exporter and corosync were both frozen, the first scrape shows votequorum_up 0 instead of stale values", async () => {
   const node = cluster.node(1);
   await agree(node, exporter, "quorum", (status) => status.quorate);
   exporter.service.freeze();
@@ -104,7 +104,7 @@ test("an exporter that was stopped for a while does not show old values", async 
   assert.deepEqual(scrape.all("votequorum_quorate"), []);
 });
 
-test("after its JavaScript hung, the exporter uses the answers that corosync gave meanwhile", async () => {
+test("after the event loop was blocked, the first scrape uses corosync's queued answers and shows votequorum_up 1", async () => {
   const node = cluster.node(1);
   const unobserved = "votequorum_unobserved_seconds_total";
   const before = await agree(node, exporter, "quorum", (status) => {
@@ -117,7 +117,7 @@ test("after its JavaScript hung, the exporter uses the answers that corosync gav
   assert.equal(scrape.value(unobserved), before.value(unobserved));
 });
 
-test("a corosync.conf that corosync refuses is shown, whether it cannot be parsed or has a wrong value", async () => {
+test("corosync_reload_failed is 1 after reloading a corosync.conf with a syntax error or an invalid value", async () => {
   const node = cluster.node(1);
   const config = await readFile(node.configFile, "utf8");
   const reload = async (text: string, isRefused: boolean) => {

@@ -11,7 +11,7 @@ const exporters = await startExporters(cluster);
 const type = (line: string) =>
   perform({ cluster, exporters, monitoring: undefined }, line);
 
-test("a mistyped command lists the right ones, and wrong arguments say what is expected", async () => {
+test("the demo prompt lists its commands for an unknown one, and says what is expected for invalid arguments", async () => {
   for (const command of ["stauts", "constructor"]) {
     await assert.rejects(type(`${command} 1`), {
       message: `Unknown command "${command}".\n\n${COMMANDS}`,
@@ -22,7 +22,7 @@ test("a mistyped command lists the right ones, and wrong arguments say what is e
   await assert.rejects(type("loss 200% node1"), /expected 0% to 100%/);
 });
 
-test("the program's commands run as typed, on the named node or the first one that is up", async () => {
+test("the demo prompt runs exporter commands on the named node, or else on the first node that is up", async () => {
   assert.match(await type("sudo votequorum-exporter status"), /^VOTEQUORUM /);
   assert.match(
     await type("on node2 status ; hostname"),

@@ -26,7 +26,7 @@ test("the checksums cover both packages and the SBOM", async () => {
   );
 });
 
-test("the SBOM lists what npm finds in the package, and the headers in the addons", async () => {
+test("the SBOM lists exactly the packaged npm modules and node-addon-api", async () => {
   const list = "npm ls --all --parseable --long --omit=dev";
   const found = [
     ...(await linesOf(

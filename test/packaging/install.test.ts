@@ -98,7 +98,7 @@ function losses(scrape: Scrape): number | undefined {
   return scrape.value("votequorum_quorum_changes_total", to);
 }
 
-test("apt installs it from the signed repository, and it shows quorum", async () => {
+test("apt installs the package from the signed repository, and the service then reports quorum", async () => {
   await debian.run(`
     wget -qO /etc/apt/keyrings/votequorum-exporter.asc ${url}/votequorum-exporter.asc
     echo 'deb [signed-by=/etc/apt/keyrings/votequorum-exporter.asc] ${url}/deb ./' \\
@@ -140,7 +140,7 @@ test("the package installs the molly-guard hook and the runbooks", async () => {
   assert.equal(listed.trim().split("\n").length, 2);
 });
 
-test("one line in the shipped file and a reload add a receiver", async () => {
+test("appending one line to the packaged config.yml and reloading adds a working receiver", async () => {
   const stat = await debian.run(`stat --format='%U:%G %a' ${CONFIG}`);
   assert.equal(stat, "root:votequorum-exporter 640\n");
   const said = await debian.run(`
@@ -150,7 +150,7 @@ test("one line in the shipped file and a reload add a receiver", async () => {
   assert.equal(said, `ok    notify ${url} accepted the test alert\n`);
 });
 
-test("a file that the service cannot read fails the reload, the check and doctor with owner and mode, and the service goes on", async () => {
+test("an unreadable config.yml makes reload, --config.check and doctor fail with its owner and mode, while the service keeps running", async () => {
   const pid = await mainPid();
   await debian.run(`chgrp root ${CONFIG}`);
   await assert.rejects(debian.run("systemctl reload votequorum-exporter"));
@@ -174,7 +174,7 @@ test("a file that the service cannot read fails the reload, the check and doctor
   assert.equal(await mainPid(), pid);
 });
 
-test("after a typo and a restart the receiver still works, and the status line, the log and the commands say what is wrong", async () => {
+test("after a restart with an invalid config.yml, the receiver still works, and systemd's status, the log and the commands report the error", async () => {
   await debian.run(`
     cp ${CONFIG} /run/valid
     echo 'notify: [{ url: "smtp://localhost?to=root" }]' >>${CONFIG}
@@ -216,7 +216,7 @@ test("doctor warns of an edit that was not reloaded, and reload lists the receiv
   );
 });
 
-test("for a file in a home folder, the check, the reload and doctor all name the sandbox", async () => {
+test("for a url_file under /home, --config.check, reload and doctor all say that the service's sandbox hides it", async () => {
   await debian.run(`
     install -d -m 755 /home/ann
     echo ${url} | install -m 644 /dev/stdin /home/ann/url
@@ -238,7 +238,7 @@ function getWithTls(port: number): Promise<string> {
   );
 }
 
-test("a start without its certificate opens no port, and is repeated until the file is there", async () => {
+test("while its TLS certificate is missing, the service opens no port and is restarted until the file exists", async () => {
   const { cert, key } = await (
     await createAuthority()
   ).issue("node1", ["DNS:localhost"]);
@@ -264,7 +264,7 @@ test("a start without its certificate opens no port, and is repeated until the f
     systemctl restart votequorum-exporter`);
 });
 
-test("the exporter of the quorum device takes the same web configuration, and doctor checks it where that is all that runs", async () => {
+test("the qnetd exporter serves TLS with the same web config, and doctor checks it if the node's exporter is disabled", async () => {
   await debian.run(`
     echo 'ARGS="--web.config.file=${FOLDER}/web.yml"' >${FLAGS}-qnetd
     systemctl restart votequorum-exporter-qnetd
@@ -313,13 +313,13 @@ test("the service listens only on the management address and localhost if ARGS s
     systemctl restart votequorum-exporter`);
 });
 
-test("corosync accepts the service again after its restart", async () => {
+test("the service regains access to corosync after corosync restarts", async () => {
   await debian.run("systemctl restart corosync");
   await showsQuorum();
   await debian.run("votequorum-exporter doctor");
 });
 
-test("the Alertmanager in /etc/default and root's mailbox are told when quorum is lost", async () => {
+test("a quorum loss is sent to the Alertmanager and the mailbox that are set in /etc/default", async () => {
   await using mailbox = await startMailServer({ port: 25 }, cluster.node(1));
   await debian.run(`
     echo 'ARGS="--alertmanager.url=${url} --notify.url=smtp://localhost?to=root"' >/etc/default/votequorum-exporter
@@ -337,7 +337,7 @@ test("the Alertmanager in /etc/default and root's mailbox are told when quorum i
   assert.equal(losses(await showsQuorum()), 1);
 });
 
-test("an upgrade keeps counters and settings, and logs its version", async () => {
+test("an upgrade keeps counters and settings, and the build_info metric shows the new version", async () => {
   publish();
   await debian.run("apt-get update; apt-get install -y votequorum-exporter");
   const scrape = await showsQuorum();
@@ -372,7 +372,7 @@ async function removeFault(): Promise<void> {
   await debian.run(`rm -r /run/fault ${DROP_INS}; systemctl daemon-reload`);
 }
 
-test("corosync does not wait for a slow start, and that start is not given up", async () => {
+test("a slowly starting exporter does not keep corosync from starting, and is not restarted by systemd", async () => {
   await injectFault("sleep 1");
   await debian.run(`
     systemctl stop corosync
@@ -386,7 +386,7 @@ test("corosync does not wait for a slow start, and that start is not given up", 
   assert.equal(await debian.run(restarts), "NRestarts=0\n");
 });
 
-test("restarts back off while the service keeps failing, and a restart by hand ends that", async () => {
+test("the restart delay grows while the service keeps failing, and a manual restart resets it", async () => {
   await injectFault("exit 1");
   await debian.run("systemctl start --no-block votequorum-exporter");
   await until("the delay has grown", async () =>
@@ -400,7 +400,7 @@ test("restarts back off while the service keeps failing, and a restart by hand e
   await showsQuorum();
 });
 
-test("purge removes its files, the user, and its access to corosync and to keys", async () => {
+test("purging the package removes its files, its user, and that user's access to corosync and to key files", async () => {
   await debian.run("systemctl restart corosync");
   await showsQuorum();
   await debian.run("apt-get purge -y votequorum-exporter");
@@ -429,7 +429,7 @@ function install(route: string, folder: string): Promise<string> {
     dpkg --install /run/package.deb </dev/null 2>&1`);
 }
 
-test("it installs without a warning where corosync-qnetd is missing", async () => {
+test("the package installs without a warning on a host without corosync-qnetd", async () => {
   await debian.run("dpkg --purge corosync-qnetd");
   assert.doesNotMatch(await install("new", "build/packages"), /non-existent/);
   await debian.run(`

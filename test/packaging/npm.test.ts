@@ -53,7 +53,7 @@ async function monitors(prefix: string, number: number): Promise<void> {
   assert.match(await node.run(command), /^VOTEQUORUM OK/);
 }
 
-test("the file that `npm pack` writes monitors corosync", async () => {
+test("the tarball from `npm pack` installs an exporter that monitors corosync", async () => {
   const name = await run(`npm pack --silent --pack-destination ${folder}`);
   const prefix = await install("file", join(folder, name.trim()));
   const installed = `${prefix}/lib/node_modules/votequorum-exporter`;
@@ -63,7 +63,7 @@ test("the file that `npm pack` writes monitors corosync", async () => {
   await monitors(prefix, 1);
 });
 
-test("a Git repository can be installed globally and monitors corosync", async () => {
+test("npm install --global from the Git repository installs an exporter that monitors corosync", async () => {
   // The last commit.
   await monitors(await install("git", `git+file://${process.cwd()}`), 2);
 });

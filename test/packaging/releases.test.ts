@@ -45,7 +45,7 @@ for (const { commit, commands } of releases) {
   const isMissing = spawnSync("git", ["cat-file", "-e", commit]).status !== 0;
   const skip = isMissing && "this is not a full Git clone";
   test(
-    `release ${commit} works beside this version, and an upgrade during an incident keeps everything`,
+    `release ${commit} works beside this version, and an upgrade during an incident keeps metrics, events and the alert`,
     { skip },
     async () => {
       const old = { launcher: await buildRelease(commit) };

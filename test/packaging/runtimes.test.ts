@@ -38,7 +38,7 @@ for (const binary of new Set([
   OTHER_NODE ?? oldest,
 ])) {
   const version = String(execFileSync(binary, ["--version"])).trim();
-  test(`under Node.js ${version}, the package scrapes, counts, pages and runs every command`, async () => {
+  test(`under Node.js ${version}, the package serves metrics, counts a quorum loss, sends alerts and runs every command`, async () => {
     await using cluster = await startCluster({
       nodes: 3,
       qdevice: true,

@@ -21,7 +21,7 @@ const clusters: Clusters = {
 const NORTH = { cluster_name: "north" };
 const SOUTH = { cluster_name: "south" };
 
-test("clusters and nodes that have gone are remembered, also after a restart, until somebody removes them", async (t) => {
+test("disconnected clusters and nodes stay in the metrics, even after a restart, until the cluster is forgotten", async (t) => {
   const qnetd = await startQnetd(t);
   const exporter = qnetd.startExporter();
   await exporter.device.poll();
@@ -114,7 +114,7 @@ test("an answer longer than 32 KiB is read whole; truncated, unrecognised or unb
   assert.equal(log.length, 2, log.join("\n"));
 });
 
-test("a frozen corosync-qnetd gets one question, delays no scrape, and its late answer does not count", async (t) => {
+test("a frozen corosync-qnetd gets only one query and delays no scrape, and its late reply leaves corosync_qnetd_up at 0", async (t) => {
   const qnetd = await startQnetd(t);
   const { device, scrape, clock } = qnetd.startExporter();
   await device.poll();

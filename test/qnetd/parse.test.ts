@@ -16,7 +16,7 @@ const clusters: Clusters = {
 const voting = { isConnected: true, hasVote: true };
 const missing = { isConnected: false, hasVote: false };
 
-test("names, nodes and their configuration are read, with data centers and odd names", () => {
+test("clusters and their configured nodes are parsed, even with data center IDs or a quote in the cluster name", () => {
   assert.deepEqual(parseAnswers(list(clusters), status(clusters)), [
     {
       name: "north",
@@ -36,7 +36,7 @@ test("names, nodes and their configuration are read, with data centers and odd n
   assert.deepEqual(parseAnswers(list({}), status({})), []);
 });
 
-test("a node has the vote only if the last answer that counts was ACK", () => {
+test("a node has the vote only if qnetd lists it as ACK or No change (ACK)", () => {
   const votes = {
     "ACK (ACK)": true,
     "No change (ACK)": true,
@@ -98,7 +98,7 @@ test("unknown lines and their indented details change no value, wherever they ar
   );
 });
 
-test("an idle connection changes no value, even while a node is missing", () => {
+test("an idle connection to qnetd, such as a port check, does not change the parsed clusters even while a node is missing", () => {
   const expected = parseAnswers(list(clusters), status(clusters));
   assert.equal(expected?.length, 2);
   assert.deepEqual(parseAnswers(list(clusters), status(clusters, 1)), expected);
@@ -116,7 +116,7 @@ test("a node that has not sent its configuration yet is not connected, and hides
   ]);
 });
 
-test("a remembered cluster does not keep the whole answer in memory", () => {
+test("a parsed cluster does not keep qnetd's whole reply in memory", () => {
   setFlagsFromString("--expose-gc");
   function heapBytes(): number {
     runInNewContext("gc()");

@@ -13,13 +13,13 @@ const eslint = new ESLint({
 
 const refused = [
   {
-    what: "an import from a higher role",
+    what: "an import from a higher layer",
     filePath: "src/state/ring/token.ts",
     code: 'import "../../metrics/section.ts";',
     message: /state\/ cannot import metrics\//,
   },
   {
-    what: "an import from a higher folder of the same role",
+    what: "an import from a higher-ranked folder of the same layer",
     filePath: "src/state/cmap/cluster-config.ts",
     code: 'import type {} from "../health/finding.ts";',
     message: /state\/cmap\/ cannot import state\/health\//,
@@ -37,7 +37,7 @@ const refused = [
     message: /is pure, and cannot import node:fs/,
   },
   {
-    what: "an impure part in a pure one",
+    what: "an import of an impure module in a pure one",
     filePath: "src/alerting/rules/text.ts",
     code: 'import "../../runtime/clock.ts";',
     message: /is pure, and runtime\/clock\.ts is not/,

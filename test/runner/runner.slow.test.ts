@@ -27,7 +27,7 @@ function runTests(t: TestContext, source: string, env: NodeJS.ProcessEnv = {}) {
 const ONE_SKIPPED =
   'test("a", () => { setInterval(() => {}, 1000); }); test("b", needs("root"), () => { throw 1; });';
 
-test("what cannot run is skipped, and the last line says how much, why, and how to run it", (t) => {
+test("tests with missing prerequisites are skipped, and the last line says how many, why, and how to run them", (t) => {
   const { status, stdout } = runTests(t, ONE_SKIPPED);
   assert.match(
     stdout,
@@ -36,7 +36,7 @@ test("what cannot run is skipped, and the last line says how much, why, and how 
   assert.equal(status, 0);
 });
 
-test("a skip fails in continuous integration", (t) => {
+test("with TEST_STRICT=1, as in CI, a skipped test fails the run", (t) => {
   assert.equal(runTests(t, ONE_SKIPPED, { TEST_STRICT: "1" }).status, 1);
 });
 

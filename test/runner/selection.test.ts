@@ -22,7 +22,7 @@ test("`npm run test:all` runs each test file once, apart from the sanitizers, an
   }
 });
 
-test("waits are short in a unit test, but not where a file or one of its tests needs a cluster", () => {
+test("unit test files get short timeouts, but files with a test that needs a cluster do not", () => {
   assert.ok(hasShortWaits("test/runner/selection.test.ts"));
   assert.ok(!hasShortWaits("test/corosync/cluster.test.ts"));
   assert.ok(!hasShortWaits("test/dashboards/dashboards.test.ts"));

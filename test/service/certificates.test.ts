@@ -16,7 +16,7 @@ function certificateFor(days: number): string {
 }
 
 test(
-  "the expiry is that of a chain's first certificate or of the longest-lived authority, and follows a renewal at once",
+  "the reported expiry is that of a chain's first certificate or a bundle's last-expiring CA, and is updated on renewal",
   needs("openssl"),
   () => {
     const [short = "", long = ""] = [10, 400].map(certificateFor);
@@ -49,7 +49,7 @@ for (const [lifetime, left, said] of [
   [6, 2, undefined],
   [6, 1, "expires"],
 ] as const) {
-  test(`a certificate for ${lifetime} days with ${left} left is ${said ? "a" : "no"} finding`, () => {
+  test(`a certificate valid for ${lifetime} days with ${left} days left raises ${said ? "a" : "no"} finding`, () => {
     const certificate = {
       name: "server certificate",
       notBeforeMs: 0,

@@ -1,4 +1,4 @@
-// What worked keeps working: the receivers with which the service starts, whatever has become of its files.
+// Which receivers the service starts with if its configuration files are damaged or missing.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import {
@@ -55,7 +55,7 @@ const mishaps: Readonly<
 };
 
 for (const [mishap, cause] of Object.entries(mishaps)) {
-  test(`every start with ${mishap} uses the last valid file`, async (t) => {
+  test(`with ${mishap}, every start falls back to the last valid configuration`, async (t) => {
     const host = hostWith(t, VALID);
     await host.start();
     cause(host.path);
@@ -67,7 +67,7 @@ for (const [mishap, cause] of Object.entries(mishaps)) {
   });
 }
 
-test("a start does not wait for a file system that hangs", async (t) => {
+test("if reading config.yml hangs, the service starts with the last valid configuration", async (t) => {
   const host = hostWith(t, VALID);
   await host.start();
   rmSync(host.path());
@@ -118,7 +118,7 @@ test("without a copy of the last valid configuration, only the invalid part of t
   }
 });
 
-test("a file that --config.file names may be missing at a start, but not invalid", async (t) => {
+test("at startup, a missing --config.file falls back to the last valid copy, but an invalid one is an error", async (t) => {
   const host = hostWith(t, VALID);
   const flag = `--config.file=${host.path()}`;
   await host.start(flag);

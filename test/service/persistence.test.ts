@@ -93,7 +93,7 @@ async function bootWithJournalOf(ownNodeId: number, t: TestContext) {
   return { journal, store, pager, persistence, clock, postsWith };
 }
 
-test("a loss pages before the journal is read, and only once; the reset and the earlier loss are added later", async (t) => {
+test("a quorum loss before the journal is read raises one alert at once, and the host reset and saved loss count follow after the read", async (t) => {
   const { journal, store, pager, persistence, postsWith } =
     await bootWithJournalOf(1, t);
   store.apply([...joins, ...membership(BOOT_MS, [1])]);
@@ -131,7 +131,7 @@ for (const order of ["before", "after"]) {
   });
 }
 
-test("a reset is reported after a minute even if corosync does not start", async (t) => {
+test("a host reset raises CorosyncNodeReset after a minute, even if corosync does not start", async (t) => {
   const { journal, store, clock, postsWith } = await bootWithJournalOf(1, t);
   await journal.restored;
   clock.offsetMs += 60_000;

@@ -5,7 +5,7 @@ import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createNetwork } from "../../src/net/network.ts";
 import { startPreparation } from "../../src/service/preparation.ts";
 
-test("files are read and names resolved at the start and every 5 minutes, even while a lookup hangs", async (t) => {
+test("receivers' files are read and their host names resolved at startup and every 5 minutes, even while a DNS lookup hangs", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
   let hosts = ["a.test", "b.test"];
   const resolved: string[] = [];
@@ -34,7 +34,7 @@ test("files are read and names resolved at the start and every 5 minutes, even w
   assert.equal(preparePeers.mock.callCount(), 2);
 });
 
-test("a receiver counts as unreachable once its name has failed twice in a row, until it resolves again", async () => {
+test("a receiver counts as unreachable after two failed DNS lookups in a row, until a lookup succeeds", async () => {
   let isKnown = false;
   const target = { name: "a", url: "http://a.test", client: defaultClient };
   const { renew, whyUnreachable, close } = startPreparation({

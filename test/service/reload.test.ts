@@ -54,7 +54,7 @@ async function start(t: TestContext, text: string) {
   };
 }
 
-test("a refused file is logged once, and applied without a reload once it is valid", async (t) => {
+test("an invalid configuration is logged once, and applied automatically once it is corrected", async (t) => {
   const { reloader, applied, errors, write, pass } = await start(
     t,
     hook("old"),
@@ -70,7 +70,7 @@ test("a refused file is logged once, and applied without a reload once it is val
   assert.deepEqual([reloader.problems(), applied], [[], ["http://new"]]);
 });
 
-test("a file that is emptied during its repair loses its receivers only with a reload", async (t) => {
+test("if an invalid config.yml is then emptied, its receivers are removed only by an explicit reload", async (t) => {
   const { reloader, applied, write, pass } = await start(t, hook("old"));
   await write("{");
   await reloader.reload();
@@ -80,7 +80,7 @@ test("a file that is emptied during its repair loses its receivers only with a r
   assert.deepEqual((await reloader.reload()).receivers, []);
 });
 
-test("a valid edit is reported, but neither applied nor copied before a reload", async (t) => {
+test("a valid edit of config.yml sets needsReload, but is neither applied nor saved as the fallback until a reload", async (t) => {
   const { reloader, applied, kept, write, pass } = await start(t, hook("old"));
   assert.equal((await reloader.check()).needsReload, false);
   await write(hook("new"));

@@ -73,7 +73,7 @@ test("with an exporter of version 0.1.0, a member is unreachable if all its link
   assert.match(said(seenBy(1, [1, 2, 3, 4])), /, but a node is missing$/);
 });
 
-test("it is a split brain only if quorate nodes have no member in common, not if one is a moment behind", () => {
+test("split brain is reported if quorate nodes have no member in common, but not if their member lists overlap", () => {
   assert.deepEqual(
     compared((id) => seenBy(id, id === 5 ? NODE_IDS : [1, 2, 3, 4])),
     [
@@ -91,7 +91,7 @@ test("it is a split brain only if quorate nodes have no member in common, not if
   ]);
 });
 
-test("a node that does not answer is missing if there is quorum without it, and else unknown", () => {
+test("a node that does not answer is reported as missing if the others have quorum without it, and as unknown if it is still a member", () => {
   function headline(members: readonly number[]): string {
     const nodes = clusterOf((id) => seenBy(id, members));
     const answers = nodes.map((node) =>
@@ -155,7 +155,7 @@ test("differing timeouts are reported, but a setting that a node does not report
   );
 });
 
-test("link-local ring addresses may name another interface on each node", () => {
+test("link-local ring addresses that differ only in their interface are not reported as differing", () => {
   assert.deepEqual(
     compared((id) =>
       withConfig(seenBy(id), {
@@ -233,7 +233,7 @@ function withLastCutOff(nodeId: number): StatusDocument {
   return seenBy(nodeId, nodeId === 5 ? [5] : [1, 2, 3, 4]);
 }
 
-test("without any view of corosync, the cluster is UNKNOWN, and each node's reason is given", () => {
+test("if no exporter can read corosync, the cluster's health is UNKNOWN, and each node's reason is given", () => {
   const { health, headline } = stateOf(withoutCorosync);
   assert.deepEqual(
     [health, headline],
@@ -307,7 +307,7 @@ test("the network is not suspected if a ring address differs or is a loopback ad
   assert.ok(!codesWith(loopback).includes("network-suspected"));
 });
 
-test("silent nodes may have quorum only if no node that answers has it", () => {
+test("the hint 'there may be quorum' is given only for unreachable exporters, and only if no answering node has quorum", () => {
   const textsOf = (
     members: readonly number[],
     others: typeof withoutCorosync | (() => null),
@@ -326,7 +326,7 @@ test("silent nodes may have quorum only if no node that answers has it", () => {
   );
 });
 
-test("a silent node that one partition sees is unknown, and one that none sees is missing", () => {
+test("a node that does not answer is reported as unknown if any partition has it as a member, and as missing otherwise", () => {
   const codesWith = (membersOfFourth: readonly number[]) =>
     stateOf((id) =>
       id === 5 ? null : seenBy(id, id === 4 ? membersOfFourth : [1, 2, 3]),
@@ -335,7 +335,7 @@ test("a silent node that one partition sees is unknown, and one that none sees i
   assert.ok(codesWith([4]).includes("nodes-missing"));
 });
 
-test("guesses about a missing node are left out if its own exporter answers", () => {
+test("the node-missing finding is dropped if the missing node's own exporter answers", () => {
   const findings = [findingOf("node-missing"), findingOf("link-loss")];
   const codesWith = (last: StatusDocument | null) =>
     new Set(

@@ -46,7 +46,7 @@ test("a member whose exporter does not answer may have failed, so its vote does 
   );
 });
 
-test("the answer is not YES merely because older exporters do not report the quorum settings", () => {
+test("the answer is UNKNOWN if no exporter reports the quorum settings, and YES if at least one does", () => {
   const old = { config: { quorum: {} } };
   assert.match(ask("1", {}, { 1: old, 2: old }), /^yes:/);
   assert.match(ask("1", old), /^unknown:/);
@@ -95,7 +95,7 @@ test("while the cluster is split or its members change, the answer is not yes", 
   assert.match(ask("1", alone, { 2: { members: [2] } }), /^no: .*split/);
 });
 
-test("a member whose links are all down rules out a yes, whichever node sees it; one of two links does not", () => {
+test("the answer is UNKNOWN if any node sees all links to a member down, but YES if only one of two is down", () => {
   const down = statusOf(2, { members: [1, 2] }).links;
   const second = statusOf(2).links.map((link) => ({ ...link, link: 1 }));
   assert.match(
@@ -122,7 +122,7 @@ test("an overdue token on any node rules out a YES, but does not change a NO", (
   }
 });
 
-test("messages that never get through rule out a yes; some loss does not", () => {
+test("the answer is UNKNOWN if 90% of messages are retransmitted, and YES at 10%", () => {
   const answer = (resentShare: number) => {
     const { findings } = statusIn({
       totem: (seconds) => ({
@@ -136,7 +136,7 @@ test("messages that never get through rule out a yes; some loss does not", () =>
   assert.match(answer(0.1), /^yes:/);
 });
 
-test("a critical finding of a newer version rules out a yes", () => {
+test("an unrecognised critical finding from a newer exporter makes the answer UNKNOWN", () => {
   const findings = [
     { code: "new", severity: "critical", message: "It is new.", nextSteps: [] },
   ] as const;
@@ -170,7 +170,7 @@ test("the answer is NO if this node's own view proves it, even while peers are u
   assert.match(ask("1", { members: [1] }, { 2: null, 3: null }), /^unknown:/);
 });
 
-test("a quorum device that may only be holding its last vote does not count towards a YES", () => {
+test("with lms and wait_for_all, the answer is UNKNOWN because the quorum device's vote may be stale", () => {
   const answer = (algorithm: string, flags: readonly string[]) =>
     ask("1", {
       size: 2,
@@ -182,12 +182,12 @@ test("a quorum device that may only be holding its last vote does not count towa
   assert.match(answer("ffsplit", ["wait_for_all"]), /^yes:/);
 });
 
-test("a quorum device without an algorithm is ffsplit, which does not vote for one node of four", () => {
+test("a quorum device defaults to ffsplit, so stopping three of four nodes gets a NO", () => {
   const quorum = { qdevice: { votes: 3, voting: true } };
   assert.match(ask("1 2 3", { size: 4, quorum }), /^no:/);
 });
 
-test("the list of auto_tie_breaker_node decides a tie only until corosync reloads", () => {
+test("a tie is decided by the auto_tie_breaker_node list, but is UNKNOWN once corosync has reloaded", () => {
   const seen = (type: number, reloaded: boolean): Seen => ({
     size: 4,
     config: {
@@ -265,7 +265,7 @@ test("a NO suggests only steps that would change the answer", () => {
   );
 });
 
-test("corosync shows whether the device votes for a node whose exporter does not answer", () => {
+test("if a node's exporter does not answer, its quorum device vote is taken from what the other members report", () => {
   const answer = (voting: boolean) =>
     ask(
       "1",
@@ -278,7 +278,7 @@ test("corosync shows whether the device votes for a node whose exporter does not
   assert.match(answer(false), /^unknown:/);
 });
 
-test("with lms, a missing node may compete for the device's vote, unless it was stopped and has not started again", () => {
+test("with lms, a missing node makes the answer UNKNOWN because qnetd may vote for it, unless it is known to be stopped", () => {
   const lms = {
     members: [1, 2],
     quorum: { quorate: true, qdevice: { votes: 2, voting: true } },
@@ -299,14 +299,14 @@ test("ok-to-stop uses the two_node setting of the node that remains", () => {
   assert.match(ask("2", { size: 2 }, twoNode), /^yes:/);
 });
 
-test("the manual lists every code with its answer", () => {
+test("the manual lists every verdict code of ok-to-stop with its answer", () => {
   const manual = readFileSync("docs/operate/maintenance.md", "utf8");
   for (const [code, answer] of Object.entries(stopAnswers)) {
     assert.match(manual, new RegExp(`^\\| \`${answer}\` .*\`${code}\``, "m"));
   }
 });
 
-test("without a node list, the nodes that corosync has seen are asked, and those that it has not seen count as away", () => {
+test("without a node list, the nodes that corosync has seen are counted, and the rest of the expected votes count as absent", () => {
   const seen = (size: number, quorum: Seen["quorum"] = {}): Seen => ({
     size,
     config: { nodes: [] },
@@ -341,7 +341,7 @@ test("without a node list, the addresses of the nodes are known also while coros
   }
 });
 
-test("a mistyped name is not taken for a node that is away", () => {
+test("a mistyped node name gives UNKNOWN and a list of the valid names", () => {
   assert.equal(
     ask("1 nod2", {}),
     'unknown: no such node: "nod2". Nodes: #1, #2, #3.',
@@ -352,7 +352,7 @@ test("a node can be named by its ring address", () => {
   assert.match(ask("127.0.0.2", {}), /^yes: without #2,/);
 });
 
-test("the answer is UNKNOWN if no exporter sees corosync, and needs the settings of only one", () => {
+test("the answer is UNKNOWN if no exporter sees corosync, but YES if one exporter merely lacks the configuration", () => {
   assert.match(ask("1", noCorosync), /^unknown: no exporter reports quorum/);
   assert.match(ask("1", {}, { 2: { status: { config: null } } }), /^yes:/);
 });
@@ -384,7 +384,7 @@ test("a YES warns exactly if the failure of one more node would stop the cluster
   assert.match(ask("2 3", heavy), /^no: .*3 of 7 votes/);
 });
 
-test("a node that is already down is neither called cut off nor named as leaving", () => {
+test("stopping a node that is already down gets a YES that calls it neither cut off nor leaving", () => {
   const four = { size: 5, members: [1, 2, 3, 4] };
   assert.match(ask("5", four, { 5: null }), /without #5 already\. $/);
   assert.match(ask("1 5", four, { 5: null }), /^yes: without #1, 3 of 5/);
@@ -398,7 +398,7 @@ test("nodes that are cut off together are not taken to be joining just because t
   );
 });
 
-test("if all nodes answer that they have no quorum, none is assumed to have it", () => {
+test("the answer is NO if no answering node has quorum and the remaining nodes cannot have it", () => {
   assert.match(
     ask("1", { members: [1] }, { 2: { members: [2] }, 3: noCorosync }),
     /^no: there is no quorum\. Missing: #2 and #3\./,
@@ -409,7 +409,7 @@ test("if all nodes answer that they have no quorum, none is assumed to have it",
   );
 });
 
-test("with two_node, a tie breaker or a quorum device, a silent minority may have quorum, unless it is the one to stop", () => {
+test("without local quorum, an unreachable peer that two_node, a tie breaker or a quorum device could keep quorate gives UNKNOWN, or NO if it is the node to stop", () => {
   for (const quorum of [
     { flags: ["two_node"] },
     { flags: ["auto_tie_breaker"] },
@@ -421,7 +421,7 @@ test("with two_node, a tie breaker or a quorum device, a silent minority may hav
   }
 });
 
-test("stuck membership is named even if no node has quorum", () => {
+test("a stuck membership is given as the reason for UNKNOWN, even if no node has quorum", () => {
   const quorum = { quorate: false, blockedSince: statusOf(1).time };
   assert.match(ask("1", { quorum }), /^unknown: .*stuck/);
 });
@@ -448,14 +448,14 @@ test("the tie breaker is the lowest or highest member, and decides only a tie", 
   );
 });
 
-test("with two_node, one vote is needed", () => {
+test("with two_node, stopping one node gets a YES because one vote is enough", () => {
   assert.match(
     ask("1", { size: 2, quorum: { flags: ["two_node"] } }),
     /^yes: .*and 1 is needed/,
   );
 });
 
-test("wait_for_all in the settings makes the vote of lms uncertain, like the flag", () => {
+test("with lms, quorum.wait_for_all in the settings makes the answer UNKNOWN, even without the votequorum flag", () => {
   const answer = (waitForAll: number) =>
     ask("1", {
       size: 2,
@@ -471,7 +471,7 @@ test("wait_for_all in the settings makes the vote of lms uncertain, like the fla
   assert.match(answer(0), /^yes:/);
 });
 
-test("the vote of the device is not confirmed if one of the remaining nodes lacks it", () => {
+test("the answer is UNKNOWN if it depends on the quorum device, and a remaining node lacks the device's vote", () => {
   const device = { size: 4, quorum: { qdevice: { votes: 1, voting: true } } };
   assert.match(ask("1", device, { 4: null }), /^yes:/);
   assert.match(
@@ -480,7 +480,7 @@ test("the vote of the device is not confirmed if one of the remaining nodes lack
   );
 });
 
-test("the advice offers a choice if one of several nodes is enough, and a quorum device only if there is none", () => {
+test("a NO lists the nodes of which any one could be brought back, and suggests a quorum device only if there is none", () => {
   assert.match(
     ask("1", { size: 5, members: [1, 2, 3] }, { 4: null, 5: null }),
     /First bring back #4 or #5\.$/,
@@ -490,7 +490,7 @@ test("the advice offers a choice if one of several nodes is enough, and a quorum
   assert.match(ask("1", { size: 1, quorum }), /or add nodes\.$/);
 });
 
-test("ok-to-stop warns only of findings that have an effect and come from nodes with quorum", () => {
+test("ok-to-stop warns only of findings that affect the cluster's health and come from quorate nodes", () => {
   const findings = [
     {
       ...findingOf("link-loss"),

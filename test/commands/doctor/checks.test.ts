@@ -56,7 +56,7 @@ function hostWith(files: Texts, names: Texts = {}): Host {
   };
 }
 
-/** Really runs them. @param tools shell scripts by name */
+/** Returns a host that runs these shell scripts, given by name, in place of the real programs. */
 function withTools(t: TestContext, host: Host, tools: Texts): Host {
   const folder = folderOf(t);
   for (const [name, script] of Object.entries(tools)) {
@@ -78,7 +78,7 @@ function confWith(...nodes: readonly string[]): Texts {
   };
 }
 
-test("what can cause trouble later is only a warning, because a cluster can be like that on purpose", () => {
+test("risky settings such as duplicate node names, a single link or an even number of votes are warnings, not failures", () => {
   const nodes = ["db", "db", "app", "web"].map((name, index) => ({
     nodeId: index + 1,
     name,
@@ -107,7 +107,7 @@ test("what can cause trouble later is only a warning, because a cluster can be l
     assert.match(lines[index] ?? "", pattern);
 });
 
-test("a refused reload fails, also as an exporter of version 0.1.0 reports it", () => {
+test("doctor fails if corosync refused its last reload, even when an exporter of version 0.1.0 reports that", () => {
   const status = withQuorum(seenBy(1), { causes: [RELOAD_REFUSED] });
   assert.match(
     textOf(checkQuorum(status)),
@@ -176,7 +176,7 @@ test("a /etc/pve that does not answer is a warning", async () => {
   );
 });
 
-test("a cluster without authentication gets a warning, unless that is not known", () => {
+test("doctor warns if corosync runs without authentication, but not if the exporter does not report that setting", () => {
   const checked = (totem: { authenticated?: boolean }) =>
     textOf(
       checkDesign(withConfig(seenBy(1), { totem: { ...TOTEM, ...totem } })),
@@ -230,7 +230,7 @@ test("doctor warns of a risky bond mode below the ring's VLAN and bridge, and no
   assert.equal(await checked({ mode: "balance-rr" }, "10.0.1.1"), "");
 });
 
-test("only a config_version below that of the running nodes keeps corosync from starting", async () => {
+test("doctor fails if the local config_version is below that of the running nodes, but not if it is equal, higher or unset", async () => {
   async function checked(line: string) {
     const conf = `totem {\n  cluster_name: shop\n  ${line}\n}\n`;
     const host = hostWith({ [COROSYNC_CONF]: conf });
@@ -283,7 +283,7 @@ test("a wrong ring address fails on a node that is alone, and is a warning on on
   assert.match(await checked("pve1", [1, 2, 3]), /^warning: .* loopback/);
 });
 
-test("a name that resolves to another address than its node uses is reported", async () => {
+test("doctor reports a peer's ring name that resolves to an address other than the one that the peer has bound", async () => {
   const statusOf = (id: number) =>
     withConfig(seenBy(id), {
       nodes: nodeList((peer) => (peer === 2 ? "ring2" : `10.0.0.${peer}`)),
@@ -326,7 +326,7 @@ test("without a running corosync, the ring addresses are taken from its file", a
   );
 });
 
-test("doctor explains why no exporter runs", async (t) => {
+test("if the exporter is not running, doctor reports the failed unit, a missing addon and refused access to corosync", async (t) => {
   const tools = {
     systemctl:
       "echo LoadState=loaded; echo ActiveState=failed; echo ExecMainStatus=2",
@@ -354,7 +354,7 @@ test("doctor explains why no exporter runs", async (t) => {
   );
 });
 
-test("doctor notices that corosync runs with other nodes than its file lists", async () => {
+test("doctor fails if the running corosync has other node IDs than corosync.conf", async () => {
   async function checked(files: Texts, ...nodeIds: number[]) {
     const nodes = nodeIds.map((nodeId) => ({
       nodeId,
@@ -387,7 +387,7 @@ test("doctor waits for the check of the configuration on a host where Node.js ta
   );
 });
 
-test("doctor names a line with flags that systemd ignores, and shows no flag", async () => {
+test("doctor reports an ARGS line that systemd ignores, without printing the flags in it", async () => {
   async function checked(file: string) {
     const text = textOf(
       await checkServiceFiles(

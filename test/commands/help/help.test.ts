@@ -74,7 +74,7 @@ const releasedFlags: Readonly<Record<ProgramMode, readonly string[]>> = {
   qnetd: [...SERVER_FLAGS, "--qnetd.socket"],
 };
 
-test("help, command reference and man page list the same flags under each command, and every released one", () => {
+test("--help, command reference and man page list the same flags for each command, including all flags of release 0.3.0", () => {
   const reference = readFileSync("docs/reference/commands.md", "utf8");
   const man = manPage("1.2.3").replaceAll("\\-", "-");
   for (const mode of ["exporter", ...commandNames] as const) {

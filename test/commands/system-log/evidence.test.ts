@@ -194,7 +194,7 @@ test(
   },
 );
 
-test("each fencing has its own reason", needs("journal-remote"), async () => {
+test("each fencing of a node is reported with the reason that was logged for it", needs("journal-remote"), async () => {
   const log = [
     STOP_FAILED,
     planned("web failed there"),
@@ -266,7 +266,7 @@ test(
 );
 
 test(
-  "what an ordinary user can log is not evidence",
+  "log entries that an unprivileged user can forge are ignored",
   needs("journal-remote"),
   async () => {
     const log = [
@@ -296,7 +296,7 @@ test(
 );
 
 test(
-  "the victim's own log shows SBD, the watchdog of Proxmox VE and an OOM kill",
+  "a reset by SBD or Proxmox VE's watchdog, and an OOM kill of corosync, are found in the affected node's log",
   needs("journal-remote"),
   async () => {
     const command = (disk: string) =>
@@ -352,7 +352,7 @@ test(
 );
 
 test(
-  "a watchdog's warning is evidence only if it was not withdrawn before a reset",
+  "a watchdog warning is reported only if the host was reset before the watchdog logged a recovery",
   needs("journal-remote"),
   async () => {
     const servant = (text: string) =>
@@ -392,7 +392,7 @@ test(
 );
 
 test(
-  "the HA master of Proxmox VE shows which node it declared fenced",
+  "a fencing that pve-ha-crm acknowledged is reported for the affected node only",
   needs("journal-remote"),
   async () => {
     const log = ["node2", "node3"].map((name) =>
@@ -408,7 +408,7 @@ test(
 );
 
 test(
-  "a network card that hangs is evidence, quoted without its registers",
+  "a hung network card is reported, and its log entry is quoted without the register dump",
   needs("journal-remote"),
   async () => {
     const line = "e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:";
@@ -425,7 +425,7 @@ test(
 );
 
 test(
-  "lost carrier below a ring's VLAN and bridge is evidence, in the words of each driver",
+  "a carrier loss on the port below a ring's VLAN and bridge is recognised in each driver's wording",
   needs("journal-remote"),
   async () => {
     for (const line of [
@@ -452,7 +452,7 @@ test(
 );
 
 test(
-  "an earlier blip does not hide a later loss of carrier, and a burst counts once",
+  "carrier losses one second apart are reported once, and a much later one separately",
   needs("journal-remote"),
   async () => {
     const log = [10, 11, 99].map((seconds) => ({
@@ -491,7 +491,7 @@ test(
 );
 
 test(
-  "a log that begins after the incident is reported",
+  "if the system log begins after the incident, a note says that it does not go back that far",
   needs("journal-remote"),
   async () => {
     const { notes } = await read([], {
@@ -542,7 +542,7 @@ test("a missing journalctl is reported in one line", async () => {
   });
 });
 
-test("a journalctl that hangs is given up on", async () => {
+test("a hanging journalctl times out, and a note says that the log was not read completely", async () => {
   const run = toolRunner(process.env, 100);
   const { notes } = await readEvidence(QUERY, {}, () =>
     run("sleep", ["infinity"]),

@@ -9,7 +9,7 @@ import {
 import { netrcLogin } from "../../../src/config/client/client-netrc.ts";
 import { folderOf } from "../../service/http/serve.ts";
 
-test("a peer is a host, a host with a port, or a URL", async (t) => {
+test("an entry under peers is accepted as a host, a host with a port, or a URL", async (t) => {
   const file = `peers:
   a: a.example.com
   2: 10.1.0.2:80

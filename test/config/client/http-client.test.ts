@@ -51,7 +51,7 @@ async function post(request: Promise<Request>): Promise<Echo> {
   return JSON.parse(text) as Echo;
 }
 
-test("passwords, tokens and headers arrive byte by byte", async (t) => {
+test("passwords, tokens and headers are sent with their bytes unchanged, whatever their encoding", async (t) => {
   const url = `http://127.0.0.1:${await listen(t, http.createServer(echo))}`;
   const folder = folderOf(t, { user: "dave\n", team: " ops \n" });
   // In ISO 8859-1.

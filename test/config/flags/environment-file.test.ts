@@ -18,7 +18,7 @@ const cases: readonly (readonly [file: string, words: readonly string[]])[] = [
   ['ARGS="--a"\nARGS="--b"\nSITE="\nARGS=--c"\n', ["--b"]],
 ];
 
-test("ARGS becomes the same flags as under systemd", () => {
+test("ARGS in an environment file is split into the same arguments as systemd would pass", () => {
   for (const [file, words] of cases) {
     const { ARGS = "" } = parseEnvironmentFile(file);
     assert.deepEqual(splitWords(ARGS), words, file);

@@ -107,7 +107,7 @@ test("an invalid flag is refused with its name, its value and what is accepted",
   }
 });
 
-test("the journal folder and sockets of systemd are used", async () => {
+test("systemd's STATE_DIRECTORY sets the journal path, and its LISTEN_FDS the sockets to listen on", async () => {
   const env = {
     STATE_DIRECTORY: "/var/lib/private/x:/var/lib/y",
     LISTEN_FDS: "2",

@@ -35,7 +35,7 @@ external_labels:
   assert.deepEqual(client.headers, { Authorization: ["Bearer secret"] });
 });
 
-test("a whole prometheus.yml names the same Alertmanagers and labels as for Prometheus", async () => {
+test("Alertmanagers and external labels are read from a complete prometheus.yml", async () => {
   const { alertmanagers, externalLabels } = await read(
     `
 global:
@@ -122,7 +122,7 @@ const mistakes: readonly [
     /:3: .*"basic_aut" .*expected basic_auth$/,
   ],
   [
-    "no URL",
+    "a URL without a scheme",
     "alertmanagers:\n  - url: s3cret:9093\n",
     /:2: url: expected one http/,
   ],
@@ -132,7 +132,7 @@ const mistakes: readonly [
     /:2: .*without user and password/,
   ],
   [
-    "a password as login",
+    "USER:PASSWORD as the value of basic_auth",
     `${head}    basic_auth: dave:s3cret\n`,
     /:3: basic_auth: expected a map with username/,
   ],
@@ -142,22 +142,22 @@ const mistakes: readonly [
     /:3: basic_auth: expected only username/,
   ],
   [
-    "a password that is nearly a key",
+    "a password that resembles a misspelt key",
     `${head}    basic_auth: { dave, passw0rd }\n`,
     /:3: basic_auth: expected only username/,
   ],
   [
-    "an alias that was to be a password",
+    "an unquoted password that starts with *",
     `${head}    basic_auth: { username: a, password: *s3cret }\n`,
     /:3: expected a text that starts with \* in 'quotes'$/,
   ],
   [
-    "two logins",
+    "basic_auth together with authorization",
     `${head}    basic_auth: { username: a, password: s3cret }\n    authorization: { credentials: s3cret }\n`,
     /:4: .*either basic_auth, authorization or bearer_token/,
   ],
   [
-    "a password instead of its file",
+    "a password as the value of password_file",
     `${head}    basic_auth: { username: a, password_file: s3cret }\n`,
     /:3: .*password_file: expected a file that can be read \(ENOENT/,
   ],
@@ -177,17 +177,17 @@ const mistakes: readonly [
     /:3: .*"oauth2" is not accepted/,
   ],
   [
-    "a configuration of Alertmanager",
+    "an alertmanager.yml",
     "route: {}\n",
     /:1: "route" is not accepted, expected only notify, (?!.*scrape_configs)/,
   ],
   [
-    "a typing error beside keys of Prometheus",
+    "a misspelt external_labels under global",
     "global: { external_label: { a: b } }\n",
     /:1: global: "external_label" .*expected external_labels$/,
   ],
   [
-    "a label that is none",
+    "an invalid label name",
     "external_labels:\n  a-b: c\n",
     /:2: external_labels: expected a label name/,
   ],
@@ -217,13 +217,13 @@ const mistakes: readonly [
     /:4: expected a plain space instead of the no-break space/,
   ],
   [
-    "both ways to name an Alertmanager",
+    "an Alertmanager with both url and scheme",
     `${head}    scheme: https\n`,
     /:3: scheme: expected either url or scheme, not both$/,
   ],
   ["a code fence", `\`\`\`yaml\n${head}\`\`\`\n`, /:1: expected YAML without/],
-  ["a key twice", head + head, /:3: expected each key once, but line 1 has/],
-  ["capitals", "notify:\n  - URL: s3cret\n", /"URL" .* expected url$/],
+  ["a duplicate key", head + head, /:3: expected each key once, but line 1 has/],
+  ["a key in upper case", "notify:\n  - URL: s3cret\n", /"URL" .* expected url$/],
   ["two documents", `${head}---\n${head}`, /:4: expected only one YAML/],
   [
     "ISO 8859-1",
@@ -231,7 +231,7 @@ const mistakes: readonly [
     /:2: external_labels: expected UTF-8, .*ISO 8859-1/,
   ],
   ["UTF-32", Buffer.from("fffe000061000000", "hex"), /"utf-32"/],
-  ["43 MB", Buffer.alloc(43e6, "#"), /larger than 256 KiB/],
+  ["a file of 43 MB", Buffer.alloc(43e6, "#"), /larger than 256 KiB/],
   ["thousands of brackets", "[".repeat(200_000), /:1: expected valid YAML/],
 ];
 for (const [name, text, expected] of mistakes) {

@@ -7,7 +7,7 @@ import { folderOf } from "../../service/http/serve.ts";
 
 const read = (...flags: readonly string[]) => readExporterFlags(flags, {});
 
-test("a service is known by its host or its prefix, and shown without secrets", async () => {
+test("the notification service is detected from the URL's host or prefix, and logged without secrets", async () => {
   const services = {
     "https://ntfy.sh/s3cret": "ntfy",
     "https://hooks.slack.com/services/T/B/s3cret": "slack",
@@ -28,7 +28,7 @@ test("a service is known by its host or its prefix, and shown without secrets", 
   assert.doesNotMatch(JSON.stringify(settingsOf(config)), /s3cret/);
 });
 
-test("the refusal of a URL names its one mistake, and does not quote it", async () => {
+test("an invalid --notify.url is refused with its specific mistake, without quoting the URL", async () => {
   const mistakes = {
     "http://push.example:8080/s3cret": /as in ntfy\+http:\/\/HOST\/TOPIC: /,
     "https://ntfy.sh.example/s3cret": /name of the service before the URL/,
@@ -48,13 +48,13 @@ test("the refusal of a URL names its one mistake, and does not quote it", async 
   }
 });
 
-test("a recipient keeps its +, and a user name is a local mailbox", () => {
+test("a mail recipient keeps a + in its address, and one without a domain gets @localhost", () => {
   const target = notifyUrl.parse("smtp://localhost?to=root,ops+a@example.org");
   assert.ok(target?.service === "mail");
   assert.deepEqual(target.to, ["root@localhost", "ops+a@example.org"]);
 });
 
-test("the receivers of two files add up, and a login may lack a user name", async (t) => {
+test("receivers and labels of two files are merged, and basic_auth accepts an empty user name", async (t) => {
   const folder = folderOf(t, {
     a: "alertmanagers: [{ url: 'http://am' }]\nexternal_labels: { a: 1, b: 1 }",
     b: "notify: [{ url: 'ntfy+http://push/a', basic_auth: { username: '', password: tk } }]\nexternal_labels: { b: 2 }",
@@ -93,7 +93,7 @@ test("two entries with the same URL and different API keys are two receivers, an
   );
 });
 
-test("an overridden flag and a chat's URL as a webhook are named in warnings", async () => {
+test("a repeated flag and a Discord URL in --webhook.url each cause a warning", async () => {
   const { warnings } = await read(
     "--log.level=warn",
     "--log.level=info",
@@ -105,7 +105,7 @@ test("an overridden flag and a chat's URL as a webhook are named in warnings", a
   );
 });
 
-test("--web.external-url ends with a slash, and must be a plain URL", async () => {
+test("--web.external-url gets a trailing slash, and is refused unless it is an HTTP URL without login, query or fragment", async () => {
   const { externalUrl } = await read("--web.external-url=https://proxy/node1");
   assert.equal(externalUrl, "https://proxy/node1/");
   for (const url of [

@@ -43,7 +43,7 @@ const refusals: readonly (readonly [rule: string, reason: RegExp])[] = [
   [`action: keep, regex: '(${"a".repeat(10)}){1000}'`, /simpler regular/],
 ];
 
-test("a refusal names the line and the mistake", async (t) => {
+test("an invalid relabel rule is refused with its line and its mistake", async (t) => {
   for (const [rule, reason] of refusals) {
     await assert.rejects(
       readRules(t, ["action: keep, source_labels: [team], regex: infra", rule]),
@@ -58,7 +58,7 @@ test("a refusal names the line and the mistake", async (t) => {
   }
 });
 
-test("a label that tells alerts apart may be renamed", async (t) => {
+test("rules may drop node_name if they first copy it to another label", async (t) => {
   const rules = await readRules(t, [
     "source_labels: [node_name], target_label: host",
     "action: labeldrop, regex: node_name",
@@ -66,7 +66,7 @@ test("a label that tells alerts apart may be renamed", async (t) => {
   assert.deepEqual(relabel({ node_name: "a" }, rules), { host: "a" });
 });
 
-test("a cluster may get a fixed name", async (t) => {
+test("a rule may set cluster_name to a constant", async (t) => {
   const rules = await readRules(t, [
     "target_label: cluster_name, replacement: berlin",
   ]);
@@ -75,7 +75,7 @@ test("a cluster may get a fixed name", async (t) => {
   });
 });
 
-test("an expression on which a backtracking engine never ends is harmless", async (t) => {
+test("a regular expression that is prone to catastrophic backtracking does not hang relabelling", async (t) => {
   const rules = await readRules(t, [
     "action: drop, source_labels: [a], regex: '(a+)+b'",
   ]);
@@ -89,7 +89,7 @@ test("rules that double a label again and again do not fill the memory", async (
   assert.equal(relabel({ a: "x" }, rules)?.["a"], "x".repeat(4_096));
 });
 
-test("an external label that every alert has already gets a warning", () => {
+test("an external label such as severity gets a warning, because every alert overrides it", () => {
   const [warning = "", ...others] = externalLabelWarnings({
     severity: "page",
     cluster_name: "shop",

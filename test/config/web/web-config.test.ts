@@ -156,7 +156,7 @@ function prepareFiles(t: TestContext): string {
 }
 
 test(
-  "a web config is accepted, or refused with a one-line error",
+  "valid web configs are accepted, and invalid ones are refused with a one-line error",
   needs("openssl"),
   async (t) => {
     const path = prepareFiles(t);
@@ -208,7 +208,7 @@ test(
   },
 );
 
-test("users are read as written, and a header can have several lines", async (t) => {
+test("user names such as 00123 or True stay strings, and a multi-line header is joined into one line", async (t) => {
   const names = [
     "00123",
     "1e3",

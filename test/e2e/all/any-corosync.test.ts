@@ -11,7 +11,7 @@ const nodeLists = isCorosync2()
   : (["ids"] as const);
 
 for (const nodeList of nodeLists) {
-  test(`with node list "${nodeList}", scrapes and commands follow a cut and its end`, async () => {
+  test(`with node list "${nodeList}", metrics and commands report that a node is cut off and then rejoins`, async () => {
     await using cluster = await startCluster({ nodes: 3, nodeList });
     const [asked, victim] = [cluster.node(1), cluster.node(3)];
     const exporters = await startExporters(cluster);

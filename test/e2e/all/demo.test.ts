@@ -16,7 +16,7 @@ import { folderOf } from "../../service/http/serve.ts";
 
 const ANY_PORT = "--web.listen-address=127.0.0.1:0";
 
-test("an ordinary user gets three real nodes, whose notifications leave the namespaces", async (t) => {
+test("without root, the demo starts three real nodes whose notifications reach receivers on the host", async (t) => {
   let received = "";
   const ntfy = createServer((request, response) => {
     void text(request).then((body) => {
@@ -62,7 +62,7 @@ test("an ordinary user gets three real nodes, whose notifications leave the name
   );
 });
 
-test("with TLS, a node boots again and its page is reachable", async (t) => {
+test("with TLS, a demo node serves /metrics again after it is powered off and booted", async (t) => {
   const { ca, issue } = await createAuthority();
   const folder = folderOf(t, { ...(await issue("demo", ["IP:127.0.0.1"])) });
   const file = join(folder, "web.yml");

@@ -14,7 +14,7 @@ import { says } from "../../commands/doctor/says.ts";
 
 const CONF = "/etc/corosync/corosync.conf";
 
-test("a full /dev/shm is named, before and after the exporter has to reconnect", async () => {
+test("the commands report a full /dev/shm, both before and after the exporter has to reconnect to corosync", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     quorum: { two_node: 1 },
@@ -72,7 +72,7 @@ test("a corosync-qdevice that is not running is told apart from one that is not 
   );
 });
 
-test("the authkey is named when nodes with different keys never meet", async () => {
+test("status --cluster and doctor suggest comparing the authkey if nodes with different keys never form a cluster", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     start: false,
@@ -95,7 +95,7 @@ test("the authkey is named when nodes with different keys never meet", async () 
   );
 });
 
-test("nodes without a name are shown by their host name, and one that resolves to loopback is named", async () => {
+test("nodes without a name are shown by their ring host name, and a name that resolves to loopback is reported", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     start: false,
@@ -139,7 +139,7 @@ test("nodes without a name are shown by their host name, and one that resolves t
   );
 });
 
-test("a ring address that is not on its host, and differs between the nodes, is named", async () => {
+test("doctor and status --cluster report a ring address that is not on its host and differs between the nodes", async () => {
   await using cluster = await startCluster({ nodes: 2, start: false });
   const [wrong, other] = [cluster.node(1), cluster.node(2)];
   await wrong.run(`sed -i 's/10.0.0.1$/10.0.0.77/' ${CONF}`);
@@ -191,7 +191,7 @@ test("doctor names the node with a smaller MTU", async () => {
 });
 
 for (const qnetdNetwork of ["ring0", "management"] as const) {
-  test(`doctor notes a quorum device only if it is reached over the only ring: ${qnetdNetwork}`, async () => {
+  test(`doctor warns only if qnetd shares the network of the single ring: qnetd on ${qnetdNetwork}`, async () => {
     await using cluster = await startCluster({
       nodes: 2,
       qdevice: true,

@@ -31,7 +31,7 @@ function untilFound(
   });
 }
 
-test("a late token and a lost one are counted if the node comes back in time, and a restart or cleared statistics count as neither", async () => {
+test("brief freezes of a peer are counted as token gaps, but restarting its corosync or clearing statistics is not", async () => {
   await using cluster = await startCluster({
     nodes: 3,
     totem: { transport: "udpu", token: 8000 },

@@ -16,7 +16,7 @@ const isUp = (exporter: Exporter, value: number) =>
     return scrape.value("votequorum_up") === value;
   });
 
-test("corosync can start after the exporter", async () => {
+test("votequorum_up goes from 0 to 1 when corosync starts after the exporter", async () => {
   await using cluster = await startCluster({ nodes: 1, start: false });
   const node = cluster.node(1);
   const exporter = await startExporter(node);
@@ -25,7 +25,7 @@ test("corosync can start after the exporter", async () => {
   await isUp(exporter, 1);
 });
 
-test("after ten kills of corosync no thread, file descriptor or shared memory is left", async () => {
+test("the exporter leaks no threads, file descriptors or shared memory when corosync is killed ten times", async () => {
   await using cluster = await startCluster({ nodes: 1 });
   const node = cluster.node(1);
   const exporter = await startExporter(node);
@@ -118,7 +118,7 @@ test("a node removed from corosync.conf is not reported as missing", async () =>
   await isListed(false);
 });
 
-test("a node taken out of corosync.conf while it runs keeps its name", async () => {
+test("a running node that is removed from corosync.conf keeps its node_name label", async () => {
   await using cluster = await startCluster({ nodes: 2 });
   const node = cluster.node(2);
   const exporter = await startExporter(node);

@@ -98,7 +98,7 @@ test("why names who fenced a node that had left, and ignores what an ordinary us
   assert.doesNotMatch(answer, /forged|probably/);
 });
 
-test("why names the resource that failed to stop, or the node that knows it", async (context) => {
+test("after a fencing, why names the resource that failed to stop, or points to the DC if it is run elsewhere", async (context) => {
   const { dc, victim, bystander, untilReset } = await startRoles(context);
   await dc.run(`cibadmin --create --scope constraints --xml-text '<rsc_location id="place" rsc-pattern="db" node="${victim.name}" score="INFINITY"/>'
     cibadmin --create --scope resources --xml-text '<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>'

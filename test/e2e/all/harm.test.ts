@@ -23,7 +23,7 @@ import { privateMiB } from "../../bench/measure.ts";
 const MEASURED_MS = 5_000;
 const LINK = "corosync_knet_link_connected";
 
-test("corosync idles during a long sync, also if a request was under way or commands are run", async (t) => {
+test("the exporter does not make corosync busy-loop during a long sync, even with a pending request or running commands", async (t) => {
   await using cluster = await startCluster({
     nodes: 4,
     qdevice: true,
@@ -64,7 +64,7 @@ test("corosync idles during a long sync, also if a request was under way or comm
   assertNoComplaints(logged);
 });
 
-test("a sync that is stuck before votequorum calls back is reported, and corosync idles", async (t) => {
+test("a sync that gets stuck before votequorum's callback is reported, without making corosync busy-loop", async (t) => {
   await using cluster = await startCluster({
     nodes: 4,
     timers: "default",
@@ -99,7 +99,7 @@ test("a sync that is stuck before votequorum calls back is reported, and corosyn
     );
 });
 
-test("corosync idles while its send queue is full, and the exporter keeps watching", async (t) => {
+test("while corosync's send queue is full, the exporter keeps votequorum_up at 1 and does not make corosync busy-loop", async (t) => {
   await using cluster = await startCluster({
     nodes: 3,
     start: false,
@@ -137,7 +137,7 @@ test("corosync idles while its send queue is full, and the exporter keeps watchi
     await until("the queue is full", async () =>
       /flow_control .* 2$/m.test(await clientsOf(node)),
     );
-  // They can have unread requests too.
+  // Kill the senders, because their unread requests could also make corosync spin.
   await Promise.all(senders.map(kill));
 
   await assertNotSpinning(t, cluster);
@@ -148,7 +148,7 @@ test("corosync idles while its send queue is full, and the exporter keeps watchi
   assertNoComplaints(logged);
 });
 
-test("reloads and pauses cost corosync no more memory or log lines, and no node list is mixed", async (t) => {
+test("during corosync reloads and freezes, the exporter causes no leak or extra log lines in corosync, and never mixes two node lists", async (t) => {
   await using cluster = await startCluster({ nodes: 3, twoRings: true });
   const [watched, control] = [cluster.node(1), cluster.node(2)];
   const exporter = await watch(watched);
@@ -176,7 +176,8 @@ test("reloads and pauses cost corosync no more memory or log lines, and no node 
     for (const { corosync } of [watched, control]) corosync.thaw();
     hashes.add((await exporter.scrape()).value("corosync_config_hash"));
   }
-  // Longer than any before. After a shorter one, malloc may keep the 2 MiB of each removed node, depending on what lies behind them.
+  // End with the longest node list. After a shorter one, malloc may or may not release the 2 MiB of each removed node,
+  // depending on the heap's layout.
   await writeLayout(cluster, { extraNodes: 10, links: 2 });
   await until("a reload", () => cluster.node(3).run("corosync-cfgtool -R"));
   await exporter.shows(
@@ -247,7 +248,7 @@ async function assertNotSpinning(
   );
 }
 
-/** Of corosync's main thread. */
+/** Measures the CPU usage of corosync's main thread. */
 async function busyPercent({ corosync }: ClusterNode): Promise<number> {
   const usedMs = () =>
     Number.parseInt(

@@ -20,14 +20,14 @@ const incidents: readonly Incident[] = [
   },
   {
     name: "two-off",
-    what: "two nodes without power page once, and are a ticket later",
+    what: "two nodes without power cause one page, and later one ticket",
     steps: ["off 4 5", "wait 80"],
     pages: 1,
     tickets: 1,
   },
   {
     name: "power",
-    what: "a whole cluster without power pages once, is resolved, and is one ticket for the reset",
+    what: "a power failure of the whole cluster causes one page that is resolved, and one ticket for the resets",
     cluster: { nodes: 3 },
     steps: ["off 1 2 3", "wait 20", "boot 1 2 3", "wait 60"],
     pages: 1,
@@ -86,7 +86,7 @@ const incidents: readonly Incident[] = [
   },
   {
     name: "link-flapping",
-    what: "one of two links that goes down every few minutes is one ticket, although it both loses pings and flaps",
+    what: "a redundant link that goes down every few minutes raises one ticket, although it both loses pings and flaps",
     cluster: { nodes: 3, twoRings: true },
     steps: [...flappingLink("ring1", 8, { down: 1.5, up: 9 }), "wait 20"],
     pages: 0,

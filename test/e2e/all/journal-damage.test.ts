@@ -32,7 +32,7 @@ async function alertsOf({ name }: ClusterNode): Promise<readonly string[]> {
   return alerts.map(({ labels }) => labels.alertname);
 }
 
-/** Stops it at the end, which delivers whatever it had to send. */
+/** Asserts that the exporter works and raises no alert. It is stopped before alerts are checked, to flush them. */
 async function assertCalm(
   node: ClusterNode,
   exporter: Exporter,
@@ -54,7 +54,7 @@ async function changeBootId(node: ClusterNode): Promise<void> {
   await node.run("cd /proc/sys/kernel/random && cat uuid >boot_id");
 }
 
-test("a clean reboot with a full disk is no reset, and a real reset is reported again once there is space", async () => {
+test("a clean reboot with a full disk does not raise CorosyncNodeReset, but an unclean one does once there is space again", async () => {
   const node = cluster.node(1);
   await node.run(
     "mkdir /run/disk && mount -t tmpfs -o size=64k tmpfs /run/disk",
@@ -97,7 +97,7 @@ test("a clean reboot with a full disk is no reset, and a real reset is reported 
   );
 });
 
-test("after a clean reboot, a damaged or oversized journal raises no alert and the next loss pages", async () => {
+test("after a clean reboot, a damaged or oversized journal raises no alert and the next quorum loss still pages", async () => {
   const node = cluster.node(2);
   const exporter = await startExporter(node, [
     `--alertmanager.url=${alertmanagerUrl}`,

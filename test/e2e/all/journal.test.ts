@@ -15,7 +15,7 @@ before(async () => {
 });
 after(() => cluster.end());
 
-/** Expected votes, because they change much faster than quorum. */
+/** Counts changes of expected votes, which a test can cause much faster than changes of quorum. */
 function changes(scrape: Scrape): number {
   const counts = scrape.all("votequorum_expected_votes_changes_total");
   return counts.reduce((sum, { value }) => sum + value, 0);
@@ -32,7 +32,7 @@ async function setExpectedVotes(votes: number): Promise<void> {
   await cluster.node(1).run(`corosync-quorumtool -e ${votes}`);
 }
 
-test("after kill -9 at any time, changes that have reached the file are counted once", async () => {
+test("after kill -9 of the exporter, vote changes in its journal are neither lost nor counted twice", async () => {
   const exporter = await startExporter(cluster.node(1));
   let made = 0;
   for (let round = 0; round < 20; round += 1) {
@@ -77,7 +77,7 @@ test("after kill -9 without quorum, votequorum_inquorate_seconds_total does not 
   await cluster.untilComplete();
 });
 
-test("with a full disk changes are shown and errors counted, and the journal is complete once there is space", async () => {
+test("with a full disk, metrics still count changes and write errors, and the journal catches up once there is space", async () => {
   const node = cluster.node(2);
   await node.run("mount -t tmpfs -o size=64k tmpfs /var/log/corosync");
   const flags = ["--journal.path=/var/log/corosync/journal.jsonl"];

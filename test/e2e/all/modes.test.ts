@@ -5,7 +5,7 @@ import { startCluster } from "../../../lab/cluster.ts";
 import { startExporter } from "../../../lab/exporter.ts";
 import { agree } from "../agree.ts";
 
-test("two_node: one of two may fail, and the other one keeps quorum", async () => {
+test("two_node: metrics show one tolerated failure, and still show quorum after one node has failed", async () => {
   const quorum = { two_node: 1 };
   await using cluster = await startCluster({ nodes: 2, quorum });
   const node = cluster.node(1);
@@ -22,7 +22,7 @@ test("two_node: one of two may fail, and the other one keeps quorum", async () =
   assert.equal(alone.value("votequorum_node_failures_tolerated"), 0);
 });
 
-test("wait_for_all: a majority has no quorum until all nodes were members, and the status explains why", async () => {
+test("wait_for_all: metrics show no quorum and corosync_wait_for_all_status 1 until all nodes have joined", async () => {
   await using cluster = await startCluster({
     nodes: 3,
     quorum: { wait_for_all: 1 },
@@ -64,7 +64,7 @@ test("last_man_standing: reduced expected votes are shown and counted, although 
   assert.equal(fewer.value("votequorum_expected_votes_changes_total", down), 1);
 });
 
-test("auto_tie_breaker: only the half with the lowest node ID keeps quorum", async () => {
+test("auto_tie_breaker: after an even split, metrics show quorum only in the half with the lowest node ID", async () => {
   const quorum = { auto_tie_breaker: 1 };
   await using cluster = await startCluster({ nodes: 4, quorum });
   const [winner, loser] = [cluster.node(1), cluster.node(3)];

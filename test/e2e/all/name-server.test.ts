@@ -55,7 +55,7 @@ async function setUp(t: TestContext) {
   return { cluster, node, nameServer, exporter, titles, testAlert };
 }
 
-test("the first page arrives although the name server is dead and reading its files hangs", async (t) => {
+test("the first notification is delivered although DNS is down and reading the token and CA files hangs", async (t) => {
   const { cluster, node, nameServer, titles } = await setUp(t);
   nameServer.setSilent(true);
   // Opening a FIFO blocks, like a read from a stuck disk.

@@ -17,7 +17,7 @@ async function edit(
   }
 }
 
-test("a link that a refused reload has deleted from cmap is still watched", async () => {
+test("a link still has metrics after a refused corosync reload has deleted its address from cmap", async () => {
   await using cluster = await startCluster({ nodes: 2, twoRings: true });
   const [node, peer] = [cluster.node(1), cluster.node(2)];
   await edit(cluster.nodes, (conf) =>
@@ -32,7 +32,7 @@ test("a link that a refused reload has deleted from cmap is still watched", asyn
   );
 });
 
-test("a node is shut down, quorum is forced, and the node misses an edit", async () => {
+test("status reports a cleanly stopped node and lowered expected votes, and doctor reports an outdated config_version", async () => {
   await using cluster = await startCluster({
     nodes: 3,
     mayFail: true,

@@ -436,7 +436,7 @@ function cutOff(number: number): Step {
 }
 
 describe(
-  "the margin and ok-to-stop are what happens",
+  "the tolerated failures and the answer of ok-to-stop match what corosync does when the nodes stop",
   { concurrency: 2 },
   () => {
     for (const [mode, options, ...steps] of modes) {

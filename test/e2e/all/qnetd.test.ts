@@ -8,7 +8,7 @@ import { launchCommand } from "../../../lab/launcher.ts";
 import { until } from "../../../lab/until.ts";
 import { configure, type Device, startDevice } from "../../qnetd/device.ts";
 
-test("a failed quorum device raises one ticket for all its clusters, a disconnected cluster one, and a restart none", async () => {
+test("a qnetd failure raises one ticket for all its clusters, a disconnected cluster raises its own, and a qnetd restart raises none", async () => {
   await using device = await startDevice(["north", "south", "east"]);
   const { qnetd, exporter, clusters } = device;
   const healthy = { north: "11", south: "11", east: "11" };

@@ -66,7 +66,7 @@ async function sentCounts(): Promise<readonly number[]> {
   return scrape.all("votequorum_receiver_sent_total").map(({ value }) => value);
 }
 
-test("with an invalid default file the exporter starts all the same, and a reload mends it", async () => {
+test("the exporter starts despite an invalid default config.yml, and a reload applies the corrected file", async () => {
   await write("notify:\n  - url: http://ntfy:8080/s3cret\n");
   const env = { CONFIGURATION_DIRECTORY: FOLDER };
   exporter = await startExporter(cluster.node(1), [], { env });
@@ -83,7 +83,7 @@ test("with an invalid default file the exporter starts all the same, and a reloa
   });
 });
 
-test("an invalid file is refused with its reason, and changes nothing", async () => {
+test("reloading an invalid file fails with the reason, and keeps the current receivers", async () => {
   await write("notify:\n  - url: http://ntfy:8080/s3cret\n");
   const { exitCode, stdout } = await reload();
   assert.equal(exitCode, 1);
@@ -95,7 +95,7 @@ test("an invalid file is refused with its reason, and changes nothing", async ()
   assert.doesNotMatch(stdout + exporter.service.stderr, /s3cret/);
 });
 
-test("a receiver that SIGHUP adds hears of the open incident", async () => {
+test("a receiver that is added by SIGHUP is notified of the ongoing quorum loss", async () => {
   await configure("added", "kept", "removed");
   process.kill(Number(exporter.service.pid), "SIGHUP");
   await until("both have it", () => received("added").length === 2);

@@ -17,7 +17,7 @@ const [, script = ""] =
     readFileSync("docs/operate/maintenance.md", "utf8"),
   ) ?? [];
 
-test("the script for a rolling upgrade reboots one node after the other without a loss of quorum, or none", async (t) => {
+test("the manual's rolling upgrade script reboots each node without losing quorum, and aborts if a node does not rejoin", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "rolling-"));
   t.after(() => rmSync(folder, { recursive: true }));
   await using cluster = await startCluster({ nodes: 3 });

@@ -116,7 +116,7 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
   const certified = addTo(client, "tls_config", block("cert_file:"));
 
   await t.test(
-    "commands work with an own CA, a password and another port",
+    "commands work with a private CA, a password and another port",
     async () => {
       await serve(web, { certifiesRing: true });
       await allName(
@@ -169,7 +169,7 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
     },
   );
 
-  await t.test("a reboot that costs quorum is refused", async () => {
+  await t.test("molly-guard stops a reboot that would lose quorum", async () => {
     await cluster.node(3).corosync.stop();
     await guardSays(/NO: without node1, 1 of 3 votes.*exit code 1/);
   });

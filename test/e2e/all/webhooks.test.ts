@@ -112,7 +112,7 @@ test("a two_node split is reported although some webhooks are broken", async (t)
     },
   );
 
-  await t.test("each receiver's health is shown, and no secret", async () => {
+  await t.test("each receiver's health is exported, and no output contains the secrets of its URL", async () => {
     assert.equal(printed.exitCode, 1);
     const healthy = (await exporter.scrape()).all(
       "votequorum_receiver_healthy",

@@ -52,7 +52,7 @@ test("for a node that was cut off and then reset, why names the network failure 
   });
 });
 
-test("with udpu, why reports a blocked cluster for a cable that is back before any node is dropped", async () => {
+test("with udpu, why reports a blocked cluster if a pulled cable is reconnected before any node is dropped", async () => {
   await using cluster = await startCluster({
     nodes: 2,
     quorum: { two_node: 1 },

@@ -16,7 +16,7 @@ function usersFile(t: TestContext, users: Readonly<Record<string, string>>) {
   return join(folderOf(t, { "web.yml": text }), "web.yml");
 }
 
-test("logins work like with exporter-toolkit", async (t) => {
+test("a missing or wrong login gets 401 as in exporter-toolkit, except on /-/healthy", async (t) => {
   const { get } = await serve(t, { webConfigFile: usersFile(t, hashes) });
   const cases = [
     [undefined, 401],
@@ -95,7 +95,7 @@ test("a changed password is valid without a restart, and the old one is not", as
   assert.equal((await get("/metrics", { auth })).status, 401);
 });
 
-test("requests beyond rate_limit get status 429, except probes", async (t) => {
+test("requests beyond rate_limit get status 429, except on /-/healthy", async (t) => {
   const rate_limit = { interval: "1h", burst: 2 };
   const folder = folderOf(t, { "web.yml": JSON.stringify({ rate_limit }) });
   const { get } = await serve(t, { webConfigFile: join(folder, "web.yml") });

@@ -7,7 +7,7 @@ import type { KnownEvent } from "../../../src/state/quorum/change.ts";
 import { folderOf, serve, until } from "./serve.ts";
 import { events } from "../../api/statuses.ts";
 
-test("events are listed newest first, by time, kind and number", async (t) => {
+test("/api/v1/events lists events newest first, and filters by since, until, before, kind and limit", async (t) => {
   const { get } = await serve(t);
   const cases = [
     ["", [5, 4, 3, 2, 1]],
@@ -68,7 +68,7 @@ async function openStream(port: number, lastEventId?: string, query = "") {
 }
 
 // This is the first test with a stream, because its mock would keep that of an earlier test from clearing its timer.
-test("a new web config ends the stream, and an event at that moment does no harm", async (t) => {
+test("a changed web config ends the event stream, and an event at that moment is not written to it", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
   const webConfigFile = `${folderOf(t, { "web.yml": "{}" })}/web.yml`;
   const listeners = new Set<(events: readonly KnownEvent[]) => void>();
@@ -124,7 +124,7 @@ test("the stream sends missed events first, and then each new one", async (t) =>
   );
 });
 
-test("kinds that version 0.1.0 would misread are only served on request", async (t) => {
+test("event kinds that are newer than version 0.1.0 are served only if the kind parameter asks for them", async (t) => {
   const time = "2026-02-03T02:20:00.000Z";
   const history = () =>
     ["token-lost", "of-a-newer-version", "quorum-lost"].map((kind, index) => ({

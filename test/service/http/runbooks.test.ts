@@ -7,7 +7,7 @@ import { readPages } from "../../docs/pages.ts";
 import { releasedLinks } from "./released-links.ts";
 import { folderOf, serve } from "./serve.ts";
 
-test("each alert has a runbook, released links still open, and all links from there work", async (t) => {
+test("every runbook_url, every link from earlier releases and every link between the pages is served", async (t) => {
   const { get, port } = await serve(t);
   const rules = readdirSync("alerts")
     .filter((name) => name.endsWith(".rules.yml"))
@@ -43,7 +43,7 @@ test("each alert has a runbook, released links still open, and all links from th
   assert.ok(links.has(`${root}/runbooks/`));
 });
 
-test("the pages need a login if the status page needs one", async (t) => {
+test("runbooks and the manual require a login if basic_auth_users is set", async (t) => {
   const users = { alice: hashSync("secret", 4) };
   const web = JSON.stringify({ basic_auth_users: users });
   const webConfigFile = `${folderOf(t, { "web.yml": web })}/web.yml`;

@@ -25,7 +25,7 @@ test("a scrape has the content type that Prometheus 3 requires, also for HEAD", 
   assert.equal(head.body, "");
 });
 
-test("the exporter is always healthy, and ready once corosync has answered", async (t) => {
+test("/-/healthy always returns 200, and /-/ready only once corosync has answered", async (t) => {
   let isReady = false;
   const { get } = await serve(t, {}, { isReady: () => isReady });
   assert.equal((await get("/-/healthy")).status, 200);
@@ -34,13 +34,13 @@ test("the exporter is always healthy, and ready once corosync has answered", asy
   assert.equal((await get("/-/ready")).status, 200);
 });
 
-test("the page is served for any host name", async (t) => {
+test("the status page is served for any Host header", async (t) => {
   const { get } = await serve(t);
   const headers = { host: "pve1.example.com:10064" };
   assert.equal((await get("/", { headers })).status, 200);
 });
 
-test("the headline of the page does not claim that corosync is stopped if it may be out of reach", async (t) => {
+test("after CS_ERR_LIBRARY, the status page says that corosync is not reachable, rather than stopped", async (t) => {
   const summary = explainFailure({
     call: "votequorum_initialize",
     code: "CS_ERR_LIBRARY",
@@ -169,7 +169,7 @@ test("a host name is served on all of its addresses", async (t) => {
   assert.deepEqual(hosts, ["127.0.0.1", "[::1]"]);
 });
 
-test("the listeners are the bound TCP ports, without a host for all addresses", async (t) => {
+test("listeners() returns only TCP ports, with a null host for a wildcard address", async (t) => {
   const listen = [
     { kind: "tcp", host: "", port: 0 },
     { kind: "unix", path: join(folderOf(t), "web.sock") },

@@ -10,7 +10,7 @@ const INTERVAL_MS = 10;
 const configWith = (value: string) =>
   `http_server_config: { headers: { X-Frame-Options: ${value} } }`;
 
-test("an unchanged web config is not read again and again, but a link with a new target is noticed", async (t) => {
+test("an unchanged web config is not read repeatedly, but is reloaded when its symlink gets a new target", async (t) => {
   const folder = folderOf(t, {
     old: configWith("deny"),
     new: configWith("sameorigin"),

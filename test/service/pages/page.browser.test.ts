@@ -86,7 +86,7 @@ test("the page shows when the exporter does not answer, and when it answers agai
   await page.getByRole("alert").waitFor({ state: "hidden" });
 });
 
-test("more open pages than connections of a browser are all updated", async (t) => {
+test("seven tabs all keep updating, although a browser allows only six connections per host", async (t) => {
   let status: StatusDocument = quorate;
   const { port } = await serve(t, {}, { status: () => status });
   const context = await browser.newContext();
@@ -135,7 +135,7 @@ test("an update keeps the chosen range, an opened incident and selected text", a
   assert.ok(await outage.isVisible());
 });
 
-test("a quorum loss of one second is drawn at its place in the week", async (t) => {
+test("a quorum loss of one second is visible at the right position in the one-week timeline", async (t) => {
   const day = 86_400;
   const events = [
     observing(8 * day),
@@ -188,7 +188,7 @@ test("times are in the browser's zone, also after an update, and UTC is one clic
   assert.deepEqual(await days(), ["2026-02-02, UTC-3:30"]);
 });
 
-test("the page fits a phone, and names stay text, in the picture too", async (t) => {
+test("HTML in node and cluster names is shown as text, also in the timeline, and the page still fits a phone", async (t) => {
   const name = `"></title></svg><img src=x onerror="document.title='broken'">`;
   const nameOf = (nodeId: number) => `${name}${nodeId}`;
   const events = [observing(900), ...vanishes(60, 2, nameOf(2))];

@@ -37,7 +37,7 @@ async function replay(options: SceneOptions) {
   };
 }
 
-test("outages of nodes and links have their times, even if they began before the window or still last", async () => {
+test("outages of nodes and links keep their start and end, even if they began before the displayed range or are ongoing", async () => {
   const { up, down } = await replay({
     missing: [3],
     events: [
@@ -54,7 +54,7 @@ test("outages of nodes and links have their times, even if they began before the
   assert.equal(up("quorum"), "5000-0");
 });
 
-test("a new node is not missing before it was added, unlike one that had left", async () => {
+test("an added node is not shown as missing before it was added, while a node that left keeps its downtime", async () => {
   const { up, down } = await replay({
     missing: [3],
     events: [
@@ -95,7 +95,7 @@ test("the timeline is unknown while the exporter was frozen, or since corosync s
   assert.equal(unobserved, "700-600 100-0");
 });
 
-test("in a journal without first values, a state is inferred from its next change or from now, but never across a gap", async () => {
+test("without an observation-started event, a state is inferred from its next change or the current status, but not across unobserved time", async () => {
   const { up, down } = await replay({
     missing: [4],
     events: [
@@ -111,7 +111,7 @@ test("in a journal without first values, a state is inferred from its next chang
   assert.equal(up("quorum"), "400-0");
 });
 
-test("a stall begins when the token was last seen, and is a near miss unless a node was dropped", async () => {
+test("a token loss is dated from the last token seen, and counts as a near miss unless a node was dropped", async () => {
   const { down, nearMisses, unobserved } = await replay({
     events: [
       observing(900),
@@ -145,7 +145,7 @@ test("a quorum loss stays visible if the clock is set back during it", async () 
   assert.equal(down("quorum"), "600-600");
 });
 
-test("a new node does not show the past of the node whose ID it has", async () => {
+test("a new node that reuses an ID does not inherit the former node's timeline", async () => {
   const added = { nodeId: 2, nodeName: "fresh", isMember: false };
   const { up, down } = await replay({
     events: [

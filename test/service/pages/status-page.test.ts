@@ -87,7 +87,7 @@ function textOf(markup: string): string {
   return markup.replace(/<[^>]*>|&nbsp;/g, " ").replace(/\s+/g, " ");
 }
 
-test("the headline is the worst thing that is true, with the matching runbook", () => {
+test("the headline names the most severe current problem, and links to its runbook", () => {
   for (const [expected, options] of Object.entries(verdicts)) {
     const { tone, headline, help } = verdictOf(scene(options).status());
     assert.equal([tone, headline, help].filter(Boolean).join(": "), expected);
@@ -184,7 +184,7 @@ test("a link that has flapped 1,000 times does not push an earlier failure off t
   );
 });
 
-test("the timeline says so if link events of its range were evicted", async (t) => {
+test("the timeline shows a note if link events within its time range were evicted from the journal", async (t) => {
   for (const ago of [60, 100_000]) {
     const events = [
       observing(200_000),
@@ -198,7 +198,7 @@ test("the timeline says so if link events of its range were evicted", async (t) 
   }
 });
 
-test("a new event is in the timeline and the incidents of the very next page", async (t) => {
+test("a new event appears in the timeline and the incidents at the next request, despite the cache", async (t) => {
   let shown = scene({ events: [observing(900)] });
   const { get } = await serve(
     t,
@@ -230,7 +230,7 @@ test("the timeline of a node that was cut off shows that node in red, and not th
   assert.match(body, /aria-label="node5: [^"]*Missing 1×"/);
 });
 
-test("an event of a newer version is shown with its fields, up to a limit", async (t) => {
+test("an event of an unknown kind is shown with its raw fields, truncated to 200 characters", async (t) => {
   const newer = {
     id: 1,
     time: observing(5).time,
@@ -261,7 +261,7 @@ test("following the links to older events shows each event once", async (t) => {
   assert.deepEqual(shown.map(Number).reverse(), votes);
 });
 
-test("other nodes are linked in the way the browser reached this one", () => {
+test("links to other nodes use the same kind of host as the request: short name, FQDN or ring address", () => {
   const link = (host: string, options?: SceneOptions) =>
     shownNodes(scene(options).status(), host)[1]?.url;
   assert.equal(link("node1"), "http://node2:10064/");
@@ -287,7 +287,7 @@ test("other nodes are linked in the way the browser reached this one", () => {
   );
 });
 
-test("a scrape overtakes the pages of many tabs, which read only a part of a full journal in each turn of the event loop", async (t) => {
+test("a scrape is answered while eight status pages are rendering, because they read a full journal in batches", async (t) => {
   const full = crowded();
   const readInTurn = new Set<number>();
   let mostRead = 0;
@@ -314,7 +314,7 @@ test("a scrape overtakes the pages of many tabs, which read only a part of a ful
   assert.ok(mostRead <= 1_100, `${mostRead} events in one turn`);
 });
 
-test("too many pages at once are refused, and the next one is served", async (t) => {
+test("some of 100 concurrent page requests get 503, and a later request is served", async (t) => {
   const { get } = await serve(t, {}, scene({ size: 32 }));
   const answers = await Promise.all(
     Array.from({ length: 100 }, () => get("/")),
