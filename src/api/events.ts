@@ -240,7 +240,7 @@ const anyEventSchema = v.looseObject({
   kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
 });
 
-/** An event of an unknown kind is valid: `isKnownChange` tells them apart. */
+/** Also accepts the kinds of events that only a newer version knows. Use `isKnownChange` to filter them out. */
 export function parseEvent(input: unknown): ParseResult<RecordedEvent> {
   const hasKind = input instanceof Object && "kind" in input;
   const kind = hasKind && typeof input.kind === "string" ? input.kind : "";

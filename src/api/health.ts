@@ -1,4 +1,4 @@
-// How well the cluster works for the node that a status is from, in the terms of Nagios.
+// Rates the status of a node as OK, WARNING, CRITICAL or UNKNOWN, like a Nagios check.
 import type { Finding, Severity } from "../state/health/finding.ts";
 import {
   type FindingCode,
@@ -54,7 +54,10 @@ export function hasFinding(
   return findings.some((finding) => hasCode(finding, code));
 }
 
-/** An invalid configuration is both a finding and a problem, because programs may read either field. */
+/**
+ * Returns the `problems` that are not also `findings`. An invalid configuration is in both, because programs may read
+ * either.
+ */
 export function problemsBesideFindings({
   problems,
   findings,

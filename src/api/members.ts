@@ -7,7 +7,7 @@ export function memberIds({ nodes }: StatusQuorum): readonly number[] {
     .map(({ nodeId }) => nodeId);
 }
 
-/** The nodes that some exporter saw leave as after a clean stop, and that no exporter has as a member. */
+/** The nodes that some exporter saw stop cleanly, and that no exporter lists as a member. */
 export function stoppedIds(
   answers: readonly { readonly status: StatusDocument | null }[],
 ): readonly number[] {

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { count, described, type Parsed } from "./schema.ts";
 
-/** This limit is several times the nodes of the largest cluster. */
+/** The maximum length of each list in a message log: several times the number of nodes in the largest cluster. */
 export const MAX_SUBJECTS = 256;
 
 /** The messages of each topic are sent independently of the others. */
@@ -26,7 +26,7 @@ export type ProblemKind = (typeof problemKinds)[number];
 
 const shortText = v.pipe(v.string(), v.maxLength(512));
 
-/** In memory, these times are on the monotonic clock instead of relative. */
+/** A time in milliseconds. It is relative in the API and the journal, and on the monotonic clock in memory. */
 const time = described(
   "Relative to this answer, so that clocks need not agree.",
   v.pipe(v.number(), v.minValue(-1e13), v.maxValue(0)),

@@ -42,7 +42,7 @@ export function namedNodes(
   return nodes.map((node) => ({ ...node, name: distinctName(node, nodes) }));
 }
 
-/** The nodes that somebody means by `word`. Names and IDs take precedence over aliases. */
+/** Finds the nodes that match a name, ID or alias that the user gave. Names and IDs take precedence over aliases. */
 export function findNodes<Node extends Omit<NamedNode, "addresses">>(
   nodes: readonly Node[],
   word: string,
@@ -70,12 +70,15 @@ function listNodes(status: StatusDocument): StatusConfig["nodes"] {
   const listed = configured.length > 0 ? configured : seenNodes(status);
   const nodeId = ownNodeId(status);
   if (!nodeId || listed.some((node) => node.nodeId === nodeId)) return listed;
-  // A node keeps running after it was removed from corosync.conf, or got another ID there.
+  // Add this node although it is not listed: it keeps running after its entry in corosync.conf is removed or gets another
+  // ID.
   const name = status.nodeName ?? String(nodeId);
   return [...listed, { nodeId, name, addresses: [] }];
 }
 
-/** An address is missing until it has been read, and from the status of an older version. */
+/**
+ * The nodes that corosync has seen. Their addresses are empty until cmap has been read, and in an older version's status.
+ */
 function seenNodes({ config, quorum }: StatusDocument): StatusConfig["nodes"] {
   const discovered = config?.discoveredNodes ?? [];
   const nodes = config === null ? [] : (quorum?.nodes ?? discovered);

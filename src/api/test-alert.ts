@@ -7,7 +7,7 @@ export const testResultSchema = v.object({
   url: v.string(),
   /** The error is missing if the receiver accepted the test. */
   error: v.optional(v.string()),
-  // The defaults are what version 0.1.0 does, whatever it is asked for.
+  // Version 0.1.0 omits these fields, and always tests Alertmanagers with severity "info".
   kind: v.optional(v.string(), "alertmanager"),
   severity: v.optional(v.string(), "info"),
 });

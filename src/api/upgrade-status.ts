@@ -1,4 +1,4 @@
-// The one place that knows the statuses of older versions. What cannot be derived from them stays absent.
+// Converts the status of an older exporter to the current form. Fields that cannot be derived stay absent.
 import type { Finding } from "../state/health/finding.ts";
 import { membershipStuck, noQuorum } from "../state/health/outages.ts";
 import { RELOAD_REFUSED } from "../state/health/quorum-findings.ts";
@@ -20,7 +20,9 @@ const qdeviceNotVoting: DetectedFinding = {
   nextSteps: [],
 };
 
-/** An exporter knows more than its status shows, and may report the same fact under this code instead. */
+/**
+ * For a finding that is derived here, the code under which the exporter, which knows more, may already have reported it.
+ */
 const alternativeCodes: Partial<Record<FindingCode, FindingCode>> = {
   "qdevice-not-voting": "qdevice-not-running",
   "quorum-at-risk": "no-margin",
@@ -63,7 +65,10 @@ function completeFields(status: ReceivedStatus): StatusDocument {
   };
 }
 
-/** Up to version 0.2.0, what the other fields show is not always a finding, and a missing node is only a note. */
+/**
+ * Derives from the other fields the findings that versions up to 0.2.0 omit, and raises their "node-missing" to a
+ * warning.
+ */
 function completeFindings(
   { findings, config, links }: StatusDocument,
   quorum: StatusQuorum,

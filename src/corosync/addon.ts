@@ -22,7 +22,7 @@ export interface NativeThread<Event> {
 
 export type VotequorumEvent = CorosyncEvent | RepeatedPoll;
 
-/** corosync has given the same answers as in the last poll that was taken. */
+/** A poll whose result equals that of the last poll that `take` returned, so that `nodes` is left out. */
 interface RepeatedPoll {
   readonly kind: "poll";
   readonly at: Instant;
@@ -35,7 +35,7 @@ export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   readonly read: (map: CmapName, names: readonly string[]) => void;
   /** Starts sampling keys of a map that was just read, until its connection ends. The first sample is always reported. */
   readonly sample: (sampling: Sampling) => void;
-  /** While paused, it sends no request: reads and samples wait. */
+  /** While paused, the thread sends no request to corosync: reads and samples wait. */
   readonly setPaused: (isPaused: boolean) => void;
 }
 

@@ -41,7 +41,7 @@ export interface CorosyncDeps {
 }
 
 interface CmapReader {
-  /** Learns from an event of votequorum when a sync begins and ends. */
+  /** Call with each votequorum event, so that the reader knows when a sync begins and ends. */
   readonly follow: (event: CorosyncEvent) => void;
   /** Starts a read, or another one after the current one. */
   readonly read: () => void;
@@ -65,7 +65,7 @@ export function createCmapReader(
   let stats: StatsReading | undefined;
   let sync: Sync = { kind: "unknown" };
   let mustReadCompletely = false;
-  /** The last answer to a poll. */
+  /** The nodes that the last votequorum poll returned. */
   let polled: readonly NodeInfo[] = [];
   const failures = createFailureLog(
     log,
@@ -124,7 +124,7 @@ export function createCmapReader(
     sync = next;
     if (!hasChanged) return;
     thread?.setPaused(sync.kind === "running");
-    // This read waits for the end of the sync, so its timeout reports a long one.
+    // Start a read, which blocks until the sync ends. If the sync takes long, the read's timeout reports that.
     if (sync.kind === "running") reading.start();
   }
 
@@ -193,7 +193,8 @@ export function createCmapReader(
 
   return {
     follow(event) {
-      // The counters of another corosync process can be equal by chance.
+      // Read the whole configuration after a reconnect: the counters that show a change can be equal by chance in a new
+      // corosync.
       if (event.kind === "connected" || event.kind === "disconnected")
         mustReadCompletely = true;
       if (event.kind === "poll") polled = event.nodes;

@@ -1,4 +1,4 @@
-// Reads the configuration. Each key is a request to corosync, so it is read only when one of a few keys shows a change.
+// Reads the configuration from cmap. Each key costs a request to corosync, so a few keys are checked for a change first.
 import { isDeepStrictEqual } from "node:util";
 import {
   changeIndicatorKeys,
@@ -40,11 +40,11 @@ export interface ConfigReading extends CmapReply {
 const COMPLETE_READ_INTERVAL_MS = 600_000;
 const MAX_ATTEMPTS = 5;
 /**
- * The node list is taken to end after this many positions without a node ID, because corosync 2 lets nodes be deleted
- * from its middle.
+ * The node list is read in batches of this many positions, until a batch has no node ID. One empty position is not the
+ * end, because corosync 2 lets nodes be deleted from the middle.
  */
 const POSITIONS_PER_STEP = 8;
-/** corosync supports 384 nodes. */
+/** This limit is well above the 384 nodes that corosync supports. */
 const MAX_POSITIONS = 1_024;
 
 /**
@@ -120,7 +120,10 @@ async function readValues(
   return { ...values, ...links.values, ...stats?.values };
 }
 
-/** A refused reload can delete nodes and addresses from cmap, while knet keeps their links. */
+/**
+ * Returns the keys with which to probe for links after a refused reload. That can delete nodes and addresses from cmap,
+ * while knet keeps their links.
+ */
 function hiddenLinkKeys(
   values: CmapValues,
   nodeIds: readonly number[],
@@ -132,7 +135,7 @@ function hiddenLinkKeys(
 
 async function readNodeList(ask: AskCmap): Promise<CmapValues | undefined> {
   let nodeIds: CmapValues = {};
-  // The first node shows which links exist, even if it has no ID.
+  // Always read the first node, even if it has no ID, because its addresses show which links exist.
   const positions = new Set([0]);
   for (let first = 0; first < MAX_POSITIONS; first += POSITIONS_PER_STEP) {
     const step = Array.from(

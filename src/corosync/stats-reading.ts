@@ -1,5 +1,5 @@
-// Reads the statistics. Each key is a request to corosync, and the links of 32 nodes can have 700 of them. So those of a
-// large cluster are read only every few times, and whenever a quick check shows that one has gone down or up.
+// Reads the statistics from cmap. Each key costs a request to corosync, and the links of 32 nodes can have 700 keys. So a
+// large cluster reads its link statistics only every few times, or when a quick check shows that a link went down or up.
 import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import {
   type CmapStats,

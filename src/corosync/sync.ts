@@ -1,10 +1,10 @@
-// Whether corosync is in a sync, during which cmap must not be asked. A sync begins with each new membership, and ends
-// with a quorum callback. votequorum announces it only when all other services have synchronized, so one that is stuck
-// before shows only in totem's count of memberships.
+// Tracks whether corosync is in a sync, during which cmap must not be queried. A sync begins with each new membership,
+// and ends with a quorum callback. votequorum announces a sync only once all other services have synchronized. If the
+// sync gets stuck earlier, the only sign is that totem's count of memberships has risen.
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 
 export type Sync =
-  /** Without votequorum, nothing would report the end of a sync. */
+  /** votequorum is not connected. Syncs are not tracked then, because nothing would report their end. */
   | { readonly kind: "unknown" }
   | { readonly kind: "running" }
   | {
@@ -21,7 +21,7 @@ export function syncAfterEvent(sync: Sync, { kind, at }: CorosyncEvent): Sync {
   return kind === "disconnected" ? { kind: "unknown" } : sync;
 }
 
-/** @param countedMs CLOCK_MONOTONIC; the count is from then or later */
+/** @param countedMs the earliest time at which corosync can have counted `memberships`, by CLOCK_MONOTONIC */
 export function syncAfterCount(
   sync: Sync,
   memberships: number,

@@ -27,7 +27,7 @@ interface CorosyncWatch {
 
 const CLOSE_TIMEOUT_MS = 300;
 const LATE_ANSWER_MS = 100;
-/** This matches `RetryMs()` in native/votequorum.cc. */
+/** The longest pause between two connection attempts of the native thread: see `RetryMs()` in native/votequorum.cc. */
 const LONGEST_RETRY_MS = 10_000;
 /** How often to look for a missing library. */
 const LOAD_INTERVAL_MS = 10_000;
@@ -50,7 +50,9 @@ export function watchCorosync(
   let pollTimer: NodeJS.Timeout | undefined;
   let lastPoll: Extract<CorosyncEvent, { kind: "poll" }> | undefined;
   let hasAnswered = false;
-  /** Whether votequorum cannot be reached. cmap tells whether corosync runs without it. */
+  /**
+   * Whether votequorum cannot be reached. cmap is still read then, to find out whether corosync runs without votequorum.
+   */
   let isRefused = false;
   /** Whether the corosync that is connected had a PID file. */
   let hadPidFile = false;
@@ -79,11 +81,12 @@ export function watchCorosync(
     if (events.length === 0) return;
     for (const event of events) follow(event);
     apply(events);
-    // Read names immediately, and the links as they were when a node left.
+    // Read cmap right after a quorum callback, to get the node names at once, and the links as they were when a node
+    // left.
     if (events.some(({ kind }) => kind === "quorum")) cmap.read();
   }
 
-  /** As after any new connection, the time since the last event counts as unobserved. */
+  /** Starts a new thread after the event queue has overflowed. The time since the last event counts as unobserved. */
   function reconnect(): void {
     log.warn(
       "The exporter hung for so long that it missed events of corosync, so it connects again",
@@ -114,7 +117,7 @@ export function watchCorosync(
       awaitPoll();
     } else if (event.kind === "disconnected") {
       awaitPoll(LONGEST_RETRY_MS);
-      // After a lost connection, the error of the next attempt explains more.
+      // Do not log the loss of a working connection, because the error of the next attempt to connect explains more.
       if (!hasAnswered) failures.warn(event);
       hasAnswered = false;
       hadPidFile = false;
@@ -139,7 +142,10 @@ export function watchCorosync(
     apply([{ kind: "timeout", at: now() }]);
   }
 
-  /** A poll that is under way when corosync exits takes up to 2 s to fail. A host that shuts down does not wait for that. */
+  /**
+   * At shutdown, reports a clean stop of corosync if its PID file is gone. The running poll takes up to 2 s to fail, and
+   * a host that shuts down does not wait for that.
+   */
   function noticeStop(): void {
     if (!hadPidFile || existsSync(PID_FILE)) return;
     const failure = { call: "votequorum_getinfo", code: "CS_ERR_LIBRARY" };

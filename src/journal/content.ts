@@ -1,4 +1,4 @@
-// The lines of a journal. Any of them can be damaged, or come from another version.
+// Parses the lines of a journal file. Any of them can be damaged, or come from another version.
 import * as v from "valibot";
 import { parseEvent } from "../api/events.ts";
 import type { RecordedEvent } from "../state/quorum/change.ts";
@@ -17,22 +17,24 @@ import {
 /** One line of the journal: events and the state after them. They share a line so that a crash cannot separate them. */
 export interface Entry {
   readonly events: readonly RecordedEvent[];
-  /** The saved state, or undefined if there is none yet. Whoever saved it also parses it. */
+  /** The saved state, or undefined if there is none yet. It is validated later, by the modules that saved it. */
   readonly saved: unknown;
 }
 
-/** A line that has only what differs from the last whole state. Older versions skip it, and take that state to be stale. */
+/**
+ * A line that has only what differs from the last whole state. Older versions skip it, and take that state to be stale.
+ */
 export interface PatchEntry {
   readonly patch: unknown;
 }
 
-/** The events that are kept, and the last state of all lines. */
+/** The result of reading a journal: the events that are kept, and the newest saved state. */
 export interface Content extends Entry {
   /** The length of `events` as JSON. */
   readonly eventBytes: number;
   /** The number of lines and events that were skipped. */
   readonly damaged: number;
-  /** Whether there was a newer state than `saved`, which is lost. */
+  /** Whether `saved` is outdated, because a newer state has been lost. */
   readonly isStale: boolean;
 }
 
@@ -61,7 +63,8 @@ export async function parseContent(
     }
     saved = entry?.saved ?? saved;
     if (entry?.patch === undefined) whole = entry?.saved;
-    // A line that is cut short is what a power failure leaves: the state before it is the last one.
+    // A truncated line does not make the state stale. It comes from a power failure, so the state before it really is the
+    // last.
     if (entry !== undefined || !isCutShort(line))
       isStale = entry?.saved === undefined;
   }
@@ -153,7 +156,7 @@ function collectEvents(): EventCollector {
     add(event) {
       kept.push(event);
       heapBytes += event.heapBytes;
-      // An eviction looks at all events, so it makes room for many at once.
+      // Evict in batches, because each eviction has to scan all events.
       if (kept.length > 1.1 * MAX_EVENTS) shrinkTo(MAX_EVENTS);
       while (heapBytes > MAX_BYTES) shrinkTo(Math.floor(0.9 * kept.length));
     },

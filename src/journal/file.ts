@@ -24,10 +24,13 @@ import { MAX_GROWTH_BYTES } from "./size.ts";
 export type Lock = (fd: number) => boolean;
 
 const IN_USE = "another exporter uses it";
-/** Newer versions may append to this line. */
+/** The start of the first line. It has no closing brace, because newer versions may add fields. */
 const FIRST_LINE = '{"journal":"votequorum-exporter"';
 
-/** Lines are kept this short so that formatting a line does not delay an event. */
+/**
+ * A rewritten journal has at most this many events per line, so that serializing a line does not block the event loop for
+ * long.
+ */
 const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
 const STALE_TIME = new Date(0);
@@ -75,7 +78,7 @@ export async function readJournal(
       start === "header" &&
       isWritable &&
       size - content.eventBytes <= MAX_GROWTH_BYTES;
-    // On a read-only disk, the previous exporter could not even mark the journal as stale.
+    // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
     const isStale =
       content.isStale || mtimeMs === STALE_TIME.getTime() || !isWritable;
     return { ...content, file, canAppend, isStale, keptAs };
@@ -93,7 +96,10 @@ export async function append(
   await file.appendFile(`\n${JSON.stringify(entry)}`);
 }
 
-/** Tells the next start that a write failed. Setting a time needs no free space, and the next write clears it. */
+/**
+ * Sets the modification time to 0, to tell the next process that a write failed. That works on a full disk, and the next
+ * write undoes it.
+ */
 export async function markStale(file: FileHandle): Promise<void> {
   await file.utimes(STALE_TIME, STALE_TIME);
 }
@@ -117,7 +123,7 @@ export async function replaceJournal(
     await append(file, { events: [], saved: entry.saved });
     await file.sync();
     await rename(temporary, path);
-    // The new file is the journal from here on, even on a file system that cannot sync a folder.
+    // Ignore errors, because the rename has succeeded, and some file systems cannot sync a folder.
     await syncFolder(dirname(path)).catch(() => undefined);
     return file;
   } catch (error) {
@@ -150,7 +156,7 @@ async function exists(path: string): Promise<boolean> {
   }
 }
 
-/** A journal on a read-only disk can still be restored. */
+/** Falls back on opening the file read-only, so that a journal on a read-only disk can still be restored. */
 async function openForAppending(
   path: string,
 ): Promise<{ file: FileHandle; isWritable: boolean }> {
@@ -162,7 +168,10 @@ async function openForAppending(
   }
 }
 
-/** A hard link needs no free space, and the journal stays locked until it is replaced. */
+/**
+ * Keeps the damaged file as PATH.damaged. A hard link needs no free space, and the journal stays locked until it is
+ * replaced.
+ */
 async function keepDamagedFile(path: string): Promise<string> {
   const keptAs = `${path}.damaged`;
   await rm(keptAs, { force: true });

@@ -39,11 +39,14 @@ export interface Journal {
   readonly ready: Promise<void>;
   /** Whether reading has ended with an error, as opposed to being slow. Each write tries again. */
   readonly isUnreadable: () => boolean;
-  /** Whether the previous exporter had a newer state than the restored one, which is lost. */
+  /** Whether the restored state is outdated, because a newer state of the previous process has been lost. */
   readonly wasStale: () => boolean;
   /** Queues the changes and the state for writing, and returns immediately. */
   readonly write: (changes: readonly Change[], saved: unknown) => void;
-  /** Like `write`, for the changes that replace the provisional ones. Subscribers have had those, and are not called. */
+  /**
+   * Like `write`, for the corrected form of the changes that were written before the journal was read. Subscribers have
+   * already seen those, and are not called.
+   */
   readonly revise: (changes: readonly Change[], saved: unknown) => void;
   /** Writes only what has changed in the state. Call it every 10 s. */
   readonly refresh: (saved: unknown) => void;
@@ -132,7 +135,7 @@ export function openJournal(
     wasStale = found.isStale;
     isNewFileDue = !found.canAppend;
     compactBytes = found.eventBytes;
-    // Writing a stale state again would pass it off as the last one.
+    // Do not write a stale state back, because the next process would take it for up to date.
     unwritten = wasStale ? undefined : { events: [], saved, mayBePatch: false };
     isRead = true;
     isUnreadable = false;

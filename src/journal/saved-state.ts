@@ -28,9 +28,12 @@ export function savedParts(restored: unknown): SavedParts {
   return v.parse(parts, restored);
 }
 
-/** corosync supports 384 nodes. */
+/** This limit is well above the 384 nodes that corosync supports. */
 const MAX_NODES = 1_000;
-/** The limit is longer than a line of corosync.conf. Names are repeated in many series and events. */
+/**
+ * Names are limited in length, because many series and events repeat them. Any name that fits a line of corosync.conf
+ * passes.
+ */
 const name = v.pipe(v.string(), v.maxLength(1_024));
 
 /** A time or a duration. The limit is in the year 5138. */
@@ -113,7 +116,9 @@ const configuration = v.object({
   }),
 });
 
-/** Only these three fields together tell a reset from a clean shutdown. */
+/**
+ * Telling a reset from a clean shutdown needs `bootId`, `savedAtMs` and `isStopping`, so they are restored all or none.
+ */
 const lastSignOfLife = v.object({
   bootId: v.string(),
   savedAtMs: milliseconds,
@@ -121,7 +126,7 @@ const lastSignOfLife = v.object({
   isStopping: v.boolean(),
 });
 
-/** @param isStale whether the exporter ran on after it saved this, so that nobody knows how it ended */
+/** @param isStale whether the exporter kept running after it saved this state, so that it is unknown how it stopped */
 export function parseSavedState(
   input: unknown,
   { isStale }: { readonly isStale: boolean },

@@ -5,19 +5,22 @@ const MIB = 1024 * 1024;
 
 /** At most this many events are kept, on disk and in memory. The manual names this number. */
 export const MAX_EVENTS = 10_000;
-/** The newest events stay whatever their kind. This is enough for a few incidents of 32 nodes. */
+/** This many of the newest events are never evicted, whatever their kind. That covers a few incidents of 32 nodes. */
 export const NEWEST_KEPT = 1_000;
-/** The file is compacted when it has grown by this much, which keeps it within 1 MiB more than its events. */
+/** The file is compacted when it has grown by this much, so that it is never more than 1 MiB larger than its events. */
 export const MAX_GROWTH_BYTES = 0.75 * MIB;
-/** The limit for the JSON of one event. A page of 1,000 such events is what commands accept as an answer. */
+/**
+ * The maximum length of one event as JSON, chosen so that a page of 1,000 events fits the response size that commands
+ * accept.
+ */
 export const MAX_EVENT_LENGTH = 4_000;
 /** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */
 export const MAX_LINE_LENGTH = 4.5 * MIB;
 /** The memory limit for a parsed line, and for all events together. The longest line of 0.1.0 takes 6.5 MiB. */
 export const MAX_BYTES = 8 * MIB;
 /**
- * The memory limit for a node's state, and for its alerts. 32 nodes, or all that a webhook can be owed, take less than a
- * tenth of it.
+ * The memory limit for the saved state, and again for the saved alerts. A cluster of 32 nodes, or a full webhook outbox,
+ * takes less than a tenth of it.
  */
 export const MAX_STATE_BYTES = 2 * MIB;
 

@@ -157,8 +157,8 @@ function configHash({ config, quorum }: Scrape): number | undefined {
 }
 
 /**
- * Where corosync lowers expected votes to the nodes that are left, this returns those of corosync.conf, which are the
- * same on all nodes.
+ * The expected votes for the hash, which must be equal on all nodes. If corosync lowers them as nodes leave, those of
+ * corosync.conf are used.
  */
 function expectedVotes(config: ClusterConfig, quorum: CurrentQuorum): number {
   const { flags, expectedVotes } = quorum;

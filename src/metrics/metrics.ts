@@ -1,4 +1,4 @@
-// All metrics of a node. Each subject has a file of its own.
+// Assembles all metrics of a node. Each section, such as quorum or receivers, is defined in a file of its own.
 import {
   current,
   currentConfig,

@@ -72,8 +72,7 @@ export const exporter: Section = {
       labelNames: ["version", "revision"],
     },
 
-    // These metrics have the names of all Prometheus client libraries. prom-client's own collectors run a permanent
-    // timer.
+    // The standard process metrics are read here, because prom-client's default collectors run a permanent timer.
     process_cpu_seconds_total: {
       help: "Total user and system CPU time spent in seconds.",
       read: () => {

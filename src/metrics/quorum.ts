@@ -3,7 +3,7 @@ import { isMember } from "../state/quorum/current.ts";
 import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
 import type { Scrape, Section } from "./section.ts";
 
-/** Other flags have their own metrics. */
+/** The flags that `votequorum_flag` exports. The other flags of votequorum have metrics of their own. */
 const options = [
   "two_node",
   "wait_for_all",
@@ -95,7 +95,10 @@ export const quorum: Section = {
   },
 };
 
-/** No callback announces a sync that began before the exporter connected. It is unknown until cmap answers or times out. */
+/**
+ * Returns undefined just after connecting, until cmap answers or times out, because no callback announces a sync that
+ * began earlier.
+ */
 function isSyncing({ quorum, config }: Scrape): boolean | undefined {
   if (quorum === undefined) return undefined;
   const awaitsCmap =
@@ -105,7 +108,7 @@ function isSyncing({ quorum, config }: Scrape): boolean | undefined {
 
 function missingVoters({ quorum, state }: Scrape): number | undefined {
   if (quorum === undefined) return undefined;
-  // corosync does not know the votes of a node that never joined.
+  // Fall back on the configured votes, because votequorum does not know those of a node that never joined.
   const configured = new Map(
     state.config?.nodes.map(({ nodeId, votes }) => [nodeId, votes]),
   );

@@ -1,4 +1,4 @@
-// What the metrics of each subject have in common.
+// The types with which the files in this folder define their metrics.
 import type { AlertmanagerStatus, ReceiverStatus } from "../api/status.ts";
 import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
 import type { CmapStats } from "../state/cmap/cmap-stats.ts";

@@ -22,15 +22,14 @@ export interface HttpRequest {
   readonly headers?: Readonly<Record<string, string>> | undefined;
   /** The body is JSON, unless `headers` has a `Content-Type`. */
   readonly body?: string | undefined;
-  /** The time limit for everything from resolving the name to the last byte. Default: the client's. */
+  /** The timeout for the whole request, from the DNS lookup to the last byte. Default: the client's. */
   readonly timeoutMs?: number | undefined;
   /** Read the whole body, and fail if it is larger. Default: read only its first chunk. */
   readonly maxBytes?: number | undefined;
-  /** The status is enough: a body that is late or breaks off is read as "". */
+  /** Set this if the HTTP status is all that is needed. A body that is late or breaks off is then read as "". */
   readonly isBodyOptional?: boolean | undefined;
   /**
-   * Set this for requests to many hosts. Their name lookups then queue up, so that a thread stays free for the lookup of
-   * a page.
+   * Set this for requests to many hosts. Their DNS lookups are then queued, so that threads stay free for sending alerts.
    */
   readonly isLowPriority?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -106,7 +105,8 @@ async function send(
 }
 
 async function followRedirects(first: Exchange): Promise<IncomingMessage> {
-  // 301, 302 and 303 turn a POST into a GET without its body, which would succeed and deliver nothing.
+  // A POST follows only 307 and 308. The others turn it into a GET without a body, which would succeed and deliver
+  // nothing.
   const statuses =
     first.method === "GET" ? [301, 302, 303, 307, 308] : [307, 308];
   const limit = first.client.followRedirects ? MAX_REDIRECTS : 0;
@@ -165,7 +165,10 @@ async function readOptionalBody(response: IncomingMessage): Promise<string> {
   return text;
 }
 
-/** Leaving the loop closes the connection, so an endless body does no harm. */
+/**
+ * Reads up to `maxBytes`, or else only the first chunk. Leaving the loop closes the connection, even if the body is
+ * endless.
+ */
 async function readBody(
   body: AsyncIterable<Buffer>,
   maxBytes: number | undefined,
@@ -184,7 +187,10 @@ async function readBody(
   return Buffer.concat(chunks).toString();
 }
 
-/** The header has seconds or a date. The server's clock may be skewed, so a date is compared with its `Date`. */
+/**
+ * `Retry-After` holds seconds or a date. A date is compared with the header `Date`, because the server's clock may be
+ * skewed.
+ */
 function retryAfterMs(header = "", date = ""): number | undefined {
   if (/^\d+$/.test(header)) return Number(header) * 1_000;
   const delayMs = Date.parse(header) - (Date.parse(date) || Date.now());

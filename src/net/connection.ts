@@ -1,6 +1,6 @@
 // Opens a TCP connection, for HTTP and mail, to whichever address of a host answers first (RFC 8305). Node.js' own
-// `autoSelectFamily` abandons an address before it tries the next, so it either waits long for a dead IPv6 route, or never
-// reaches another continent.
+// `autoSelectFamily` abandons an address before it tries the next: a long timeout then stalls on a dead IPv6 route, and a
+// short one never reaches a distant server.
 import { connect, isIP, type Socket } from "node:net";
 import { codeOf } from "../text.ts";
 import { unlessAborted } from "./deadline.ts";
@@ -13,7 +13,7 @@ interface HostAndPort {
   readonly port: number;
 }
 
-/** How long an address is tried alone, as RFC 8305 recommends. */
+/** How long to wait before also trying the next address, as RFC 8305 recommends. */
 const ATTEMPT_DELAY_MS = 250;
 
 export async function openConnection(

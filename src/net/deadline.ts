@@ -1,4 +1,4 @@
-// The limit on the time of a request.
+// Timeouts and cancellation for requests.
 import { RequestError, toRequestError } from "./request-error.ts";
 
 /** Aborts `work` when the time is up or the caller gives up. */

@@ -136,10 +136,11 @@ async function request(
         upgraded.destroy();
         reject(new RequestError("not-http", "the server switched protocols"));
       })
-      // Given a string, Node.js would write the headers with it as UTF-8, and so change a password that is not ASCII.
+      // Pass a Buffer. With a string body, Node.js would write the headers as UTF-8 too, which corrupts a non-ASCII
+      // password.
       .end(body && Buffer.from(body));
   }).catch((error: unknown) => {
-    // A request that Node.js refuses, as for an invalid header, never takes over the socket.
+    // Close the socket here, because Node.js does not if it refuses to build the request, as for an invalid header.
     socket.destroy();
     throw error;
   });

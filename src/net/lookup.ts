@@ -14,8 +14,8 @@ export const systemLookup = sharedLookup(Infinity);
 export const lowPriorityLookup = sharedLookup(MAX_LOW_PRIORITY_LOOKUPS);
 
 /**
- * The resolver is created at the start, because that reads /etc/resolv.conf on the main thread, which must not delay a
- * page. If those name servers are retired later, the addresses of a deleted name are kept until they expire.
+ * The resolver is created at startup, because that reads /etc/resolv.conf on the main thread, which must not delay a
+ * page. The cost: if those name servers go away, a deleted host name goes unnoticed until its cached addresses expire.
  */
 const resolver = new dns.promises.Resolver({ tries: 1 });
 
@@ -41,9 +41,9 @@ export async function isNoSuchName(
 }
 
 /**
- * A lookup cannot be cancelled. While a name server is down, retries would occupy all threads, and delay even a name
- * from /etc/hosts. So each name has at most one lookup.
- * @param limit with this many names unanswered, further ones wait
+ * Returns a lookup that shares one pending call per host name. Calls cannot be cancelled, so while a name server is down,
+ * retries would otherwise occupy all threads, and delay even a name from /etc/hosts.
+ * @param limit how many names are looked up at once
  */
 function sharedLookup(limit: number): Lookup {
   const lookups = new Map<string, Promise<readonly string[]>>();

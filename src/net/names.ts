@@ -10,7 +10,10 @@ import { codeOf } from "../text.ts";
 import { alternateFamilies } from "./connection.ts";
 import type { Lookup } from "./lookup.ts";
 
-/** After this time the last known addresses are used. The lookup goes on, and its answer serves the next request. */
+/**
+ * If DNS takes longer than this, the last known addresses are used. The lookup goes on, and updates them for the next
+ * request.
+ */
 const ANSWER_WITHIN_MS = 200;
 /** Known addresses expire at this age, which the manual names. It covers a cluster that was off over the holidays. */
 const MAX_AGE_MS = 7 * 86_400_000;
@@ -41,13 +44,13 @@ export interface Names {
   readonly lookup: Lookup;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedNames;
-  /** Call with whatever the journal holds. */
+  /** Restores the cached addresses from the journal. Invalid data is ignored. */
   readonly restore: (saved: unknown) => void;
 }
 
 interface NamesDeps {
   readonly lookup: Lookup;
-  /** Tells the answer that a name does not exist from a failure to get any answer. */
+  /** Whether a lookup failed because the name does not exist, rather than because no name server answered. */
   readonly isNoSuchName: (hostname: string, error: unknown) => Promise<boolean>;
   readonly log: Log;
   readonly now: () => Instant;

@@ -34,7 +34,10 @@ export async function prepareConnection(
   return { hasAddress: addresses.status === "fulfilled" };
 }
 
-/** If the disk has been stuck since the start, this rejects at the deadline of the request, and names the disk. */
+/**
+ * Returns the TLS context. If the system's CA certificates cannot be read before the request times out, the error blames
+ * the disk.
+ */
 export async function secureContextOf(
   { secureContexts }: Network,
   tls: SecureContextOptions,

@@ -63,7 +63,7 @@ const codesByNodeError: Readonly<Record<string, RequestErrorCode>> = {
 /** OpenSSL reports one of these errors if the server answers in plain HTTP. */
 const PLAIN_HTTP_ERRORS = ["wrong version number", "packet length too long"];
 
-/** The original is not kept as `cause`, because its properties can hold the URL. */
+/** Classifies any error. The original error is not kept as `cause`, because its properties can hold a secret URL. */
 export function toRequestError(error: unknown): RequestError {
   if (error instanceof RequestError) return error;
   const text = errorText(error);
@@ -78,7 +78,7 @@ export function toRequestError(error: unknown): RequestError {
   }
   const code = codesByNodeError[codeOf(error)] ?? "other";
   if (code === "wrong-name") {
-    // Node.js ends the text with the certificate's addresses, even if it has none.
+    // Remove the trailing colon that Node.js leaves if the certificate has no IP addresses to list.
     const message = text.replace(/: $/, "");
     return new RequestError(code, message, certifiedName(error));
   }

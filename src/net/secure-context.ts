@@ -1,5 +1,5 @@
-// The TLS settings of clients, with the certificate authorities of the system unless they have their own. Those take
-// megabytes, and parsing them blocks for 25 ms, so clients with the same settings share one context.
+// Caches TLS contexts, so that clients with the same settings share one. A client without its own CA uses the system's CA
+// certificates, which take megabytes and block for 25 ms when parsed.
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { systemAuthorities } from "../config/client/system-authorities.ts";
@@ -8,7 +8,10 @@ import { inBackground } from "../runtime/background.ts";
 export interface SecureContexts {
   /** Waits for the disk only until the system's authorities have been read once. */
   readonly get: (tls: SecureContextOptions) => Promise<SecureContext>;
-  /** Reads the authorities again, because one may have been installed. Runs in the background, because a disk can be stuck. */
+  /**
+   * Reads the authorities again, because one may have been installed. Runs in the background, because a disk can be
+   * stuck.
+   */
   readonly refresh: () => void;
 }
 

@@ -1,4 +1,4 @@
-// One question to an exporter. Whatever comes back is either a value that fits the schema or a failure.
+// Sends one API request to an exporter. The result is either a value that fits the schema or a failure.
 import type { GenericSchema } from "valibot";
 import { parseWith } from "../api/schema.ts";
 import type { Environment } from "../config/flags/command-line.ts";
@@ -44,7 +44,7 @@ export function controlTarget(env: Environment): SocketTarget {
   return socketTarget(controlSocketPath(env));
 }
 
-/** Sends one question to an exporter, and never rejects. */
+/** Sends one request to an exporter, and never rejects. */
 export async function ask<Value>(
   target: ExporterTarget,
   { method = "GET", path, schema, timeoutMs }: Question<Value>,

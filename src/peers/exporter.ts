@@ -25,7 +25,10 @@ interface ClockOffset {
   readonly uncertaintyMs: number;
 }
 
-/** Unknown fields are kept, and `JSON.stringify` overflows the stack on deeply nested ones. */
+/**
+ * JSON that is nested deeper is refused, because unknown fields are kept and could overflow the stack in
+ * `JSON.stringify`.
+ */
 const MAX_DEPTH = 32;
 
 /** Tells a damaged status from the JSON of another program. */
@@ -55,10 +58,10 @@ export async function askStatus(
   };
 }
 
-/** One question to one address. Never rejects. */
+/** Sends one request to one address of an exporter. Never rejects. */
 export type Query<Value> = (target: ExporterTarget) => Promise<Answer<Value>>;
 
-/** Like `askStatus`, with or without TLS. */
+/** Like `askStatus`, but tries again with TLS if the port closes a plain connection. */
 export function reachExporter(
   target: ExporterTarget,
 ): Promise<Answer<Exporter>> {

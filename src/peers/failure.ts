@@ -37,7 +37,10 @@ interface FailureDetails {
   readonly clientFile?: string | undefined;
 }
 
-/** How far a request got. The failure of the address that got furthest says most about a node. */
+/**
+ * The stages at which a request can fail, in order. If all addresses of a node fail, the latest stage is the most
+ * informative.
+ */
 const stages = [
   "name",
   "route",

@@ -64,7 +64,9 @@ export async function findExporter(
   return { failures };
 }
 
-/** Replaces the usual advice to check `peers`, which neither applies to `--url` nor helps if the local service is down. */
+/**
+ * Replaces the usual advice to check `peers`, which neither applies to `--url` nor helps if the local service is down.
+ */
 function withFirstExporterAdvice(
   failure: QueryFailure,
   isLocal: boolean,
@@ -105,14 +107,17 @@ async function readAccess(
   return access;
 }
 
-/** Users who cannot open the socket use the port. Its address, or the name in its certificate, can be under `peers`. */
+/**
+ * Where to look for this host's exporter: the control socket, then the port for users who cannot open the socket, then
+ * this host's entry under `peers`, which can give another address or the name in the certificate.
+ */
 function localTargets(access: PeerAccess): readonly ExporterTarget[] {
   const shortName = (name: string) => withoutDomain(name).toLowerCase();
   const listed = [...access.file.peers]
     .filter(([node]) => shortName(node) === shortName(hostname()))
     .map(([, address]) => ({ ...LOCALHOST, ...address }));
-  // If several peers match this host's name, such as db.site1 and db.site2, the answer of the wrong one would pass for
-  // this host's.
+  // Use an entry only if it alone matches this host's name. With db.site1 and db.site2, the wrong one could pass for this
+  // host.
   const addresses = listed.length === 1 ? [LOCALHOST, ...listed] : [LOCALHOST];
   return [
     controlTarget(access.env),

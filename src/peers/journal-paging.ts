@@ -1,4 +1,5 @@
-// Reads the whole journal of one exporter, page by page. An incident that is still going on can have begun at any time.
+// Reads the journal of one exporter page by page. All of it is needed, because an ongoing incident can have begun at any
+// time.
 import { eventListSchema, parseEvent } from "../api/events.ts";
 import { hasLostBeginning } from "../state/history/eviction.ts";
 import { ownEvents } from "../state/history/identity.ts";
@@ -27,9 +28,9 @@ interface PageRange {
 
 const PAGE_SIZE = 1000;
 const MAX_PAGES = 50;
-/** The time limit for all pages together. */
+/** The timeout for all pages together. */
 const TIMEOUT_MS = 20_000;
-/** This limit is generous, because the pages of all nodes arrive at once. */
+/** The timeout for one page is generous, because the journals of all nodes are downloaded at once. */
 const PAGE_TIMEOUT_MS = 10_000;
 
 /**

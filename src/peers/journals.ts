@@ -37,7 +37,7 @@ export async function readJournals(
   answers: readonly NodeAnswer[],
   lookBackMs: number,
 ): Promise<Journals> {
-  // The clocks come first, because reading journals delays other answers.
+  // Measure the clock offsets first, because downloading journals would delay the responses that are timed.
   const reached = await Promise.all(
     answers
       .filter((node) => node.failure === null)

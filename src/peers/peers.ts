@@ -46,7 +46,7 @@ export type NodeAnswer = NamedNode &
       }
   );
 
-/** The exporter whose peers are wanted. It has no target if it is this process. */
+/** The exporter whose node list and settings are used to find the others. `target` is missing if it is this process. */
 export type QueryingExporter = Pick<
   FirstExporter,
   "status" | "isLocal" | "access"
@@ -150,7 +150,10 @@ function addressesOf(
     .map((host) => ({ host }));
 }
 
-/** Peers are probably set up like the first exporter, or else still use the default port. The most likely comes first. */
+/**
+ * The schemes and ports to try on a peer, the most likely first: those of the exporter that was asked first, then the
+ * default.
+ */
 function baseAddresses({
   isLocal,
   target,
@@ -180,7 +183,8 @@ async function reachAddress<Value extends IdentifiedAnswer>(
   const { access, isLocal } = first;
   const address = { ...base, ...peer };
   let answer = await withTlsIfNeeded(portTarget(address, access), query);
-  // TLS is enabled on one node after the other. A node without it gets no password.
+  // Fall back on plain HTTP unless TLS was asked for, because a cluster enables TLS node by node. No password is sent
+  // then.
   const isTlsDemanded =
     !isLocal || peer.scheme === "https" || access.file.hasTlsConfig;
   if (answer.failure?.code === "not-tls" && !isTlsDemanded) {
@@ -194,7 +198,9 @@ async function reachAddress<Value extends IdentifiedAnswer>(
   return failure ? { failure } : answer;
 }
 
-/** A name can resolve to another node, or to the node of that name in another cluster. */
+/**
+ * Returns a failure if the wrong node answered. A host name can resolve to another node, or to a node of another cluster.
+ */
 function checkIdentity(
   own: StatusDocument,
   node: NamedNode,
@@ -206,7 +212,7 @@ function checkIdentity(
     const reason = `belongs to another cluster (${clusterName ?? "no name"})`;
     return failureAt(target, "other-cluster", reason);
   }
-  // The name of the cluster is not enough, because many clusters keep a default one.
+  // Compare the ring addresses too, because many clusters keep the same default name.
   if (!node.addresses.includes(host) && haveSeparateRings(own, status)) {
     return failureAt(target, "other-cluster");
   }

@@ -1,5 +1,5 @@
-// What exporters ask each other: which messages have been delivered, and whether they can page. Peers are found as by the
-// commands.
+// Lets the service ask other exporters which messages they have delivered, and whether they can page. It finds them in
+// the same way as the commands do.
 import * as v from "valibot";
 import { type Report, reportsSchema } from "../api/messages.ts";
 import { namedNodes } from "../api/node-names.ts";
@@ -24,9 +24,9 @@ import {
 import { batchQuestions } from "./rounds.ts";
 import type { ExporterTarget } from "./target.ts";
 
-/** After this time the exporter listens, and knows its node. */
+/** The exporter sends itself a warm-up request after this time, by which it is listening and knows its node ID. */
 const WARM_UP_AFTER_MS = 5_000;
-/** If the disk is slower, the peers are asked with the client file as it was last read. */
+/** If reading the client file takes longer than this, its previous content is used. */
 const READ_WITHIN_MS = 100;
 
 /** An older version ignores the parameter, and answers with its whole status. */
@@ -48,7 +48,7 @@ export interface PeerReports {
   readonly askStatus: (nodeId: number) => Promise<StatusDocument>;
   /** The last valid client file. */
   readonly clientFile: () => ClientFile | undefined;
-  /** Does in advance the slow work of the first question and the first answer, so that it does not delay a page. */
+  /** Reads the client file and schedules a warm-up request, so that the slow first request does not delay a page. */
   readonly prepare: () => void;
 }
 
@@ -173,7 +173,7 @@ function askerOf(
   file: ClientFile,
   network: Network,
 ): QueryingExporter {
-  // While this exporter does not listen yet, no password may go out without TLS.
+  // Allow passwords without TLS only if this exporter itself serves plain HTTP, and so not before it is listening.
   const isPlain = status.listeners?.some(({ scheme }) => scheme === "http");
   return {
     status,

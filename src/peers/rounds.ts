@@ -1,17 +1,20 @@
-// Lets all receivers share one question to each peer, because an answer covers them all.
+// Lets all receivers share one request to each peer, because the response has the message logs of all of them.
 
-/** The receivers learn of an incident in the same tick, but each reads its files before it asks. */
+/**
+ * How long calls are collected. All receivers learn of an incident in the same tick, but each first reads its secret
+ * files.
+ */
 const BATCH_DELAY_MS = 25;
 
 /**
  * Returns a function that merges the calls for one node into one request if they come within a moment. A call never joins
- * a request that has been sent, because a node that claims the turn to send needs an answer from after its claim.
- * @param beginRound returns how to ask in a new round
+ * a request in flight, because the lock in alerting/delivery/turns.ts needs an answer that is newer than the call.
+ * @param beginRound is called once per batch, and returns the function that queries a node
  */
 export function batchQuestions<Answer>(
   beginRound: () => (nodeId: number) => Promise<Answer>,
 ): (nodeId: number) => Promise<Answer> {
-  /** The answers for the round that has not begun yet, by node ID. */
+  /** The promised answers of the batch that is being collected, by node ID. */
   const answers = new Map<number, Promise<Answer>>();
   let next: Promise<(nodeId: number) => Promise<Answer>> | undefined;
 

@@ -30,7 +30,7 @@ interface PortTarget {
 
 export type Address = Required<PeerAddress>;
 
-/** What all requests of a command share. */
+/** The client settings and logins that all requests of a command share. */
 export interface PeerAccess {
   readonly file: ClientFile;
   readonly env: Environment;
@@ -103,7 +103,7 @@ async function sendToPort(
   what: TargetRequest,
 ): Promise<TargetResponse> {
   const { address, access } = target;
-  // While DNS is down, the names of peers must not be looked up ahead of a receiver's.
+  // Use low priority, so that lookups of peers cannot delay the lookup of an alert receiver while DNS is down.
   const request = {
     ...what,
     ...locate(address, what.path),
@@ -115,7 +115,8 @@ async function sendToPort(
   const response = await createClient({ client: { ...client, headers: {} } })(
     request,
   );
-  // A reverse proxy can ask for its login or header with any status.
+  // If a login or headers are configured, any status but 200 may mean that they are needed: a reverse proxy need not use
+  // 401.
   const hasSecrets =
     access.urlLogin !== undefined || Object.keys(client.headers).length > 0;
   const isRefused = hasSecrets
@@ -150,7 +151,7 @@ function locate(
   path: string,
 ): Pick<HttpRequest, "url" | "route"> {
   const host = address.host.replace(/%.*/, "");
-  // A proxy can reach neither an interface of this host nor its localhost.
+  // Bypass the proxy for localhost and for addresses with an interface (fe80::1%eth0), which it cannot reach.
   const isDirect = host !== address.host || host === LOCALHOST.host;
   return {
     url: originOf({ ...address, host }) + address.prefix + path,

@@ -15,7 +15,7 @@ export interface AlertVersion extends Notification {
    * has.
    */
   readonly isFiring: boolean;
-  /** Whether the alert is resolved, and somebody may be waiting to hear that. */
+  /** Whether the alert has resolved after firing, so that somebody may expect a "resolved" notification. */
   readonly isAwaited: boolean;
 }
 
@@ -37,8 +37,8 @@ interface RecordedAlert {
 }
 
 /**
- * The keys are those of `keyOf`. An entry outlives its alert, because "resolved" may still be unsent when the next
- * incident begins.
+ * The delivery state of each alert, by its key from `keyOf`. An entry outlives its alert, because "resolved" may still be
+ * unsent when the next incident begins.
  */
 export type AlertmanagerRecord = ReadonlyMap<string, RecordedAlert>;
 
@@ -75,8 +75,8 @@ export function followAlerts(
 }
 
 /**
- * Correcting the clock can move the end of a resolved alert back. The end that was accepted earlier may still be in the
- * future by Alertmanager's clock, which keeps the alert firing, so the corrected end has to be sent.
+ * Forgets that "resolved" was accepted if a clock correction has moved `endsAt` back, so that it is sent again. The old
+ * `endsAt` may be in Alertmanager's future, which keeps the alert firing.
  */
 function stillAccepted(
   known: RecordedAlert | undefined,
@@ -95,7 +95,7 @@ export function dueAlerts(
   realtimeMs: number,
 ): readonly DueAlert[] {
   const alerts = sendableAlerts(recorded);
-  // Name lookups share a few threads, so a query could delay the next attempt of a page.
+  // Skip queries while a page is undelivered. DNS lookups share a few threads, so a query could delay its next attempt.
   const hasPage = alerts.some(isUndeliveredPage);
   return alerts
     .filter((alert) => !hasPage || !needsQuery(alert))
@@ -170,7 +170,8 @@ function versionOf({
   acceptedLabels,
 }: Alert): AlertVersion | undefined {
   if (text === undefined) return undefined;
-  // Even if no Alertmanager has accepted this incident, one may have reported the previous one, and not its end.
+  // An alert that began counts even if no Alertmanager accepted it. One may have notified people of the previous
+  // incident, and still need "resolved" for that.
   const hasFired = acceptedLabels !== undefined || life !== undefined;
   return {
     ...text,
@@ -193,7 +194,7 @@ function resendDelayMs(
   { version, accepted }: RecordedAlert,
   realtimeMs: number,
 ): number {
-  // Alertmanager can be restarted before it has reported that an alert is resolved.
+  // Keep resending a recently resolved alert, because Alertmanager may restart before it has sent its notification.
   const isRecent =
     realtimeMs - (version.endsAtMs ?? realtimeMs) <= 2 * RESEND_INTERVAL_MS;
   const isOwed = version.isAwaited && accepted.kind !== "resolved";

@@ -103,7 +103,8 @@ export function startAlertmanager(
     // A previous exporter process may have sent the alert.
     if (await api.hasAlert(labels)) return true;
     if (!isAwaited) return false;
-    // A restarted Alertmanager has forgotten the alert but not whom it notified, and needs it to report it as resolved.
+    // Send "resolved" again if Alertmanager may have restarted. It then remembers whom it notified, but has lost the
+    // alert that it needs for the "resolved" notification.
     if (accepted.kind === "resolved") {
       if (now().realtimeMs - endsAtMs >= RESEND_RESOLVED_FOR_MS) return false;
       const { processName } = accepted;

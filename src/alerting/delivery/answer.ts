@@ -7,16 +7,19 @@ import {
   toRequestError,
 } from "../../net/request-error.ts";
 
-/** The receiver has said no, and will do so again until somebody changes something. */
+/** The receiver has refused the request, and will do so again until its settings or the exporter's are changed. */
 export class Rejection extends Error {}
 
 /** The receiver may have stored the message but has not confirmed it, so a retry can be a duplicate. */
 export class Unconfirmed extends Error {}
 
-/** Says what is wrong with an answer and what to do, where a receiver reveals more than the status. */
+/** Returns an error text with advice that is specific to the receiver, or undefined to let the HTTP status decide. */
 export type ExplainRefusal = (response: HttpResponse) => string | undefined;
 
-/** Throws a `Rejection`, an `Unconfirmed`, or a plain error if the failure is likely to pass. */
+/**
+ * Throws unless the receiver accepted the request: a `Rejection`, an `Unconfirmed`, or a plain error for a temporary
+ * failure.
+ */
 export function assertAccepted(
   response: HttpResponse,
   explainRefusal: ExplainRefusal,
@@ -26,7 +29,7 @@ export function assertAccepted(
   const reason =
     specific ?? `${statusText(response)}: ${statusRemedy(response)}`;
   const { status } = response;
-  // A gateway that gives up waiting has passed the request on. 524 is Cloudflare's status for it.
+  // After a gateway timeout (504, or Cloudflare's 524), the request was passed on and may have arrived.
   if (status === 504 || status === 524) throw new Unconfirmed(reason);
   const isTemporary = status === 408 || status === 429 || status >= 500;
   throw isTemporary ? new Error(reason) : new Rejection(reason);

@@ -16,10 +16,7 @@ const RETRY_REJECTED_MS = 60_000;
 export interface DueRequest {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
   readonly key: string;
-  /**
-   * Identifies the content of the request, by deep comparison. A new version does not wait for the next retry of the
-   * previous one.
-   */
+  /** Identifies the content of the request, by deep comparison. When it changes, the pending retry delay is dropped. */
   readonly version?: unknown;
   /** A firing alert may overtake a non-firing request with the same key, such as the previous "resolved". */
   readonly isFiring?: boolean;
@@ -38,14 +35,14 @@ interface Integration<Item extends DueRequest, Result extends DeliveryOutcome> {
   readonly record: (item: Item, result: Result) => void;
   readonly longestRetryMs?: number;
   /**
-   * Whether the cluster works on this node. Receivers that get no requests between incidents provide this, because an
-   * error that the node's own outage caused would otherwise be shown until the next incident.
+   * Whether the cluster works on this node. Once it works again, a delivery error from the outage is cleared. Receivers
+   * that get no requests between incidents would otherwise show that error until the next one.
    */
   readonly isWorking?: () => boolean;
 }
 
 interface Dispatcher {
-  /** Call when something else may be due. Requests that need not wait start in this tick. */
+  /** Call when the result of `due` may have changed. Requests that need not wait start in this tick. */
   readonly wake: () => void;
   /** Makes one last attempt without waiting, because the host may be going down for good. */
   readonly close: () => Promise<void>;
@@ -53,7 +50,7 @@ interface Dispatcher {
   readonly cancel: () => void;
 }
 
-/** The attempts for one key, as long as something is due for it. */
+/** The retry state for one request key. It is kept for as long as a request with that key is due. */
 interface Delivery {
   readonly version: unknown;
   readonly isFiring: boolean;
@@ -97,7 +94,9 @@ export function startDispatcher<
     }
   }
 
-  /** A request with a corrected URL or token need not wait because the wrong one was rejected. */
+  /**
+   * Includes the URL and client settings, so that correcting a URL or token ends the retry delay of a rejected request.
+   */
   function versionOf({ version }: Item): unknown {
     const { url, client } = endpoint.target();
     return { version, url, client };
@@ -150,7 +149,7 @@ export function startDispatcher<
     { kind }: DeliveryOutcome,
   ): void {
     const delivery = deliveries.get(key);
-    // The outcome of an attempt that has been overtaken says nothing about the newer version.
+    // Ignore the outcome if the content has changed since this attempt began: it says nothing about the new version.
     if (!delivery || !isDeepStrictEqual(delivery.version, version)) return;
     if (kind === "accepted") {
       deliveries.delete(key);

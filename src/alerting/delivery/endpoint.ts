@@ -30,10 +30,10 @@ const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
   notify: 120_000,
   heartbeat: 120_000,
 };
-/** A disk can be stuck, and a page must not wait for it. */
+/** How long a request waits for the receiver's secret files to be read again. A stuck disk must not hold up a page. */
 const RELOAD_TIMEOUT_MS = 250;
 
-/** What is wrong although the receiver has accepted a message. */
+/** A problem with a message that was accepted nonetheless, such as a mail that was refused for some recipients. */
 export type Caveat = string | undefined;
 
 export type DeliveryOutcome =
@@ -47,7 +47,7 @@ export type DeliveryOutcome =
 export interface Endpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Identifies the current URL without revealing it. The same on every node. */
   readonly id: () => string;
-  /** Which of these IDs from a journal stands for this receiver. */
+  /** Returns the ID under which this receiver was saved, given all receiver IDs in the journal. */
   readonly savedId: (ids: readonly string[]) => string;
   /** The settings in force. */
   readonly target: () => To;

@@ -1,5 +1,5 @@
-// After a receiver was down, one node delivers what is owed, and the others are left with the error of their last attempt.
-// This tells such an outdated error from that of a node which alone cannot reach the receiver.
+// Decides whether a delivery error is outdated. When a receiver comes back, one node delivers the pending messages, and
+// the others still show their last error. That error has to stay only if this node alone cannot reach the receiver.
 import type { Sent } from "../../api/messages.ts";
 import type { DeliveryOutcome } from "./endpoint.ts";
 
@@ -8,7 +8,7 @@ const TAKEOVER_MS = 15_000;
 /** Two attempts to send one message are never further apart than this. */
 const LONGEST_PAUSE_MS = 90_000;
 
-/** Times are those at which attempts started, on the monotonic clock. */
+/** Consecutive failed attempts to send. The times are when the first and the last one started, on the monotonic clock. */
 export interface FailureStreak {
   readonly firstMs: number;
   readonly lastMs: number;

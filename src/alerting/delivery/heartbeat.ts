@@ -37,7 +37,8 @@ export function startHeartbeat(
   const dispatcher = startDispatcher(
     {
       due() {
-        // A timer does not wait for the next update, so the cluster is checked when the time has come.
+        // Always schedule the next heartbeat, so that its timer runs without another update. Whether the cluster works is
+        // checked only once the heartbeat is due.
         const isDue = nowMs() < nextMs || reasonForSilence(deps) === undefined;
         return isDue
           ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }]

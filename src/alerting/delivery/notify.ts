@@ -36,9 +36,9 @@ import {
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 import { type AskPeer, createTurns, waitInLineMs } from "./turns.ts";
 
-/** A message that a peer's answer has held back is tried again after this time. */
+/** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
 const ANSWER_VALID_MS = 10_000;
-/** A mail server that defers a recipient, as in greylisting, wants some minutes. */
+/** How often to retry a recipient that the mail server has deferred. With greylisting, that lasts for some minutes. */
 const RETRY_DEFERRED_MS = 60_000;
 const MAX_DEFERRALS = 240;
 
@@ -50,7 +50,7 @@ export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
   readonly update: (view: ClusterView, warnings: readonly Warning[]) => void;
   readonly report: () => Report;
   readonly saved: () => SavedLog;
-  /** Adds to what has happened since the start. */
+  /** Merges the message log from the journal into what this process has recorded since its start. */
   readonly restore: (saved: SavedLog | undefined) => void;
 }
 
@@ -194,8 +194,8 @@ export function startNotifyReceiver(
   }
 
   /**
-   * Records the delivery before this node's turn ends, so that a peer always sees either that it is sending or that it
-   * has sent.
+   * Sends the due message, and records the delivery while the topic is still listed in `sending`. A peer thus always sees
+   * either that this node is sending or that it has sent.
    */
   async function sendDue(
     topic: Topic,
@@ -233,7 +233,7 @@ export function startNotifyReceiver(
     const left = outcome.kind === "failed" ? recipients : outcome.deferred;
     if (deferrals.get(topic) === deferral)
       defer(topic, { message, recipients: left ?? [], count: count + 1 });
-    // The wait before the next attempt is the same whatever the outcome.
+    // Report success whatever the outcome, so that the dispatcher retries at the fixed interval instead of backing off.
     return { kind: "accepted" };
   }
 
@@ -258,7 +258,7 @@ export function startNotifyReceiver(
     target: endpoint.target,
     adopt: endpoint.adopt,
     remove() {
-      // Without a view nothing is due, not even for a message that is waiting for its turn.
+      // Clearing the view makes nothing due, which also cancels a message that is still waiting for other nodes.
       view = undefined;
       dispatcher.cancel();
     },
@@ -268,7 +268,8 @@ export function startNotifyReceiver(
       warnings = latestWarnings;
       onsets = followOnsets(onsets, view, nowMs());
       log = updateLog(log, view, onsets, nowMs());
-      // Peers ask about a problem under the present URL, even if this node never has to send.
+      // Read `url_file` again at each new problem, even if this node never sends: peers look up its log by the current
+      // URL.
       if (log.problems.length > problemsBefore) void endpoint.reload();
       for (const [topic, { message }] of deferrals)
         if (!isStillTrue(message, log)) deferrals.delete(topic);

@@ -1,4 +1,4 @@
-// What one webhook has been told, and what it is still owed. Pure functions on plain JSON, which the journal keeps.
+// Tracks which messages one webhook has been sent, and which are still to be sent, as plain JSON that the journal keeps.
 // Firing alerts are not queued but taken from the current ones, so that no retry reports what is no longer true.
 import * as v from "valibot";
 import {
@@ -24,7 +24,7 @@ const announcedSchema = v.object({
   startsAtMs: timeSchema,
   /** Receivers match the resolved message by these labels, even if cluster or node are renamed. */
   labels: labelsSchema,
-  /** Set if a resolved message may have arrived after this one, which then has to be sent again. */
+  /** Set if a "resolved" message may have arrived after this "firing" message, so that "firing" has to be sent again. */
   isInDoubt: v.optional(v.boolean()),
 });
 
@@ -39,7 +39,7 @@ const resolvedSchema = v.object({
   }),
 });
 
-/** The fallbacks ensure that a damaged outbox can repeat or lose a message, but not invent one. */
+/** A damaged list is read as empty. That can repeat or lose a message, but never sends a false one. */
 export const outboxSchema = v.object({
   /** Open alerts that have been sent. */
   announced: v.fallback(v.array(announcedSchema), []),
@@ -66,7 +66,10 @@ export const emptyOutbox: Outbox = {
   resolved: [],
 };
 
-/** If the journal was read late, what this process has recorded about an alert meanwhile is newer, and stays. */
+/**
+ * Adds the outbox from the journal. Entries that were recorded before the journal was read are newer, and take
+ * precedence.
+ */
 export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
   const ownKeys = [...present.announced, ...present.resolved].map(
     ({ key }) => key,
@@ -81,7 +84,7 @@ export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
   };
 }
 
-/** The messages that the webhook is owed now, the most urgent first. */
+/** The messages to send to the webhook now, the most urgent first. */
 export function dueMessages(
   outbox: Outbox,
   alerts: readonly Alert[],
@@ -102,7 +105,7 @@ export function dueMessages(
   return [...firing, ...ends];
 }
 
-/** A delayed "resolved" message must not be sent if its subject, or this node, has failed again meanwhile. */
+/** A delayed "resolved" message must not be sent if the alert is back, its peers are away again, or this node is down. */
 function isStillOver(key: string, alerts: readonly Alert[]): boolean {
   const [name, ...peerIds] = key.split("/");
   if (name === "test") return true;
@@ -170,7 +173,7 @@ export function markDone(
   };
 }
 
-/** The message about an alert that has just resolved, if this webhook is owed one. */
+/** Returns the message about an alert that has just resolved, or undefined if this webhook needs none. */
 export function resolvedMessage(
   outbox: Outbox,
   alert: Alert,

@@ -46,8 +46,8 @@ export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
   /** What is wrong with the configuration and the certificates of this exporter. */
   readonly setupFindings?: () => readonly Finding[];
   /**
-   * Says why a request to a receiver would fail. That counts as its error, because most receivers get no request for
-   * months.
+   * Says why a request to a receiver would fail, without sending one. The reason is shown as the receiver's error,
+   * because most receivers get no request for months.
    */
   readonly whyUnreachable?: (target: ReceiverTarget) => string | undefined;
 }
@@ -64,18 +64,24 @@ export interface Pager {
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
   /** The state for the journal, as plain JSON. */
   readonly saved: () => SavedPager;
-  /** Call once, with whatever the journal holds. After an `update`, it adds to what has happened since the start. */
+  /**
+   * Call once, with the state from the journal. If `update` has already run, the saved state is merged into the current
+   * one.
+   */
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
-  /** What each `--notify.url` has been told, in the form in which peers read it. */
+  /** The log of sent messages for each `--notify.url`, in the form in which peers read it. */
   readonly reports: () => readonly Report[];
   /** The status of the receivers of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
   /** The settings of all receivers, with the secrets and certificates that were read last. */
   readonly targets: () => readonly ReceiverTarget[];
-  /** What may keep this node, or a member that it watches, from paging. */
+  /** Findings about anything that may prevent pages from this node, or from a member whose exporter it monitors. */
   readonly findings: () => readonly Finding[];
-  /** Whether this node would notice that the exporter of the next member is gone, and could say so. */
+  /**
+   * Whether this node monitors the exporter of the next member by ID, and has a working `--notify.url` to report its
+   * failure.
+   */
   readonly watchesPeers: () => boolean;
   /** Quorum losses that ended before any Alertmanager accepted the alert. */
   readonly missed: () => number;
@@ -104,7 +110,7 @@ export function createPager(
   let latestState: State | undefined;
   let hasExplainerFailed = false;
   const explainer = failSafe(deps.explainer, (error) => {
-    // Texts are renewed at each poll, so the same bug would be logged every second.
+    // Log only the first error. Alert texts are rebuilt at each poll, so the same bug would be logged every second.
     if (hasExplainerFailed) return;
     hasExplainerFailed = true;
     deps.log.error(
@@ -174,7 +180,7 @@ export function createPager(
       unlisted: queueResolvedMessages(unlisted, updated.resolved, evaluation),
     };
     if (notifiers.length > 0) updateMessages(changes, state);
-    // With only Alertmanagers, Prometheus notices a dead exporter.
+    // Peers need no monitoring if all alerts go to Alertmanagers, because then Prometheus notices a dead exporter.
     if (webhooks.length + notifiers.length > 0) watchPeers(state);
     for (const each of heartbeats) each.update();
     if (hasChanged) onChange();

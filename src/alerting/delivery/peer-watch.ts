@@ -12,18 +12,20 @@ import {
 import { errorText } from "../../text.ts";
 import type { Concern } from "../messages/warnings.ts";
 
-/** The first question waits this long, so that exporters that were started together are listening. */
+/** The first status request to a peer waits this long, so that exporters that were started together are listening. */
 const FIRST_QUESTION_MS = 5_000;
 const INTERVAL_MS = 120_000;
 /**
- * A silent peer stays reported for this long after it was last asked. That covers a peer that is asked only every second
- * time.
+ * A peer that does not answer stays reported for this long after the last request. That is over two intervals, because
+ * only every second request may go to it.
  */
 const CURRENT_FOR_MS = 270_000;
 const SILENT_FOR_MS = 900_000;
-/** An exporter that nobody has started again after a week of messages was removed on purpose. */
+/**
+ * An exporter that is still down after a week of warnings is taken to be removed on purpose, and is no longer reported.
+ */
 const FORGET_AFTER_MS = 7 * 86_400_000;
-/** A peer's findings go into a message, which has room for a few. */
+/** At most this many findings of a peer are used, because they have to fit into one message. */
 const MAX_FINDINGS = 8;
 
 export type PeerStatus = Pick<
@@ -35,7 +37,7 @@ export type PeerStatus = Pick<
 export type AskStatus = (nodeId: number) => Promise<PeerStatus>;
 
 interface PeerWatch {
-  /** Call after each batch of events. It asks one peer for its status if the next question is due. */
+  /** Call after each batch of events. Requests the status of one peer if the interval has passed. */
   readonly update: (
     ownId: number | undefined,
     quorum: CurrentQuorum | undefined,
@@ -86,7 +88,10 @@ export function createPeerWatch({
     return last < 0 ? known : known.slice(0, last + 1);
   }
 
-  /** Every other question goes to a member that has never answered, because this node may have to watch it one day. */
+  /**
+   * Picks the peer to query. Every second request goes to a member that has never answered, because it may get an
+   * exporter that this node has to monitor.
+   */
   function nextPeer(): SeenNode | undefined {
     const known = longestUnasked(watched());
     const unknown = longestUnasked(
@@ -136,7 +141,8 @@ export function createPeerWatch({
           .map((finding) => ({ finding, peerName: name }));
       case "silent": {
         const { sinceMs, forMs, reason } = answer;
-        // If many exporters are down, each is asked rarely, and may have been started again since.
+        // Report only a recent failure. If many exporters are down, each is queried rarely, and may be running again by
+        // now.
         const isCurrent = nowMs() - (sinceMs + forMs) <= CURRENT_FOR_MS;
         if (forMs < SILENT_FOR_MS || !isCurrent) return [];
         return exporterSilent(name, forMs, reason).map((finding) => ({

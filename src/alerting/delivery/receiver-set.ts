@@ -141,7 +141,7 @@ function without(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
   };
 }
 
-/** The receivers for these settings, in their order. */
+/** Returns one receiver per entry of `configs`, in their order. A running receiver with the same URL is reused. */
 function reconcile<
   Config extends ReceiverTarget,
   Kind extends ConfiguredReceiver<Config>,

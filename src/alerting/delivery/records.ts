@@ -1,5 +1,5 @@
-// What each receiver has been told. The record of a receiver outlives its entry in the configuration, because a file can be
-// broken, empty or missing for a while, and whoever was told that something began is still owed its end afterwards.
+// The record of what each receiver has been sent. It is kept when the receiver leaves the configuration, because a file
+// can be broken, empty or missing for a while, and a receiver that got "firing" still needs "resolved" afterwards.
 import type { SavedLog } from "../messages/saved.ts";
 import type { Alert } from "../rules/alert.ts";
 import type { Evaluation } from "../rules/evaluation.ts";

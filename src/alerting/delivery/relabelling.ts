@@ -1,5 +1,4 @@
-// The labels under which one Alertmanager knows the alerts of this node. The rest of the program knows only the node's
-// own labels.
+// Applies `alert_relabel_configs` for one Alertmanager. The rest of the program sees only the labels before relabelling.
 import { relabel, type RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels } from "../rules/alert.ts";
 

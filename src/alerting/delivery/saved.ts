@@ -56,7 +56,7 @@ export function restorePager(
   return isStale ? onlyDelivered(restored) : restored;
 }
 
-/** A damaged record can repeat a message or lose an all-clear, but not invent one. */
+/** Skips damaged records. That can repeat a message or lose an all-clear, but never sends a false one. */
 function parseValidRecords<Value>(
   schema: v.GenericSchema<unknown, Value>,
   records: ById<unknown>,
@@ -69,7 +69,9 @@ function parseValidRecords<Value>(
   );
 }
 
-/** In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves. */
+/**
+ * In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves.
+ */
 function onlyDelivered(restored: RestoredPager): RestoredPager {
   const { evaluation, records } = restored;
   const sentKeys = Object.values(records.webhooks).flatMap(

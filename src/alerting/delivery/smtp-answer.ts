@@ -13,7 +13,9 @@ import {
   withRemedy,
 } from "./answer.ts";
 
-/** How far an attempt has come. "greeting" includes TLS, "envelope" the login, and "sent" means that the mail has left. */
+/**
+ * How far an attempt has come. "greeting" includes TLS, "envelope" the login, and "sent" means that the mail has left.
+ */
 export type SmtpStage = "connecting" | "greeting" | "envelope" | "sent";
 
 /** The result for a mail that the server has accepted for at least one recipient. */
@@ -34,7 +36,7 @@ const replySchema = v.object({
 
 type Reply = v.InferOutput<typeof replySchema>;
 
-/** nodemailer overwrites the `code` of a Node.js error with its own. */
+/** nodemailer overwrites the `code` of a Node.js error with its own, so the original is read from `originalCode`. */
 const socketErrorSchema = v.object({ originalCode: v.string() });
 
 /** @param refusals nodemailer's errors for the recipients that were refused */
@@ -54,7 +56,7 @@ export function receiptOf(
   };
 }
 
-/** A `Rejection`, an `Unconfirmed`, or a plain error if the failure is likely to pass. */
+/** Converts nodemailer's error into a `Rejection`, an `Unconfirmed`, or a plain error for a temporary failure. */
 export function smtpFailure(error: unknown, stage: SmtpStage): Error {
   const { success, output: reply } = v.safeParse(replySchema, error);
   if (success && reply.responseCode >= 400) {
@@ -97,7 +99,10 @@ function connectionRemedy(
 const CHECK_SENDER =
   'set "from" in the URL to an address that this node or login may use';
 
-/** Servers agree on the first digit of a code and little else, so the command and some words have to decide. */
+/**
+ * Picks advice mainly by the failed command and words in the reply, because servers agree only on the first digit of a
+ * code.
+ */
 function replyRemedy(reply: Reply): string {
   const { command, response, responseCode } = reply;
   const [verb] = command.split(" ");
@@ -107,7 +112,8 @@ function replyRemedy(reply: Reply): string {
     return "the server needs a login and TLS: add USER:PASSWORD@ before the host";
   if (/gr[ae]ylist/i.test(response))
     return "the server delays mail from new senders: exempt this node from greylisting";
-  // Postfix reports an objection to the host, the sender or relaying only after the recipient, and some as temporary.
+  // Check the text before command and code: Postfix refuses a host, a sender or relaying only at RCPT TO, sometimes with
+  // 4xx.
   if (/\b(?:helo|ehlo) (?:command|name)/i.test(response))
     return "the server refuses this host's name: give the host a fully qualified name, or add a login";
   if (

@@ -29,7 +29,7 @@ export interface MailOptions {
   readonly onSent?: (() => void) | undefined;
   /** By default, the mail goes to all recipients of the target. The header `To` names all of them either way. */
   readonly recipients?: readonly string[] | undefined;
-  /** The time limit for the whole attempt, if somebody is waiting for its result. */
+  /** A shorter timeout for the whole attempt, for a caller that waits for the result. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -69,7 +69,7 @@ export async function sendMail(
     envelope: { from, to: [...recipients] },
   }).compile();
   const content = await message.build();
-  // A server that waits for TLS never greets, so on its usual port, waiting minutes would only delay the error.
+  // Use a short timeout for smtp:// on port 465. A server there probably waits for TLS, and will never send a greeting.
   const isWrongScheme = !server.secure && server.port === IMPLICIT_TLS_PORT;
   const greetingMs = isWrongScheme ? client.timeoutMs : GREETING_TIMEOUT_MS;
   let stage: SmtpStage = "connecting";
@@ -88,7 +88,7 @@ export async function sendMail(
 
   async function submit(signal: AbortSignal): Promise<MailReceipt> {
     const tls = await withDeadline(client.timeoutMs, signal, tlsOptions);
-    // nodemailer's own connections ask DNS before /etc/hosts, and would not fall back on the last known addresses.
+    // Open the connection here, because nodemailer asks DNS before /etc/hosts and would not use the last known addresses.
     const connection = await withDeadline(client.timeoutMs, signal, (stop) =>
       openConnection(server, network.lookup, stop),
     );
@@ -97,7 +97,7 @@ export async function sendMail(
     const smtp = new SMTPConnection({
       ...server,
       ...noTimeouts,
-      // For a name without a dot nodemailer would say [127.0.0.1], which some relays refuse.
+      // Set the EHLO name. For a host name without a dot, nodemailer would send [127.0.0.1], which some relays refuse.
       name: hostname(),
       tls,
       connection,
@@ -128,20 +128,23 @@ export async function sendMail(
   try {
     return await withDeadline(timeoutMs, undefined, submit);
   } catch (error) {
-    // The cause may be a CA that has been installed since the authorities were read.
+    // Read the system's CA certificates again, in case the attempt failed for lack of one that has been installed since.
     network.secureContexts.refresh();
     throw smtpFailure(error, stage);
   }
 }
 
-/** nodemailer's limits cannot be switched off, and by default end before the deadlines of this file. */
+/**
+ * nodemailer's timeouts cannot be switched off, so they are raised far enough for the deadlines in this file to apply
+ * first.
+ */
 const noTimeouts = {
   connectionTimeout: DIALOGUE_TIMEOUT_MS,
   greetingTimeout: DIALOGUE_TIMEOUT_MS,
   socketTimeout: DIALOGUE_TIMEOUT_MS,
 } as const;
 
-/** Servers log a client that hangs up as a fault. The mail is accepted, so the answer does not matter. */
+/** Sends QUIT, because servers log an error if a client just hangs up. The mail is accepted, so failures are ignored. */
 async function quit(smtp: SMTPConnection): Promise<void> {
   await withDeadline(QUIT_TIMEOUT_MS, undefined, (stop) =>
     runSmtpStep(smtp, stop, (done) => {
@@ -151,7 +154,10 @@ async function quit(smtp: SMTPConnection): Promise<void> {
   ).catch(() => undefined);
 }
 
-/** nodemailer reports a refusal to the callback, but a broken connection as an event. */
+/**
+ * Wraps a nodemailer call in a promise. nodemailer reports a refusal to the callback, but a broken connection as an
+ * event.
+ */
 function runSmtpStep<Result>(
   smtp: SMTPConnection,
   signal: AbortSignal,

@@ -47,7 +47,7 @@ export function createStandIn({
     ownId: number,
     memberIds: readonly number[],
   ): Promise<void> {
-    // Where exporters cannot query each other, every node would stand in, so only the one with the highest ID does.
+    // If exporters cannot query each other, all of them would send the page. So only the member with the highest ID does.
     if (!reachesPeers() && memberIds.some((nodeId) => nodeId > ownId)) return;
     const lowerIds = memberIds.filter((nodeId) => nodeId < ownId);
     const answers = await Promise.all(lowerIds.map(reports));

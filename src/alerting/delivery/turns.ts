@@ -1,19 +1,22 @@
-// Lets one node at a time send the messages of a topic, by Lamport's one-bit algorithm: a node first shows that it is
-// about to send, and then looks at the others, so of two nodes at least one sees the other. The higher ID gives way.
-// Every wait has a limit, and a node that does not answer is passed over: a duplicate is better than silence.
+// A lock across nodes, so that one at a time sends the messages of a topic (Lamport's one-bit algorithm). A node first
+// claims the topic by listing it in `sending`, and then queries the others, so of two nodes at least one sees the other's
+// claim. The higher ID withdraws. Every wait has a timeout, and a node that does not answer is ignored: a duplicate is
+// better than silence.
 import type { Report, Topic } from "../../api/messages.ts";
 import type { ClusterView, ViewedNode } from "../messages/view.ts";
 
 interface Timing {
   /** How long the member with the lowest ID waits before it asks the others. */
   readonly groupWaitMs: number;
-  /** The extra wait for each member with a lower ID. The first has usually claimed the turn by the time the second asks. */
+  /**
+   * The extra wait for each member with a lower ID, so that the first node usually holds the lock when the second asks.
+   */
   readonly stepMs: number;
   readonly maxSteps: number;
   readonly answerMs: number;
-  /** How long to wait for the answer when a node with a higher ID is asked whether it has withdrawn its claim. */
+  /** The timeout for asking a node with a higher ID again whether it still intends to send. */
   readonly followUpAnswerMs: number;
-  /** For how long to give way to a node that is sending. */
+  /** How long to wait for another node that is sending, before sending anyway. */
   readonly giveWayMs: number;
 }
 
@@ -31,7 +34,10 @@ const urgentTiming: Timing = {
   giveWayMs: 30_000,
 };
 
-/** The group wait lets the side without quorum speak first. A mail server can take a quarter of an hour. */
+/**
+ * `groupWaitMs` lets the partition without quorum send its message first. `giveWayMs` allows for a mail server that takes
+ * 15 minutes.
+ */
 const normalTiming: Timing = {
   groupWaitMs: 3_100,
   stepMs: 500,
@@ -43,10 +49,7 @@ const normalTiming: Timing = {
 
 const ASK_HIGHER_ID_AGAIN_MS = 200;
 const ASK_LOWER_ID_AGAIN_MS = 1_000;
-/**
- * This node may be the only one that cannot reach the receiver, so its claim to send expires unless it connects within
- * this time.
- */
+/** This node releases the lock unless it reaches the receiver within this time, because other nodes may be able to. */
 const CLAIM_TIMEOUT_MS = 5_000;
 
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
@@ -61,7 +64,7 @@ interface TurnDeps {
 }
 
 export interface Turns {
-  /** Calls `send` when it is this node's turn, or when nothing is due any more. */
+  /** Calls `send` once no other node is sending this topic, the wait has timed out, or nothing is due any more. */
   readonly take: <Result>(
     topic: Topic,
     view: ClusterView,
@@ -71,7 +74,10 @@ export interface Turns {
   readonly sending: () => readonly Topic[];
 }
 
-/** How long to wait before taking a turn. It only saves questions: the claims alone prevent duplicates. */
+/**
+ * How long to wait before trying to take the lock; lower node IDs go first. This only saves requests between the nodes:
+ * the lock alone prevents duplicates.
+ */
 export function waitInLineMs(
   topic: Topic,
   { self, nodes }: ClusterView,
@@ -84,7 +90,7 @@ export function waitInLineMs(
 }
 
 export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
-  /** Until when each claim is valid. */
+  /** The topics that this node intends to send, each with the time until which peers are shown that. */
   const claims = new Map<Topic, number>();
 
   async function waitForTurn(topic: Topic, view: ClusterView): Promise<void> {
@@ -97,8 +103,8 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     async function isSending(peer: ViewedNode, timeoutMs: number) {
       const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
       if (answer?.includes(topic) !== true) return false;
-      // The peer that is ahead waits until this node withdraws its claim, so withdraw it without waiting for slower
-      // peers.
+      // A peer with a lower ID waits until this node stops listing the topic, so remove it now, before slower peers
+      // answer.
       if (isAhead(peer)) claims.delete(topic);
       return true;
     }

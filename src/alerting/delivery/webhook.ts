@@ -210,7 +210,7 @@ export function startWebhook(
         if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
       dispatcher.wake();
     },
-    // If this process is killed during a test, the next one resolves it.
+    // Also save "resolved" for running test alerts, so that the next process sends it if this one is killed.
     saved: () => [...tests.values()].reduce(enqueue, outbox),
     restore(saved) {
       outbox = mergeOutboxes(
@@ -224,8 +224,8 @@ export function startWebhook(
       const outcome = await endpoint.deliver(async ({ url }) => {
         await post(url, notification);
         if (sendResolved) endTestLater(notification);
-        // Warn only in a test that the service expects another format. A workflow may convert it, and would otherwise
-        // count as failing for good.
+        // Only `test-alert` warns that the service behind this URL expects another format. A workflow there may convert
+        // the message, and a warning at each delivery would mark that webhook as failing for good.
         return webhookFormatWarning(url);
       });
       assertAcceptedWithoutCaveat(outcome);

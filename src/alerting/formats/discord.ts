@@ -28,8 +28,8 @@ export function discord(message: Message, url: string): Post {
 }
 
 /**
- * Discord's settings show a webhook without an API version, which means version 6. That gives `Retry-After` in
- * milliseconds, where HTTP means seconds. Other hosts may not know versions, so their URLs stay as they are.
+ * Makes a Discord webhook URL use API version 10. The URL from Discord's settings defaults to version 6, which gives
+ * `Retry-After` in milliseconds instead of seconds. URLs of other hosts, which may have no versions, are unchanged.
  */
 export function withDiscordVersion(url: string): string {
   return url.replace(

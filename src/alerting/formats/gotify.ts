@@ -17,7 +17,7 @@ export function gotify(message: Message, url: string): Post {
     url: withPathSuffix(url, "/message").href,
     body: JSON.stringify({
       title: titleOf(message),
-      // Gotify refuses an empty message, and a message of ours can consist of its title.
+      // Repeat the title if there is no body, because Gotify refuses an empty message.
       message: bodyOf(message) || titleOf(message),
       priority: priorities[priority],
       ...(link && {
@@ -29,7 +29,7 @@ export function gotify(message: Message, url: string): Post {
 
 /** Only Gotify's own errors have the field errorDescription, not those of a proxy. */
 export function gotifyRemedy({ status, text }: Refusal): string | undefined {
-  // Gotify 3 lets a client send too, but only with the ID of an application.
+  // Gotify 3 answers "appid is required" if the token is that of a client instead of an application.
   const isAboutToken =
     status === 401 || status === 403 || text.includes("appid is required");
   return isAboutToken && text.includes('"errorDescription"')

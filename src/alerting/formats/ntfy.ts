@@ -30,7 +30,10 @@ export function ntfy(message: Message, url: string): Post {
   };
 }
 
-/** ntfy's own codes start with the status, which tells its answers from those of a proxy. */
+/**
+ * Returns advice by ntfy's five-digit error code, which starts with the HTTP status. The errors of a proxy have no such
+ * code.
+ */
 export function ntfyRemedy(refusal: Refusal): string | undefined {
   const code = numberField(refusal, "code") ?? "";
   if (code === "40101")
@@ -46,7 +49,10 @@ export function ntfyRemedy(refusal: Refusal): string | undefined {
   return undefined;
 }
 
-/** A header can hold only ASCII, and ntfy decodes RFC 2047 in all of them. So text that looks encoded is encoded too. */
+/**
+ * Encodes non-ASCII text for a header by RFC 2047. ntfy decodes every header, so text that only looks encoded is encoded
+ * too.
+ */
 function headerValue(text: string): string {
   if (!/[^ -~]|=\?/.test(text)) return text;
   return `=?UTF-8?B?${Buffer.from(text).toString("base64")}?=`;

@@ -5,7 +5,7 @@ import type { Message } from "../messages/message.ts";
 const MAX_TITLE_BYTES = 250;
 const ELLIPSIS = "…";
 
-/** One line, because a line break in a title would start a new header of a mail or a request. */
+/** Returns the title as one line, because a line break would start a new header in a mail or an HTTP request. */
 export function titleOf({ title }: Message): string {
   return shorten(printable(title), MAX_TITLE_BYTES);
 }
@@ -15,7 +15,7 @@ export function bodyOf({ body }: Message): string {
   return body.split("\n").map(printable).join("\n");
 }
 
-/** Services count bytes, characters or UTF-16 units. No count exceeds that of UTF-8 bytes, so the result fits each. */
+/** Truncates the text to a number of UTF-8 bytes. The result also fits if a service counts characters or UTF-16 units. */
 export function shorten(text: string, maxBytes: number): string {
   if (Buffer.byteLength(text) <= maxBytes) return text;
   const room = new Uint8Array(maxBytes - Buffer.byteLength(ELLIPSIS));

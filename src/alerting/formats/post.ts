@@ -7,7 +7,7 @@ export interface Post {
   readonly body: string;
 }
 
-/** A response that is no success. A remedy never quotes its text, which can repeat the secret part of the URL. */
+/** An HTTP error response. Advice to the user must not quote its text, which can repeat the secret part of the URL. */
 export interface Refusal {
   readonly status: number;
   /** Only the start of the body, so it need not be valid JSON. */
@@ -22,7 +22,7 @@ export function numberField(
   return new RegExp(`"${name}":\\s*(-?\\d{1,19})\\b`).exec(text)?.[1];
 }
 
-/** People paste a service's URL both with and without the last part of the API's path. */
+/** Appends `last` to the path unless it is there already, because people paste a service's URL in both forms. */
 export function withPathSuffix(url: string, last: string): URL {
   const result = new URL(url);
   const path = result.pathname.replace(/\/+$/, "");

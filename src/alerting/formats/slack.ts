@@ -14,7 +14,10 @@ import type { Post, Refusal } from "./post.ts";
 /** Even if every character of a message this long is escaped, it stays below Slack's 40,000 characters. */
 const MAX_BYTES = 4_000;
 
-/** Google Chat refuses fields that it does not know, and a Slack workflow has only the variables that it declares. */
+/**
+ * Matches the URLs that are sent only the field `text`: Google Chat refuses unknown fields, and a Slack workflow has only
+ * the variables that it declares.
+ */
 const TAKES_ONLY_TEXT =
   /^https:\/\/(?:chat\.googleapis\.com|hooks\.slack(?:-gov)?\.com\/(?:triggers|workflows))\//;
 

@@ -15,13 +15,16 @@ import {
 } from "./post.ts";
 
 const MAX_CHARACTERS = 4_096;
-/** Links to the topic "General" have this ID, but the Bot API reaches it only without one. */
+/**
+ * Telegram's links give the topic "General" this ID, but the Bot API posts there only if `message_thread_id` is left out.
+ */
 const GENERAL_TOPIC = 1;
 
 export function telegram(message: Message, url: string): Post {
   const method = withPathSuffix(url, "/sendMessage");
   const query = new URLSearchParams(method.search);
-  // A URL from a tutorial can have `text` or `parse_mode`, which would compete with the body.
+  // Drop the query, because a URL copied from a tutorial can have `text` or `parse_mode`, which would conflict with the
+  // body.
   method.search = "";
   const topic = Number(query.get("message_thread_id"));
   const title = withoutMentions(titleOf(message));

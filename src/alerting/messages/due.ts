@@ -25,9 +25,9 @@ interface MessageInput {
   readonly view: ClusterView;
   readonly warnings: readonly Warning[];
   readonly log: MessageLog;
-  /** The problems of the peers that have just answered. */
+  /** The problems that other exporters have reported in their recent answers. */
   readonly peerProblems: readonly Problem[];
-  /** The topics that this node or one of those peers is sending. */
+  /** The topics for which this node or another exporter is sending a message now. */
   readonly sending: readonly string[];
   readonly nowMs: number;
 }
@@ -41,7 +41,10 @@ export interface DueMessage {
   readonly entries: readonly Sent[];
 }
 
-/** Nodes notice a dead switch one after the other. Those that were too late for the first message share the second. */
+/**
+ * The least time between two messages about one outage. Nodes notice a dead switch one after the other, so those that
+ * missed the first message are grouped into the second.
+ */
 const GROUP_INTERVAL_MS = 10_000;
 
 /** An outage stops the services of a node. A fault leaves the cluster working. */
@@ -104,7 +107,8 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
 
 function faultMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, nowMs } = input;
-  // A node that has reported its own outage may be fenced next. If it stays away, the others say that they have quorum.
+  // A node that has reported its own outage may be fenced next, which needs no second message at once. Only if it stays
+  // away do the others report that it is down and that they have quorum.
   const news = unannounced("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
       entryOf(log.sent, subject, "outage") === undefined ||
@@ -144,7 +148,8 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems, sending } = input;
   if (!view.isSteady || !log.problems.some(({ phase }) => phase === "over"))
     return undefined;
-  // With two_node, both sides of a split have quorum. Each would declare itself back, although the other has reported it.
+  // With two_node, send no all-clear while the other node is missing. Both sides of a split have quorum, so each would
+  // clear the other's message about it.
   const isTwoNode = hasFlag(view.quorum?.flags ?? 0, "two_node");
   if (isTwoNode && view.absent.length > 0) return undefined;
   const ofPeers = peerProblems.filter((problem) => !isCleared(problem, log));
@@ -174,8 +179,8 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
   if (warnings.length === 0 || !view.isWorking) return undefined;
   if ((faultMessage(input) ?? allClearMessage(input)) !== undefined)
     return undefined;
-  // Most incidents bring late tokens, dead links and failed requests. So the wait before a warning starts again with the
-  // last news of an incident.
+  // Most incidents also cause late tokens, dead links and failed requests. To avoid warnings about those, the warning
+  // delay restarts whenever a problem changes phase or a message about one is sent.
   const lastNewsMs = Math.max(
     ...log.problems.map(({ phaseSinceMs }) => phaseSinceMs),
     ...log.sent.flatMap(({ topic, atMs }) => (topic === "warning" ? [] : atMs)),
@@ -205,7 +210,10 @@ function unannounced(topic: Topic, log: MessageLog): readonly Problem[] {
 
 type Subjects = readonly { readonly subject: string }[];
 
-/** A message is delayed only if an unconfirmed attempt may already have delivered everything that it says. */
+/**
+ * When the message may be sent after attempts that got no answer. It is not delayed if it reports anything that those
+ * attempts did not.
+ */
 function repeatMs(topic: Topic, news: Subjects, log: MessageLog): number {
   return Math.min(
     ...news.map(({ subject }) =>

@@ -1,5 +1,6 @@
-// What one receiver has been told by any node, like Alertmanager's notification log: the last message of each topic about
-// each subject.
+// Records which messages any node has sent to one receiver, like Alertmanager's notification log. It holds the last
+// message of each topic about each subject: a node, the membership, the quorum device or a kind of warning. An
+// announcement is a message of the topic "outage" or "fault".
 import {
   MAX_SUBJECTS,
   type MessageLog,
@@ -25,8 +26,8 @@ export function updateLog(
   onsets: Onsets,
   nowMs: number,
 ): MessageLog {
-  // Prune old entries first. Otherwise a new failure would keep the announcement of an earlier one, whose all-clear may
-  // have been sent.
+  // Prune old entries first. Otherwise the entry for an earlier failure, whose all-clear may have been sent, would stay
+  // and suppress the message about a new one.
   const log = view.isClone === true ? emptyLog : prune(before, nowMs);
   return {
     ...log,
@@ -54,8 +55,8 @@ export function recordDelivered(
   entries: readonly Sent[],
   nowMs: number,
 ): MessageLog {
-  // An announcement does not wait for an all-clear in flight, so the all-clear may have arrived after it. Dating the
-  // all-clear now makes the announcement due again.
+  // If the problem came back while its all-clear was in flight, the all-clear may have arrived after the new failure
+  // message. Record the all-clear with the current time, so that the failure message is sent again.
   const sent = entries.map((entry) =>
     entry.topic === "all-clear" && isFiring(entry.subject, log)
       ? { ...entry, atMs: nowMs }
@@ -64,7 +65,10 @@ export function recordDelivered(
   return mergeLog(log, { sent }, nowMs);
 }
 
-/** Records an attempt that the receiver may have stored. All nodes share the count, or each would repeat it as often. */
+/**
+ * Records an attempt that got no answer, but may have arrived. All nodes share the count of attempts, so that the retries
+ * do not multiply with the number of nodes.
+ */
 export function recordUnconfirmed(
   log: MessageLog,
   entries: readonly Sent[],
@@ -134,9 +138,9 @@ export function resumeLog(
   const log = shiftLog(saved, nowMs - Math.max(0, gapMs));
   const isKept = ({ topic }: LogEntry) => {
     if (topic === "warning") return true;
-    // After the clock was set back, an old entry would pass for a recent one, and suppress messages on all nodes.
+    // Drop the entry if the clock was set back: an old one would look recent, and suppress messages on all nodes.
     if (gapMs < 0) return false;
-    // In a long gap, the incident may have ended and another one begun.
+    // Drop failure messages if the exporter was down for long, because that incident may have ended and another begun.
     return topic === "all-clear" || gapMs < FLAP_WINDOW_MS;
   };
   return {
@@ -146,7 +150,9 @@ export function resumeLog(
   };
 }
 
-/** If the journal was read late, what this process knows about a subject is newer, and stays. */
+/**
+ * Adds the log from the journal. Problems that were recorded before the journal was read are newer, and take precedence.
+ */
 export function addRestored(log: MessageLog, restored: MessageLog): MessageLog {
   const isOther = ({ subject }: Problem) =>
     !log.problems.some((each) => each.subject === subject);
@@ -209,8 +215,8 @@ function prune(log: MessageLog, nowMs: number): MessageLog {
 }
 
 /**
- * An announcement suppresses the next one, and any node may send the all-clear without this one learning of it. But no
- * all-clear comes sooner than `FLAP_WINDOW_MS` after a failure, so for that long an announcement is certain to be open.
+ * Whether to keep a log entry. The entry of a failure message suppresses duplicates, and has to expire because another
+ * node may send the all-clear unnoticed. Keeping it for `FLAP_WINDOW_MS` is safe, because no all-clear comes sooner.
  */
 function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   const { subject, topic, atMs } = entry;
@@ -220,8 +226,8 @@ function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
   if (isFollowedByAllClear(entry, log)) return false;
   const problem = log.problems.find((each) => each.subject === subject);
   if (problem === undefined) return nowMs - atMs < FLAP_WINDOW_MS;
-  // In doubt, an urgent message is sent again. Any other announcement suppresses the next until this node has seen its
-  // subject recover.
+  // An "outage" entry expires soon after its problem stops firing, because a duplicate is better than a lost urgent
+  // message. A "fault" entry stays until this node has seen the problem end.
   return topic === "outage"
     ? problem.phase === "firing" ||
         nowMs - Math.max(atMs, problem.lastSeenMs) < FLAP_WINDOW_MS

@@ -1,4 +1,4 @@
-// What a person is told, whatever the service.
+// A message for people, before it is formatted for a service such as ntfy, Slack or mail.
 
 /** "urgent" should wake somebody up, "high" stand out among other messages, and "quiet" make no sound. */
 export type Priority = "urgent" | "high" | "normal" | "quiet";
@@ -8,6 +8,6 @@ export interface Message {
   readonly title: string;
   readonly body: string;
   readonly priority: Priority;
-  /** The absolute URL that a tap opens. */
+  /** The absolute URL that opens when the user taps the notification. */
   readonly link?: string | undefined;
 }

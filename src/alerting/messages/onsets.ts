@@ -3,8 +3,8 @@
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
- * When each subject failed, on the monotonic clock, or "none" while it is healthy. A subject has no entry if this node
- * did not watch it fail.
+ * When each node, the membership or the quorum device failed, on the monotonic clock, or "none" while it is healthy.
+ * There is no entry if this node did not see the failure begin.
  */
 export type Onsets = ReadonlyMap<string, number | "none">;
 
@@ -21,7 +21,7 @@ export function followOnsets(
   for (const subject of [...nodes, "membership", "qdevice"]) {
     const onset = before.get(subject);
     const sight = observedHealthOf(subject, view);
-    // A corosync that hung shows its old members at first, so watching begins only once they are current.
+    // Start tracking only once the member list is current. After a hang, corosync shows its old members at first.
     if (onset === undefined && !isCurrent) continue;
     if (sight === "in order") onsets.set(subject, "none");
     else if (sight === "out of order" && onset !== undefined)

@@ -1,4 +1,4 @@
-// Follows each subject from its first alert until it has been in order for long enough:
+// Tracks each problem of a node, the membership or the quorum device, from its first alert until recovery has lasted:
 //
 //   firing ◄──► unclear ◄──► recovering ──► over
 //                  ▲                          │
@@ -24,7 +24,7 @@ export function followProblems(
   );
 }
 
-/** Reduces a problem to what is still certain after a time in which the exporter observed nothing. */
+/** Marks the phase of a problem as unclear, and an ongoing duration as unknown, after a time without observations. */
 export function afterGap(problem: Problem, nowMs: number): Problem {
   if (problem.phase === "over") return problem;
   const lastedMs = problem.beganMs === null ? problem.lastedMs : null;
@@ -72,7 +72,10 @@ function withSymptom(
   };
 }
 
-/** A node that loses quorum because the others were stopped is the only one that sees the whole shutdown. */
+/**
+ * Records which nodes were stopped cleanly while this node has no quorum. In a cluster shutdown, only the node that is
+ * left without quorum sees all of those stops.
+ */
 function noteStops(problem: Problem, view: ClusterView): Problem {
   const { subject, kind, beganMs, stopped = [] } = problem;
   const isInOutage =
@@ -93,7 +96,8 @@ function recover(problem: Problem, view: ClusterView, nowMs: number): Problem {
   );
   const health = observedHealthOf(subject, view);
   if (health === "unknown") return afterGap(next, nowMs);
-  // The alert about the quorum device waits 10 minutes again, but a relapse belongs to the incident from its start.
+  // If the quorum device fails again during the incident, count that at once, although its alert waits another 10
+  // minutes.
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
     return { ...next, beganMs: nowMs, count: problem.count + 1 };
   // The duration of a problem ends with its own cause, even if the cluster does not work yet for another reason.

@@ -1,4 +1,4 @@
-// The log of each receiver in the journal.
+// Saves each receiver's log of sent messages to the journal, and restores it.
 import * as v from "valibot";
 import { type MessageLog, messageLogSchema } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";

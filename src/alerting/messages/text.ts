@@ -19,7 +19,7 @@ export interface MessageText {
   readonly body: string;
 }
 
-/** The rest of a sentence after the name of one subject, and after the names of several. */
+/** A verb phrase in singular and plural, such as "is back" and "are back". */
 interface Predicate {
   readonly one: string;
   readonly many?: string;
@@ -143,7 +143,7 @@ export function warningText(
   ]);
 }
 
-/** The names for which the title has no room. */
+/** Returns a line that lists all affected nodes, if the title has no room for them. */
 function affectedNodesLine(
   problems: readonly Problem[],
   view: ClusterView,
@@ -167,7 +167,10 @@ function cleanStopLine(
     : [`${listNames(nodes)} ${conjugate(STOPPED, nodes)}.`];
 }
 
-/** A node that does not answer may be down or only cut off, whereas a stopped one has said so. */
+/**
+ * Describes a quorum loss. Nodes that stopped cleanly are named as such. Other missing nodes are only called unreachable,
+ * because they may be down or cut off.
+ */
 function lossDetails(
   who: string,
   votes: string,
@@ -213,7 +216,8 @@ function details(
     ...missing,
   ];
   const isAlone = problems.length === 1;
-  // While this node was not watching, a node may have come back and left in another way.
+  // Say how the nodes left only if they were observed throughout. Otherwise one may have come back and left in another
+  // way.
   const wereWatched = problems.every(({ lastedMs }) => lastedMs !== null);
   switch (kind) {
     case "no-quorum":
@@ -246,7 +250,7 @@ function details(
 
 function ageMs({ beganMs, lastSeenMs, lastedMs }: Problem): number {
   const ms = lastSeenMs - (beganMs ?? lastSeenMs);
-  // A start that this process has not watched is dated by a clock that may have been set since.
+  // Cap the age if this process did not see the problem begin, because the wall clock may have been set since.
   return lastedMs === null ? Math.min(ms, ABSENT_FOR_MS) : ms;
 }
 
@@ -318,7 +322,10 @@ function inRetrospect(problem: Problem): Problem {
   return { ...problem, kind: problem.overallKind ?? problem.kind };
 }
 
-/** Takes the figures of the node that saw the most of each problem. Sorted by node ID. */
+/**
+ * Merges the reports of several nodes about the same problem, with the count and duration from the node that saw the most
+ * of it. The result is sorted by node ID.
+ */
 function perSubject(problems: readonly Problem[]): readonly Problem[] {
   return [...groupBy(problems, ({ subject }) => subject).values()]
     .map((group) => ({
@@ -393,7 +400,7 @@ function missingNames({ nodes }: ClusterView): readonly string[] {
   return nodes.filter(({ isMember }) => !isMember).map(({ name }) => name);
 }
 
-/** A line break in a name must not start a line of its own. */
+/** Builds title and body without control characters, so that a line break in a name cannot add a line. */
 function textOf(
   view: ClusterView,
   title: string,

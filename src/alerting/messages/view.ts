@@ -1,5 +1,6 @@
-// Restates the alerts of this node by what they are about. "node3 has lost quorum" on one side of a partition and "node3
-// has vanished" on the other have the same subject, which is how nodes recognize each other's messages.
+// Converts the alerts of this node into symptoms, each about one subject: a node, the membership or the quorum device.
+// "node3 has lost quorum" on one side of a partition and "node3 has vanished" on the other both have the subject
+// "node/3", which is how nodes recognize each other's messages.
 import {
   type Alert,
   awaitedPeers,
@@ -47,15 +48,18 @@ export interface ClusterView {
    * from an outage of which this one knows nothing.
    */
   readonly isSteady: boolean;
-  /** Whether corosync has hung until just now. It then shows its old members and quorum until it has formed a new membership. */
+  /**
+   * Whether corosync has hung until just now. It then shows its old members and quorum until it has formed a new
+   * membership.
+   */
   readonly hasJustResumed?: boolean;
   /** When the present outage of this node began, on the monotonic clock. */
   readonly downSinceMs: number | undefined;
-  /** The subjects of the nodes that are no members, and of a quorum device that does not vote, with or without an alert. */
+  /** The nodes that are not members, as "node/ID", and "qdevice" if that does not vote, whether or not an alert fires. */
   readonly absent: readonly string[];
   /**
-   * The subjects of the nodes that are away after a clean stop. This node is included just after it has found that it was
-   * stopped cleanly itself.
+   * The nodes that are away after a clean stop, as "node/ID". Includes this node in the update that detects its own clean
+   * stop.
    */
   readonly stopped: readonly string[];
   /** How often corosync has crashed or hung in a row. */
@@ -77,7 +81,7 @@ export interface Symptom extends Pick<Problem, "subject" | "name" | "kind"> {
 
 type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 
-/** A corosync that struggles with its network can be late for a poll, so only a longer silence is reported as such. */
+/** corosync is reported as not answering only after this time, because network trouble can make it late for a poll. */
 const SILENT_MS = 30_000;
 
 const MEMBERSHIP = { subject: "membership", name: "cluster membership" };
@@ -127,7 +131,9 @@ export function viewOf(sources: ViewSources): ClusterView | undefined {
   return { ...view, symptoms };
 }
 
-/** Whether this node can see that a subject is healthy. A node that was removed from the configuration counts as healthy. */
+/**
+ * Whether this node can see that a subject is healthy. A node that was removed from the configuration counts as healthy.
+ */
 export function isHealthy(subject: string, view: ClusterView): boolean {
   return view.isWorking && !isAbsent(subject, view);
 }
@@ -154,7 +160,10 @@ function stoppedIdsOf(
   return hasStopped ? [...departures.stoppedIds, ownId] : departures.stoppedIds;
 }
 
-/** Callback and poll report a new membership one after the other. Only nodes that both list are certain. */
+/**
+ * Returns the nodes that both corosync's callback and the last poll list as members. They learn of a change at different
+ * times.
+ */
 function memberIdsOf({ state, quorum }: ViewSources): readonly number[] {
   return (quorum?.nodes ?? [])
     .filter(isMember)
@@ -201,8 +210,8 @@ function symptomsOf(
 }
 
 /**
- * One alert stays open while an outage changes its form, for example from no quorum to a crash. A message has to name the
- * present form.
+ * Returns the symptoms of the outage as it is now, for the message to name. The alert does not tell, because it stays
+ * open when the outage changes, for example from no quorum to a crash.
  */
 function outageOf(
   alert: Alert,
@@ -219,7 +228,7 @@ function outageOf(
       ? firingSymptoms(since(answeredAt), "not-answering", [self])
       : [];
   }
-  // A node that has joined enough others lacks quorum only because their sync does not end.
+  // If the node has enough votes, and only an unfinished sync keeps it from quorum, report it as stuck.
   const isOnlyStuck =
     quorum.blockedSince !== undefined && hasFlag(quorum.flags, "quorate");
   if (!quorum.quorate && !isOnlyStuck) {

@@ -1,4 +1,4 @@
-// Tracks how long the findings have lasted that are sent as quiet messages: early warnings, and problems of exporters.
+// Tracks the findings that are sent as quiet messages if they last: a degraded ring, and problems of the exporters.
 import { findings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
 import { meaningOf, worstFirst } from "../../state/health/table.ts";
@@ -7,7 +7,10 @@ import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
 
 export const WARN_AFTER_MS = 600_000;
-/** Judging all links is too much work for each event, and a warning waits 10 minutes anyway. */
+/**
+ * Findings are computed only this often: checking all links at each event is costly, and a warning waits 10 minutes
+ * anyway.
+ */
 const CHECK_INTERVAL_MS = 5_000;
 
 export interface Warning {
@@ -22,7 +25,10 @@ export interface Warning {
   readonly sinceMs: number;
 }
 
-/** A finding that may become a warning. By default it counts from when it is first seen, and its code is its subject. */
+/**
+ * A finding that becomes a warning if it lasts. `sinceMs` defaults to when it is first seen, and `subject` to
+ * "warning/CODE".
+ */
 export type Concern = Pick<Warning, "finding"> & Partial<Warning>;
 
 /** Times are on the monotonic clock. */

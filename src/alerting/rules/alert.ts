@@ -11,7 +11,9 @@ import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
  * this time plus two `group_interval`, Alertmanager is certain to page again.
  */
 export const RESOLVE_AFTER_MS = 30_000;
-/** After a restart, an unconfirmed alert is held back for long enough for corosync to start and join. */
+/**
+ * After a restart, an unconfirmed alert is not announced for this long, so that corosync can start and join the cluster.
+ */
 const CONFIRM_WITHIN_MS = 60_000;
 
 export const alertNames = [
@@ -34,7 +36,7 @@ interface Annotations {
   readonly local_runbook_url?: string | undefined;
 }
 
-/** What a receiver is told about an alert. */
+/** An alert as it is sent to a receiver. */
 export interface Notification {
   readonly labels: Labels;
   readonly annotations: Annotations;
@@ -48,7 +50,7 @@ export interface Peer {
   readonly nodeName: string;
 }
 
-/** A node has at most one alert per subject. */
+/** Identifies an alert: a node has at most one alert with the same name and peers. */
 export interface AlertSubject {
   readonly name: AlertName;
   /** The nodes that the alert is about, sorted by ID. Empty if it is about this node. */
@@ -69,14 +71,13 @@ export type Phase =
 
 export interface Alert extends AlertSubject {
   readonly phase: Phase;
-  /**
-   * The condition as last observed. Unless it is `gone`, a resolved notification that has not been delivered yet has to
-   * wait.
-   */
+  /** The condition as last observed. An unsent "resolved" notification is held back unless this is `gone`. */
   readonly condition?: Condition;
-  /** How many incidents have come in a row, including this one. */
+  /** How often the alert has opened in quick succession, including this time. Used to detect flapping. */
   readonly incidentsInARow?: number | undefined;
-  /** Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown. */
+  /**
+   * Labels and annotations, or undefined while there is nothing to send, or the names of cluster and node are unknown.
+   */
   readonly text?: Pick<Notification, "labels" | "annotations"> | undefined;
   /** When the condition first began in this incident. */
   readonly openedAtMs: number;
@@ -84,13 +85,15 @@ export interface Alert extends AlertSubject {
   readonly beganAt: Instant;
   /** Identifies the corosync process that was running when the condition began. */
   readonly life?: string | undefined;
-  /** The part of the description that is written once, at the beginning. */
+  /** The part of the description that is written when the incident begins, and is not updated afterwards. */
   readonly details?: string | undefined;
   /** Those of `peers` that have come back while others are still away. */
   readonly returnedIds?: readonly number[] | undefined;
   /** Those of `peers` that have come back, and were then stopped cleanly. */
   readonly stoppedIds?: readonly number[] | undefined;
-  /** The labels with which an Alertmanager accepted the alert. It resolves with them even if cluster or node are renamed. */
+  /**
+   * The labels with which an Alertmanager accepted the alert. It resolves with them even if cluster or node are renamed.
+   */
   readonly acceptedLabels?: Labels | undefined;
 }
 
@@ -116,7 +119,8 @@ export function awaitedPeers({
 }
 
 export function idleAlert({ name, peers }: AlertSubject, now: Instant): Alert {
-  // An idle alert is resolved as of this time, which has to be in the past even if Alertmanager's clock is a bit behind.
+  // Backdate the alert, because this time becomes its `endsAt` when it resolves. That has to be in the past even if
+  // Alertmanager's clock is a bit behind.
   const beganAt = {
     realtimeMs: now.realtimeMs - RESOLVE_AFTER_MS,
     monotonicMs: now.monotonicMs - RESOLVE_AFTER_MS,
@@ -152,7 +156,7 @@ export function shouldBeAnnounced(phase: Phase, now: Instant): boolean {
   );
 }
 
-/** Whether the alert resolved so recently that another incident would count as a repetition. */
+/** Whether the alert resolved so recently that firing again would count towards flapping. */
 export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
   return (
     phase.kind === "resolved" &&
@@ -160,7 +164,7 @@ export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
   );
 }
 
-/** @param forMs how long it stays pending, like `for` in a Prometheus rule */
+/** @param forMs how long the alert stays pending, like `for` in a Prometheus rule */
 export function nextPhase(
   { phase, openedAtMs, incidentsInARow = 1 }: Alert,
   condition: Condition,
@@ -168,7 +172,7 @@ export function nextPhase(
   now: Instant,
 ): Phase {
   if (condition === "unknown") return phase;
-  // A flapping alert stays open until the next failure would no longer count as a repetition.
+  // A flapping alert resolves only after a whole flap window without a failure.
   const resolveAfterMs = isFlapping(incidentsInARow)
     ? FLAP_WINDOW_MS
     : RESOLVE_AFTER_MS;
@@ -209,7 +213,10 @@ function nextOpenPhase(
   }
 }
 
-/** After the clock was set back, the end can be in the future, and Alertmanager would keep the alert firing until then. */
+/**
+ * Moves an end time that is in the future, as after the clock was set back, into the past. Otherwise Alertmanager would
+ * keep the alert firing until then.
+ */
 function resolvedAt(ms: number, { realtimeMs }: Instant): Phase {
   const endsAtMs = ms > realtimeMs ? realtimeMs - RESOLVE_AFTER_MS : ms;
   return { kind: "resolved", endsAtMs };

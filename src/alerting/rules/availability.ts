@@ -14,8 +14,8 @@ import {
 } from "./corosync-failures.ts";
 
 /**
- * An outage counts as lasting after this time. Every node starts without quorum, and after a power failure some boot
- * later than others.
+ * An outage of any kind pages after this time. The delay is needed because every node starts without quorum, and after a
+ * power failure some boot later than others.
  */
 const LASTING_OUTAGE_MS = 120_000;
 
@@ -26,11 +26,11 @@ export interface Availability {
    * outage.
    */
   readonly downSince: Instant | undefined;
-  /** Whether that outage has lasted for longer than a start explains, or corosync has failed once more in a row. */
+  /** Whether the outage has lasted longer than a normal cluster start, or corosync keeps crashing or hanging. */
   readonly isLasting: boolean;
   /**
-   * The condition for an alert whose own cause is gone. The alert resolves only while there is no sign of the next
-   * failure.
+   * Replaces the condition of any alert whose own cause is gone, so that alerts resolve only while the cluster works and
+   * shows no sign of another failure.
    */
   readonly condition: Exclude<Condition, "present">;
   readonly failures: CorosyncFailures;

@@ -1,5 +1,5 @@
-// Counts how often corosync has crashed or hung in a row. One short failure is for the other nodes to report, but if it
-// hits all nodes at once, none of them sees another vanish.
+// Counts how often corosync has crashed or hung in a row, so that repeated short failures page. Normally the other nodes
+// report a short failure, but they cannot if corosync fails on all nodes at once.
 import type { Instant } from "../../instant.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "./flapping.ts";
@@ -48,7 +48,7 @@ export function followFailures(
   };
 }
 
-/** Whether corosync has failed now, and often enough before. */
+/** Whether corosync has crashed or hangs now, and has done so often enough in a row to count as flapping. */
 export function keepsFailing({ inARow, present }: CorosyncFailures): boolean {
   return present?.isCounted === true && isFlapping(inARow);
 }

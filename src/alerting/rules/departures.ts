@@ -7,13 +7,16 @@ import type { Peer } from "./alert.ts";
 export interface Departures {
   /** Identifies the corosync process that saw these departures. */
   readonly life: string | undefined;
-  /** The nodes that have vanished in the membership change that is in progress, sorted by ID. */
+  /** The nodes that have left without a clean stop during the current membership change, sorted by ID. */
   readonly vanished: readonly Peer[];
   /** The nodes that were stopped cleanly, and have not joined since. */
   readonly stoppedIds: readonly number[];
   /** When a node last joined, on the monotonic clock. */
   readonly joinedAtMs: number;
-  /** The token is not sampled during a long sync, so a node that fails then seems to have left without losing it. */
+  /**
+   * False during a long sync, when the token is not sampled. A node that fails then looks like one that was stopped
+   * cleanly.
+   */
   readonly isTokenWatched: boolean;
 }
 
@@ -51,8 +54,8 @@ export function followDepartures(
     joinedAtMs,
     isTokenWatched: !isCmapSilent,
   };
-  // A poll can show who has left while the old quorum still stands. Wait for the new one, or a node that is about to lose
-  // quorum would report the others as vanished.
+  // A poll can show that nodes have left before corosync has recalculated quorum. Wait for the membership change to end,
+  // or a node that is about to lose quorum would report the others as vanished.
   const isSettled =
     sync === "none" && !isGathering && connection.kind === "answering";
   return isSettled

@@ -36,7 +36,7 @@ import { type AlertFacts, textOf } from "./text.ts";
 export interface Evaluation {
   /** The alerts, the most urgent first. This stays the same array as long as nothing in it changes. */
   readonly alerts: readonly Alert[];
-  /** This stays the same map as long as nothing in it changes. */
+  /** Which kinds of receivers get each alert. This stays the same map as long as nothing in it changes. */
   readonly routes: AlertRoutes;
   /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
   readonly missed: number;
@@ -124,7 +124,10 @@ export function evaluate(
   };
 }
 
-/** Whether no rule can observe anything, as at nearly every poll. Skipping them saves most of an idle exporter's work. */
+/**
+ * Whether the cluster is healthy and all alerts have long been resolved, as at nearly every poll. Skipping the rules then
+ * saves most of an idle exporter's work.
+ */
 function isAtRest(input: RuleInput): boolean {
   const { changes, vanished, availability, state, quorum, alerts, now } = input;
   const isLongResolved = (alert: Alert) =>
@@ -158,8 +161,8 @@ function updateAlert(observation: Observation, input: RuleInput): Alert {
     return { ...alert, condition };
 
   const phase = nextPhase(alert, condition, forMs, now);
-  // Keep the text of a resolved alert: receivers may still be owed it, and it has to describe the time at which the alert
-  // ended.
+  // Do not update the text of a resolved alert: it may not have been delivered yet, and has to describe the time at which
+  // the alert ended.
   const isFinal = alert.phase.kind === "resolved" && alert.text !== undefined;
   if (isFinal) return { ...alert, phase, condition };
   const isQuiet =
@@ -176,7 +179,10 @@ function updateAlert(observation: Observation, input: RuleInput): Alert {
   return { ...next, text: textOf(next, input) };
 }
 
-/** During a sync the members are new but the votes are not, so alerts wait for its end, unless the sync is stuck. */
+/**
+ * During a sync, corosync reports the new members with the old votes. Alerts therefore keep their phase until the sync
+ * ends or is stuck.
+ */
 function areVotesOld({ state, quorum }: RuleInput): boolean {
   return (
     state.sync !== "none" &&

@@ -12,7 +12,9 @@ export interface Explainer {
   readonly whyReset: (state: State) => readonly string[];
 }
 
-/** Explanations are computed during an incident, so a bug in them must cost only the explanation, and not the page. */
+/**
+ * Catches the explainer's errors, so that a bug in it during an incident loses only the explanation, and not the page.
+ */
 export function failSafe(
   explainer: Explainer,
   onError: (error: unknown) => void,

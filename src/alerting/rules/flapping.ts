@@ -1,8 +1,8 @@
 // Decides when repeated failures count as one flapping incident, for both alerts and messages.
 
 /**
- * Failures with less than this in between are in a row. It covers pauses of 90 s, and the token timeout that corosync
- * needs to notice the next failure.
+ * Failures less than this far apart count as consecutive. The window covers 90 s of normal operation, plus the token
+ * timeout that corosync needs to notice the next failure.
  */
 export const FLAP_WINDOW_MS = 120_000;
 

@@ -1,12 +1,12 @@
-// How often a message is repeated that a receiver may have stored, but has not confirmed. Each repetition can be a
-// duplicate on somebody's phone, and each one that is left out can be a lost page.
+// Schedules the resending of a message whose request got no answer, so that it may or may not have arrived. Resending
+// risks a duplicate on somebody's phone, and not resending risks a lost page.
 
 /** The first repetition comes after a second, in case a connection broke once. The manual states all of these delays. */
 const DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
-/** With the default timeout of 9 s, an attempt starts every 10 minutes. */
+/** Together with the default request timeout of 9 s, this delay starts an attempt every 10 minutes. */
 const LONGEST_URGENT_DELAY_MS = 591_000;
 
-/** An urgent message is repeated without a limit, because it stops being due as soon as it is no longer true. */
+/** An urgent message is resent any number of times. That is safe, because it is dropped once its problem is over. */
 export interface Urgency {
   readonly isUrgent: boolean;
 }

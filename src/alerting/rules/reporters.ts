@@ -7,7 +7,7 @@ import { hasFailed } from "./corosync-failures.ts";
 
 const REPORTERS = 2;
 
-/** Whether this node reports for its partition. In doubt it does. */
+/** Whether this node sends the alerts of its partition to webhooks. True if its ID is unknown or corosync has failed. */
 export function isReporter(state: State): boolean {
   const { infos, config, known } = state;
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId;

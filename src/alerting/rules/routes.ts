@@ -19,8 +19,8 @@ export interface AlertRoute {
   /** Whether this node is one of those that report the incident to webhooks. */
   readonly toWebhooks: boolean;
   /**
-   * Set if a reset alert or the other nodes report this incident too. If it could not be sent in time, it then needs no
-   * message afterwards.
+   * Set if CorosyncNodeReset or the other nodes report this incident too. If the alert resolves before it could be sent,
+   * no late message about it is then needed.
    */
   readonly coveredBy?: "reset" | "peers" | undefined;
 }
@@ -85,8 +85,8 @@ function isForAlertmanagers(
   const { changes, quorum } = input;
   switch (alert.name) {
     case "CorosyncQuorumLost":
-      // Prometheus' rule reports a node that has had no quorum since its start. Between incidents the alert is routed
-      // so that whatever an earlier process has left open gets resolved.
+      // A node that has had no quorum since its start is left to Prometheus' rule. An alert that is not open always goes
+      // to Alertmanager, to resolve one that an earlier exporter process may have left firing.
       return (
         !isInIncident ||
         changes.some(({ kind }) => kind === "quorum-lost") ||
@@ -119,9 +119,10 @@ function reportsToWebhooks(
   hasBegun: boolean,
   { state, now, isStandIn = false }: RuleInput,
 ): boolean {
-  // No other node knows of a reset.
+  // Each node reports its own reset, because no other node knows of it.
   if (name === "CorosyncNodeReset") return hasBegun;
-  // A page is resolved when its sender works again, so the nodes that stay behind have to take over as reporters.
+  // Check again for as long as a page fires: a reporter that recovers resolves its own page, so the nodes that are still
+  // down have to take over.
   if (isPage(name) && shouldBeAnnounced(phase, now))
     return isStandIn || isReporter(state);
   return hasBegun && isReporter(state);

@@ -23,10 +23,16 @@ import { type Availability } from "./availability.ts";
 import { hasPeerWithQdevice, anyMemberLacksQdevice } from "./qdevice.ts";
 import { describeReset, type AlertFacts } from "./text.ts";
 
-/** An absence is reported after this time, which is longer than a reboot and the same as in Prometheus' rules. */
+/**
+ * A missing node or quorum device is reported after this time, which is longer than a reboot and the same as in
+ * Prometheus' rules.
+ */
 export const ABSENT_FOR_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
-/** The clone of a running VM seems to have been reset. So that alert waits this long for corosync to say which node this is. */
+/**
+ * The clone of a running VM looks like a host that was reset. To tell them apart, CorosyncNodeReset waits up to this long
+ * for corosync to report the node ID.
+ */
 const IDENTIFIED_WITHIN_MS = 60_000;
 /** A shutdown stops corosync within this time after corosync-qdevice. It is just under the default poll interval. */
 const SHUTDOWN_STEP_MS = 900;
@@ -58,7 +64,7 @@ export interface Observation extends AlertSubject {
   readonly beganAt: Instant | undefined;
   /** How long the condition must hold before the alert fires. */
   readonly forMs?: number;
-  /** Whether each beginning is an incident of its own, even while the alert is open. */
+  /** Whether each new occurrence of the condition starts a new incident, even while the alert is open. */
   readonly isEvent?: boolean;
   readonly details?: string | undefined;
   readonly returnedIds?: Alert["returnedIds"];
@@ -76,12 +82,15 @@ const rules: Readonly<Record<AlertName, Rule>> = {
   CorosyncQdeviceNotVoting: qdeviceNotVoting,
 };
 
-/** One observation per subject, the most urgent first. An alert that is no longer observed is forgotten. */
+/** Runs all rules, and returns one observation per alert, the most urgent first. An alert without one is forgotten. */
 export function observe(input: RuleInput): readonly Observation[] {
   return Object.values(rules).flatMap((rule) => rule(input));
 }
 
-/** This alert also stands for any other outage that lasts and has no page: a boot without quorum, or a crash of corosync. */
+/**
+ * CorosyncQuorumLost also fires for any long outage that no other alert pages for, such as a boot without quorum or a
+ * crash of corosync.
+ */
 function quorumLost(input: RuleInput): Observation {
   const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
@@ -142,13 +151,14 @@ function nodeReset(input: RuleInput): Observation {
   const boot = changes.some(revealsClone) ? undefined : changes.find(isReset);
   const alert = alertOf(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
-  // The start is restored from the wall clock, so the age is negative if that was set back before a restart.
+  // The time of the reset is restored from the wall clock, so its age is negative if the clock was set back before the
+  // exporter restarted.
   const ageMs = now.monotonicMs - resetAt.monotonicMs;
   const isOver =
     Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
     (boot === undefined && alert?.phase.kind === "resolved");
   const loss = alertOf(QUORUM_LOST, input);
-  // If the journal was read late, an open loss can be one of this boot.
+  // Mention only a quorum loss from before the reset. If the journal was read late, the open alert can be from this boot.
   const wasLost = loss && isOpen(loss) && loss.life !== state.life;
   const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
   const mayBeClone =
@@ -190,8 +200,8 @@ function peerVanished(input: RuleInput): readonly Observation[] {
     beganAt,
     condition: absenceOf(peers, quorum),
   });
-  // With two_node this alert goes to Alertmanager, where a previous process may have left it open. So it is observed even
-  // while the other node is a member.
+  // With two_node this alert goes to Alertmanager, where a previous exporter process may have left it firing. To resolve
+  // it there, observe it even while the other node is a member.
   const partners = isTwoNode
     ? quorum.nodes.filter(({ nodeId }) => nodeId !== state.infos[0]?.nodeId)
     : [];
@@ -213,7 +223,10 @@ function peerVanished(input: RuleInput): readonly Observation[] {
   ]).map((each) => ({ ...each, stoppedIds: followStops(each, input) }));
 }
 
-/** A node can come back and be stopped cleanly before its alert has resolved. What counts is the way it left last. */
+/**
+ * Returns the peers of the alert whose latest departure was a clean stop. A node that vanished can come back and be
+ * stopped before its alert has resolved.
+ */
 function followStops(
   subject: AlertSubject,
   input: RuleInput,
@@ -229,7 +242,10 @@ function followStops(
   return ids.length > 0 ? ids : undefined;
 }
 
-/** If a node comes back before the others, its next absence is an incident of its own. */
+/**
+ * Records which peers of the alert are back while others are still away. If such a peer leaves again, that is a new
+ * incident.
+ */
 function followReturns(
   alert: Alert,
   quorum: CurrentQuorum | undefined,

@@ -1,4 +1,4 @@
-// The alerts in the journal. Version 0.1.0 wrote, and can read, the fields of `savedAlertSchema` up to `details`.
+// Saves alerts to the journal and restores them. Version 0.1.0 knows the fields of `savedAlertSchema` up to `details`.
 import * as v from "valibot";
 import { count, type Parsed } from "../../api/schema.ts";
 import { type Instant, instantAt } from "../../instant.ts";
@@ -13,7 +13,9 @@ import {
 import { noAlerts, type Evaluation } from "./evaluation.ts";
 import { type AlertRoute, routeOf } from "./routes.ts";
 
-/** A resolved alert is remembered for this long, because a restarted Alertmanager may not have sent its notification yet. */
+/**
+ * A resolved alert is remembered for this long, because a restarted Alertmanager may not have sent its notification yet.
+ */
 const KEEP_RESOLVED_MS = 900_000;
 
 /** A time within the years that RFC 3339 can express. */
@@ -38,7 +40,10 @@ const savedAlertSchema = v.object({
   details: v.optional(v.string()),
 
   isPending: v.optional(v.boolean()),
-  /** This is CLOCK_MONOTONIC, which runs on for as long as the same corosync process does, even if the clock is set. */
+  /**
+   * When the alert became pending, by CLOCK_MONOTONIC. That stays valid while the same corosync process runs, even if the
+   * wall clock is set.
+   */
   pendingSinceMs: v.optional(v.number()),
   openedAtMs: v.optional(timeSchema),
   peers: v.optional(v.array(v.object({ nodeId: count, nodeName: v.string() }))),
@@ -70,7 +75,7 @@ export interface SavedEvaluation {
   readonly missed: number;
 }
 
-/** Version 0.1.0 needs these fields after a downgrade, and fills them in again. */
+/** Empty placeholders for a downgrade: version 0.1.0 requires these fields, but computes their content again. */
 const noText = { labels: {}, annotations: { summary: "", description: "" } };
 
 export function saveEvaluation({
@@ -139,7 +144,7 @@ export function restoreEvaluation(input: unknown, now: Instant): Evaluation {
   };
 }
 
-/** Adds what a previous process left open. If the journal was read late, what this process has opened meanwhile stays. */
+/** Adds the alerts that a previous process left open. Alerts that opened before the journal was read take precedence. */
 export function mergeEvaluations(
   present: Evaluation,
   restored: Evaluation,
@@ -181,11 +186,11 @@ function restoreAlert(
   const { startsAtMs, endsAtMs, acceptedLabels, life, details } = saved;
   const idle = idleAlert(subject, now);
   const accepted = { ...idle, acceptedLabels };
-  // Restore a resolved alert as idle, because the previous process may have been killed just after it sent the alert
-  // again.
+  // Restore a resolved alert as idle, so that it is resolved once more. The previous process may have fired it again, and
+  // been killed before it could save that.
   if (endsAtMs !== undefined)
     return now.realtimeMs - endsAtMs < KEEP_RESOLVED_MS ? accepted : idle;
-  // Version 0.1.0 also saved alerts that never began, and only a damaged `endsAtMs` makes them look open.
+  // Do not reopen an alert that never began. Version 0.1.0 saved those too, and they look open if `endsAtMs` is damaged.
   const hasBegun =
     subject.name === "CorosyncNodeReset"
       ? details !== undefined

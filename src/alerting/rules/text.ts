@@ -41,7 +41,7 @@ export interface AlertFacts {
 
 interface Wording {
   readonly severity: Severity;
-  /** The summary is the same on all nodes, so that it is common to Alertmanager's group. */
+  /** The summary names no node, so that it appears in the common annotations when Alertmanager groups alerts. */
   readonly summary: string;
   readonly describe: (alert: Alert, names: Names, facts: AlertFacts) => string;
 }
@@ -100,7 +100,7 @@ export function nodeLabels(
 ): Labels | undefined {
   const { config } = state;
   const { clusterName, nodeName } = identity(state);
-  // Two clusters without a name must not look like one.
+  // A cluster without a name is labelled with its first node, so that two such clusters do not look like one.
   const [first = { name: nodeName, addresses: [] }] = config?.nodes ?? [];
   const labels = {
     ...(config && { cluster_name: [first.name, ...first.addresses].join(" ") }),
