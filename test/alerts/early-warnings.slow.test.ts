@@ -26,49 +26,49 @@ const never: Course = () => 0;
 
 const scenarios: readonly Scenario[] = [
   {
-    name: "a link that loses 2% of its pings is one ticket for its node, despite some good minutes",
+    name: "a link that loses 2% of its pings raises one ticket for its node, despite some good minutes",
     series: lostPings((minute) =>
       minute % 12 < 8 ? during(5, 50, 2)(minute) : 0,
     ),
     fires: [DEGRADED],
   },
   {
-    name: "two short outages of a link are no ticket",
+    name: "two short outages of a link raise no ticket",
     series: lostPings(at([10, 16], 10)),
     fires: [],
   },
   {
-    name: "a lost ping now and then is no ticket, even with the few pings of a 30 s token",
+    name: "a lost ping now and then raises no ticket, even with the few pings of a 30 s token",
     series: lostPings((minute) => Number(minute % 4 === 0), 8),
     fires: [],
   },
   {
-    name: "a link that becomes 10 ms slower is a ticket",
+    name: "a link that becomes 10 ms slower raises a ticket",
     series: latency(0.0003, during(5, 40, 0.008)),
     fires: [DEGRADED],
   },
   {
-    name: "a link that is slow for 8 minutes is no ticket",
+    name: "a link that is slow for 8 minutes raises no ticket",
     series: latency(0.0003, during(5, 13, 0.05)),
     fires: [],
   },
   {
-    name: "a stretched cluster with steady latency and some jitter is no ticket",
+    name: "a stretched cluster with steady latency and some jitter raises no ticket",
     series: latency(0.03, (minute) => 0.005 * (minute % 4)),
     fires: [],
   },
   {
-    name: "constant retransmits are a ticket",
+    name: "constant retransmits raise a ticket",
     series: retransmits(during(5, 40, 60)),
     fires: [RETRANSMITTING],
   },
   {
-    name: "a few retransmits in a busy cluster are no ticket",
+    name: "a few retransmits in a busy cluster raise no ticket",
     series: retransmits(() => 5),
     fires: [],
   },
   {
-    name: "retransmits during a rolling reboot are no ticket",
+    name: "retransmits during a rolling reboot raise no ticket",
     series: [
       ...retransmits(during(5, 40, 60)),
       counter("votequorum_total_votes_changes_total", (minute) =>
@@ -78,22 +78,22 @@ const scenarios: readonly Scenario[] = [
     fires: [],
   },
   {
-    name: "a token that is late three times in an hour is a ticket",
+    name: "a token that is late three times in an hour raises a ticket",
     series: tokenGaps(at([5, 25, 45], 0.6)),
     fires: [TOKEN_LATE],
   },
   {
-    name: "a token that is late twice an hour is no ticket",
+    name: "a token that is late twice an hour raises no ticket",
     series: tokenGaps(at([5, 40, 75, 110], 0.9)),
     fires: [],
   },
   {
-    name: "a token that is lost once is a ticket",
+    name: "a token that is lost once raises a ticket",
     series: tokenGaps(at([5], 1.2)),
     fires: [TOKEN_LATE],
   },
   {
-    name: "a node that loses its token while it has no quorum pages, and is no ticket",
+    name: "a node that loses its token while it has no quorum pages, and raises no ticket",
     series: [
       ...tokenGaps(during(5, 12, 1.2)),
       gauge("votequorum_quorate", (minute) => 1 - during(5, 8, 1)(minute)),
@@ -101,7 +101,7 @@ const scenarios: readonly Scenario[] = [
     fires: ['alertname="CorosyncQuorumLost",node_name="n1"'],
   },
   {
-    name: "a lossy link is one ticket, although it causes retransmits and late tokens",
+    name: "a lossy link raises one ticket, although it causes retransmits and late tokens",
     series: [
       ...lostPings(during(5, 40, 6)),
       ...retransmits(during(5, 40, 60)),
@@ -110,7 +110,7 @@ const scenarios: readonly Scenario[] = [
     fires: [DEGRADED],
   },
   {
-    name: "a flapping link is one ticket, and no other follows when it resolves",
+    name: "a flapping link raises one ticket, and no other follows when it resolves",
     series: [
       ...flaps(during(5, 40, 2)),
       ...lostPings(during(5, 40, 6)),
@@ -120,7 +120,7 @@ const scenarios: readonly Scenario[] = [
     fires: [FLAPPING],
   },
   {
-    name: "a host that pauses is one ticket, although the token is late",
+    name: "a host that pauses raises one ticket, although the token is late",
     series: [
       ...tokenGaps(at([5, 10, 15], 0.9)),
       counter("corosync_scheduling_pauses_total", at([5, 10, 15], 1)),
@@ -157,7 +157,7 @@ for (const { name, series, fires, remains = [] } of scenarios) {
   });
 }
 
-test("a link counts as slow compared with its round trip of 6 hours ago, or with its lowest of half an hour if that is unknown", () => {
+test("a link is recorded as slow relative to its latency 6 hours ago or, if it is newer, its lowest of the last 30 minutes", () => {
   const path = (link: string, average: string) =>
     Object.entries({ latency: average, recent_latency: "0.02x72" }).map(
       ([name, values]) => ({

@@ -192,7 +192,7 @@ const incidents: readonly Incident[] = [
 ];
 
 for (const interval of [15, 30, 60]) {
-  test(`rules fire only for what needs a person, with scrapes every ${interval} s`, async () => {
+  test(`each simulated incident fires exactly the expected alerts, with scrapes every ${interval} s`, async () => {
     const tests = [];
     for (const each of incidents) tests.push(await ruleTest(each, interval));
     assertRuleTests(tests, "10s");

@@ -18,7 +18,7 @@ const scraped = { files: WITHOUT_PUSH_RULES };
 const FALLS = "1x8 0x71";
 
 test(
-  "a cluster pages when its exporters answer but no longer know its name, and a renamed one only under its new name",
+  "CorosyncClusterDown fires if the exporters lose corosync and the cluster name, and for a renamed cluster only under its new name",
   withPrometheus,
   () => {
     const sameTarget = (instance: string) => ({
@@ -49,7 +49,7 @@ test(
 );
 
 test(
-  "a node that waits for the others in a cold start does not page, and an open page is not resolved when the whole cluster is down",
+  "CorosyncQuorumLost does not fire during a cold start, but keeps firing when CorosyncClusterDown fires after it",
   withPrometheus,
   () => {
     play(
@@ -75,7 +75,7 @@ test(
 );
 
 test(
-  "a cluster is at risk only if two voters are missing, no failure is tolerated, and nothing else has paged",
+  "CorosyncQuorumAtRisk fires only if two voters are missing, no failure is tolerated, and no other alert has paged",
   withPrometheus,
   () => {
     const noMargin = margin("0x8 2x71", "2x8 0x71");
@@ -148,7 +148,7 @@ test(
 );
 
 test(
-  "a page ends as soon as one node that had no quorum sees all voters again, even if the others are scraped later",
+  "CorosyncQuorumLost resolves once one node that had no quorum sees all voters again, even if the others are scraped later",
   withPrometheus,
   () => {
     const scrapedLater = {
@@ -216,7 +216,7 @@ test(
 );
 
 test(
-  "with scrapes every 60 s, an outage of any length is not taken for rare scrapes",
+  "with scrapes every 60 s, an outage of any length does not fire VotequorumScrapesTooRare",
   withPrometheus,
   () => {
     const nodes = [3, 9, 10, 30].map((minutes) => ({

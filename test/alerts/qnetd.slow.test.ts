@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "yaml";
 
-test("a dead quorum device host raises one ticket, a disconnected cluster one, and the nodes add none", () => {
+test("a dead qnetd host or a cluster that is disconnected from it raises one ticket, without further tickets for the nodes", () => {
   const rules = "alerts/qnetd.rules.yml";
   execFileSync("promtool", ["check", "rules", "--lint-fatal", rules]);
   execFileSync("promtool", ["test", "rules", "test/alerts/qnetd.test.yml"]);

@@ -3,7 +3,7 @@
 rule_files: [../../alerts/qnetd.rules.yml, ../../alerts/votequorum.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: corosync-qnetd is dead, another host is off, a third one restarts, and a fourth is no longer a target
+  - name: CorosyncQnetdDown fires for a dead qnetd and a host that is off, but not for a restart or a removed target
     interval: 15s
     input_series:
       - series: 'up{job="q",instance="dead"}'
@@ -67,7 +67,7 @@ tests:
         alertname: CorosyncQdeviceNotVoting
         exp_alerts: []
 
-  - name: one cluster is cut off from the quorum device, one has moved to another, one is off, one was forgotten
+  - name: CorosyncQnetdClusterDisconnected fires for a cluster that is cut off, but not if it moved, is off or was forgotten
     interval: 15s
     input_series:
       - series: 'up{job="q",instance="d1"}'

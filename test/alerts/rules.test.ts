@@ -195,7 +195,7 @@ test("each alert links to its runbook", () => {
   }
 });
 
-test("each alert has an incident that fires it, and one that must not", () => {
+test("rules.test.yml has a firing and a non-firing case for each alert", () => {
   const { tests } = readYaml(RULE_TESTS) as {
     tests: readonly {
       alert_rule_test: readonly {

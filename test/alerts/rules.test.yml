@@ -3,7 +3,7 @@
 rule_files: [../../alerts/votequorum.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: all nodes of a cluster are off, or cut off from each other; another cluster is no longer a target
+  - name: CorosyncClusterDown fires if all nodes are off or cut off from each other, but not for removed targets
     interval: 15s
     input_series:
       - series: 'up{job="v",instance="off"}'
@@ -46,7 +46,7 @@ tests:
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncClusterDown.md
       - { <<: *clusterDown, eval_time: 20m }
 
-  - name: a cluster was down for planned work, and its last node boots minutes later
+  - name: after planned downtime, a node that boots minutes later fires neither CorosyncClusterDown nor CorosyncQuorumAtRisk
     interval: 15s
     input_series:
       - series: 'up{job="v",instance="n1"}'
@@ -64,7 +64,7 @@ tests:
       - { eval_time: 12m, alertname: CorosyncClusterDown, exp_alerts: [] }
       - { eval_time: 14m, alertname: CorosyncQuorumAtRisk, exp_alerts: [] }
 
-  - name: a node stays without quorum; another one boots
+  - name: CorosyncQuorumLost fires for a node that stays without quorum, but not for one that boots
     interval: 15s
     input_series:
       - series: 'votequorum_quorate{cluster_name="c",node_name="alone"}'
@@ -88,7 +88,7 @@ tests:
               description: "Node alone of cluster c has no quorum: its services are blocked, and it may be fenced."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumLost.md
 
-  - name: two of five nodes die, one of three, and two nodes tolerate nothing by design
+  - name: CorosyncQuorumAtRisk fires if two of five nodes die, but not for one of three or for a two-node cluster
     interval: 15s
     input_series:
       - series: 'votequorum_missing_voters{cluster_name="five"}'
@@ -122,7 +122,7 @@ tests:
               description: "Cluster five has quorum, but 2 of its voters (nodes or the quorum device) are missing. One more failure stops the cluster."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQuorumAtRisk.md
 
-  - name: two halves have quorum; in another cluster one of them has none; two clusters of one name have each a node that is off
+  - name: CorosyncSplitBrain fires if both halves have quorum, but not if one has none or two clusters share a name
     interval: 15s
     input_series:
       - series: 'votequorum_quorate{cluster_name="split",node_name="n1"}'
@@ -180,7 +180,7 @@ tests:
               description: "Two partitions of cluster split have quorum at the same time. Both may be running the same services and writing to the same data."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncSplitBrain.md
 
-  - name: membership is stuck; on another node it took longer than usual
+  - name: CorosyncMembershipStuck fires for stuck membership, but not for a slow membership change
     interval: 15s
     input_series:
       - series: 'votequorum_sync_blocked_seconds{cluster_name="c",node_name="n1"}'
@@ -202,7 +202,7 @@ tests:
               description: "Membership has been stuck for 45s on node n1 of cluster c. Everything that depends on the cluster is blocked, even if corosync reports quorum, and nodes may be reset."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncMembershipStuck.md
 
-  - name: node n2 is off, node n3 is cut off and lives
+  - name: CorosyncNodeLost fires for a node that is off, but not for one that is cut off and still runs
     interval: 15s
     input_series:
       - series: 'votequorum_node_state{cluster_name="c",node_name="n1",peer_name="n2",state="member"}'
@@ -228,7 +228,7 @@ tests:
               description: "Node n2 of cluster c is down or cut off, or corosync is not running on it."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNodeLost.md
 
-  - name: n1 was fenced before it could send an alert, and is back; rules have already reported n2 and n3
+  - name: CorosyncQuorumLostUnnoticed fires for a node that was fenced before it could alert, unless a rule reported it
     interval: 15s
     input_series:
       - series: 'votequorum_alerts_missed_total{cluster_name="c",node_name="n1"}'
@@ -266,7 +266,7 @@ tests:
           exp_alerts: [],
         }
 
-  - name: qnetd dies; another cluster has no quorum device; for a third one, qnetd.rules.yml reports the cause
+  - name: CorosyncQdeviceNotVoting fires if qnetd dies, but not without a device or if qnetd.rules.yml reports the cause
     interval: 15s
     input_series:
       - series: 'corosync_qdevice_configured{cluster_name="known",node_name="n1"}'
@@ -300,7 +300,7 @@ tests:
               description: "The quorum device of cluster c is not voting for 2 of its nodes."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncQdeviceNotVoting.md
 
-  - name: n2 lost one of its links; n3 is off; n5 is cut off entirely, and sees itself; n6 flaps, and is down at each scrape
+  - name: CorosyncLinkDown fires for one dead link, but not for a node that is off or cut off, or a link that flaps
     interval: 15s
     input_series:
       - series: 'corosync_knet_link_connected{cluster_name="c",node_name="n1",peer_name="n5",link="0"}'
@@ -354,7 +354,7 @@ tests:
               description: "No other node can reach node n2 of cluster c over link 1."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDown.md
 
-  - name: link 0 of n2 flaps, and one node counts it later; n3 was rebooted three times
+  - name: CorosyncLinkFlapping fires once for a flapping link, and not for a node that was rebooted three times
     interval: 15s
     input_series:
       - series: 'corosync_knet_link_down_total{cluster_name="c",node_name="n1",peer_name="n2",link="0"}'
@@ -385,7 +385,7 @@ tests:
               description: "Link 0 of node n2 of cluster c went down at least 5 times in 15 minutes, as seen by 2 of its peers."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkFlapping.md
 
-  - name: a configuration reached one node only; another cluster reloads within a minute
+  - name: CorosyncConfigMismatch fires if a configuration reached only one node, but not if all reload within a minute
     interval: 15s
     input_series:
       - series: 'corosync_config_hash{cluster_name="c",node_name="n1"}'
@@ -409,7 +409,7 @@ tests:
               description: "The nodes of cluster c differ in config_version, node list or expected votes, so they may disagree about quorum. Or two clusters share the name, so that one can hide a fault of the other."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncConfigMismatch.md
 
-  - name: a node refuses its new configuration
+  - name: CorosyncReloadFailed fires for a node that refuses its new configuration
     interval: 15s
     input_series:
       - series: 'corosync_reload_failed{cluster_name="c",node_name="n1"}'
@@ -430,7 +430,7 @@ tests:
               description: "Node n1 of cluster c is still running with its old configuration, and corosync may fail to start with the new one."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncReloadFailed.md
 
-  - name: corosync on n1 was not scheduled three times within an hour, on n2 once
+  - name: CorosyncNotScheduled fires for three scheduling pauses within an hour, but not for one
     interval: 15s
     input_series:
       - series: 'corosync_scheduling_pauses_total{cluster_name="c",node_name="n1"}'
@@ -451,7 +451,7 @@ tests:
               description: "Corosync on node n1 of cluster c got no CPU time for most of a token timeout, several times in the last hour."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncNotScheduled.md
 
-  - name: members without an exporter, with one that corosync refuses, and a node that is off
+  - name: VotequorumExporterDown fires for a member whose exporter is missing or refused, but not for a node that is off
     interval: 15s
     input_series:
       - series: 'votequorum_up{cluster_name="c",node_name="n1"}'
@@ -490,7 +490,7 @@ tests:
               description: "Node without of cluster c is running, but there is no data from its exporter. A quorum loss there may go unnoticed."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumExporterDown.md
 
-  - name: corosync has refused an exporter since it was installed; another one has just started
+  - name: VotequorumClusterUnknown fires if corosync has always refused an exporter, but not just after its start
     interval: 15s
     input_series:
       - series: 'votequorum_up{instance="refused:10064",cluster_name="",node_name=""}'
@@ -512,7 +512,7 @@ tests:
               description: "The exporter at refused:10064 has never reached corosync, or totem.cluster_name is not set. The alerting rules do not cover this node."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumClusterUnknown.md
 
-  - name: an Alertmanager does not take an alert; another one took it at the second attempt
+  - name: VotequorumAlertsNotDelivered fires if Alertmanager keeps refusing an alert, but not if a retry succeeds
     interval: 15s
     input_series:
       - series: 'votequorum_alerts_pending{cluster_name="c",node_name="n1",alertmanager="http://am1:9093"}'
@@ -538,7 +538,7 @@ tests:
               description: "Node n1 of cluster c cannot send alerts to http://am1:9093. A quorum loss may not page anyone."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumAlertsNotDelivered.md
 
-  - name: the disk of n1 is full; on n2 one write failed
+  - name: VotequorumJournalFailing fires for a full disk, but not for one failed write
     interval: 15s
     input_series:
       - series: 'votequorum_journal_errors_total{cluster_name="c",node_name="n1"}'
@@ -559,7 +559,7 @@ tests:
               description: "The exporter on node n1 of cluster c cannot write its journal. Counters and firing alerts would not survive a restart."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumJournalFailing.md
 
-  - name: link 0 loses pings, and link 1 becomes slow
+  - name: CorosyncLinkDegraded fires for a link that loses pings, and for one that becomes slow
     interval: 15s
     input_series:
       - series: 'corosync_knet_link_pings_sent_total{cluster_name="c",node_name="n1",peer_name="n2",link="0"}'
@@ -596,7 +596,7 @@ tests:
               description: "Link 1 of node n2 of cluster c has been degraded for 10 minutes or more. Its round-trip time rose to 20 ms."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncLinkDegraded.md
 
-  - name: a cluster retransmits constantly; the exporter of another one is too old to count messages
+  - name: CorosyncRetransmitting fires for constant retransmits, but not if the exporter is too old to count messages
     interval: 15s
     input_series:
       - series: 'corosync_totem_retransmits_total{cluster_name="c"}'
@@ -618,7 +618,7 @@ tests:
               description: "Cluster c has been retransmitting up to 10% of its messages for 10 minutes or more. Packets between its nodes are being lost."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRetransmitting.md
 
-  - name: the token of one cluster is late three times, and another cluster loses it once
+  - name: CorosyncTokenLate fires if the token is late three times, or lost once
     interval: 15s
     input_series:
       - series: 'corosync_totem_token_timeout_seconds{cluster_name="late"}'
@@ -653,7 +653,7 @@ tests:
               description: "Cluster lost lost its token in the last hour, and re-formed with the same members. The longest stall took 125% of the token timeout. A longer one can get a node fenced."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncTokenLate.md
 
-  - name: ring 1 of corosync 2 is faulty; ring 0 recovers
+  - name: CorosyncRingFaulty fires for a ring of corosync 2 that stays faulty, but not for one that recovers
     interval: 15s
     input_series:
       - series: 'corosync_rrp_ring_faulty{cluster_name="c",node_name="n1",ring="0"}'
@@ -676,7 +676,7 @@ tests:
               description: "Corosync has marked ring 1 of cluster c as faulty. The cluster now depends on its other ring."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/CorosyncRingFaulty.md
 
-  - name: a webhook keeps failing; a heartbeat failed once; Alertmanagers have their own alert
+  - name: VotequorumWebhookFailing fires for a webhook that keeps failing, but not for one failure or an Alertmanager
     interval: 15s
     input_series:
       - series: 'votequorum_receiver_healthy{cluster_name="c",node_name="n1",kind="webhook",receiver="https://ntfy"}'
@@ -701,7 +701,7 @@ tests:
               description: "The last request from node n1 of cluster c to the webhook URL at https://ntfy failed."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumWebhookFailing.md
 
-  - name: one cluster is scraped every 2 minutes, and another one every minute
+  - name: VotequorumScrapesTooRare fires for scrapes every 2 minutes, but not every minute
     interval: 1m
     input_series:
       - series: 'votequorum_up{cluster_name="rare",node_name="n1"}'
@@ -721,7 +721,7 @@ tests:
               description: "The nodes of cluster rare are scraped less than once a minute, so the rules can page falsely or miss a quorum loss. Set scrape_interval to 60s or less."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumScrapesTooRare.md
 
-  - name: n1 has an invalid file with receivers, n2 an invalid web configuration, and n3 had a typo for 5 minutes
+  - name: VotequorumConfigInvalid fires for an invalid receiver or web configuration, but not if fixed after 5 minutes
     interval: 15s
     input_series:
       - series: 'votequorum_exporter_config_last_reload_successful{cluster_name="c",node_name="n1"}'
@@ -754,7 +754,7 @@ tests:
               description: "A configuration file of the exporter on node n2 of cluster c is invalid or unreadable. The exporter runs on an older one, or lacks receivers."
               runbook_url: https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks/VotequorumConfigInvalid.md
 
-  - name: certificates for a year have 13 and 15 days left on n1 and n2, and ones for 6 days have 1 and 2 left on n3 and n4
+  - name: VotequorumCertificateExpiring fires with 13 days of a year or 1 of 6 days left, but not with 15 or 2
     interval: 15s
     input_series:
       - series: 'votequorum_exporter_certificate_not_before_timestamp_seconds{cluster_name="c",node_name="n1",certificate="server certificate"}'

@@ -29,7 +29,7 @@ const IN_TIME = "4m30s";
 const withPrometheus = needs("prometheus");
 
 test(
-  "a cluster that stops pushing pages in time and until it is back, also if all agents scrape localhost",
+  "a cluster that stops pushing samples pages within 150 s and until it is back, even if all agents scrape localhost",
   withPrometheus,
   () => {
     const onLocalhost = (cluster: string) => ({
@@ -58,7 +58,7 @@ test(
 );
 
 test(
-  "samples that pause or come once a minute page nobody, and hide no fault",
+  "pushed samples that pause briefly or come once a minute cause no false page, and a real quorum loss still pages",
   withPrometheus,
   () => {
     const everyMinute = (...values: readonly number[]) => values.join(" _x3 ");
@@ -259,7 +259,7 @@ function pair(
 }
 
 test(
-  "one of two clusters with the same name pages when it dies, and the ticket stays until it is removed",
+  "if one of two clusters with the same name dies, it pages, and CorosyncConfigMismatch fires unless its targets are removed",
   withPrometheus,
   () => {
     const pages: Alerts = [
@@ -332,7 +332,7 @@ test(
 );
 
 test(
-  "a node that died without quorum or with a margin does not hold back the page for a cluster at risk",
+  "the last pushed samples of a dead node do not suppress CorosyncQuorumAtRisk, whatever quorum or margin they show",
   withPrometheus,
   () => {
     const atRisk = { name: "n2", metrics: margin("1x8 2x40", "1x8 0x40") };
@@ -358,7 +358,7 @@ test(
 );
 
 test(
-  "a node that stops pushing is silent after a minute, and a ticket 10 minutes later, although it last saw itself as a member",
+  "a node that stops pushing is recorded as silent after a minute, and fires CorosyncNodeLost 10 minutes later",
   withPrometheus,
   () => {
     const silence = 'max(instance:votequorum_silence:seconds{node_name="n1"})';
@@ -457,7 +457,7 @@ test(
 );
 
 test(
-  "one of three clusters with the same name is removed without a page",
+  "removing the targets of one of three clusters with the same name fires no alert",
   withPrometheus,
   () => {
     play(

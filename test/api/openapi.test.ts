@@ -80,7 +80,7 @@ test("every documented path is served", async (t) => {
   }
 });
 
-test("the status is as documented, with and without corosync", async (t) => {
+test("/api/v1/status matches the OpenAPI schema, with and without corosync", async (t) => {
   for (const status of [quorate, partition, noCorosync]) {
     const { get } = await serve(t, {}, { status: () => status });
     const { body } = await get("/api/v1/status");
@@ -88,7 +88,7 @@ test("the status is as documented, with and without corosync", async (t) => {
   }
 });
 
-test("the answer to a peer is as documented, and does not build the status", async (t) => {
+test("/api/v1/status?view=messages matches the OpenAPI schema, and does not build the full status", async (t) => {
   const status = t.mock.fn(() => quorate);
   const { get } = await serve(t, {}, { status, reports: () => [] });
   const { body } = await get("/api/v1/status?view=messages");
@@ -96,7 +96,7 @@ test("the answer to a peer is as documented, and does not build the status", asy
   assert.equal(status.mock.callCount(), 0);
 });
 
-test("a status that was built from events is as documented", () => {
+test("a status that is built from corosync events matches the OpenAPI schema", () => {
   const sources = {
     version: "1.2.3",
     hostname: "node1",

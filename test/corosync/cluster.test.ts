@@ -25,7 +25,7 @@ function watch(node: ClusterNode, wrapper: readonly string[] = []): Watched {
   return watched(follow(child));
 }
 
-test("knet counts the start of a link as its first loss, and a stopped node leaves before its link goes down", async () => {
+test("a new link is read with down_count 1, and the link to a stopped node is still read as connected when it leaves", async () => {
   const corosync = watch(cluster.node(1));
   const { stats } = await corosync.next(
     "cmap",
@@ -48,7 +48,7 @@ test("knet counts the start of a link as its first loss, and a stopped node leav
   await cluster.node(3).corosync.start();
 });
 
-test("all clients, also in a container, identify a corosync process alike until it exits", async () => {
+test("exporters on the host and in a container report the same ID for a corosync process, and its restart changes that ID", async () => {
   const node = cluster.node(1);
   const corosync = watch(node);
   const { life } = await corosync.next("connected");

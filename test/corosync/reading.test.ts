@@ -74,7 +74,7 @@ async function statsOf(
   return reading;
 }
 
-test("a node list is never half old and half new, whichever request a reload precedes", async () => {
+test("a reload at any point during a read of cmap gives the old or the new node list, never a mix", async () => {
   const before = cmapOf(3);
   const after = { ...cmapOf(2, 2), [RELOADS]: 1 };
   const seen = new Set<string>();
@@ -138,7 +138,7 @@ test("corosync 2 without node IDs in its file: the nodes are those that votequor
   ]);
 });
 
-test("a corosync that encrypts by default needs an authkey", async () => {
+test("the cluster is reported as authenticated if knet has sent encrypted packets, even without crypto settings", async () => {
   for (const packets of [0, 7]) {
     const config = await configOf(() => ({
       "stats.knet.handle.tx_crypt_packets": packets,
@@ -206,7 +206,7 @@ test("knet's retries are not counted as pings", async () => {
   assert.deepEqual(stats.links[0]?.pings, { sent: 10, answered: 10 });
 });
 
-test("only a membership that has formed after the last quorum callback means a sync", () => {
+test("a sync is detected only if totem's membership count rises above a count taken after the last quorum callback", () => {
   const ended: Sync = { kind: "ended", endedMs: 1_000 };
   const kindAfter = (sync: Sync, countedMs: number, memberships: number) =>
     syncAfterCount(syncAfterCount(sync, 4, countedMs), memberships).kind;

@@ -66,7 +66,7 @@ test("the addon cannot iterate over cmap, which can crash corosync, nor change o
 });
 
 for (const totem of ["stats.srp", "runtime.totem.pg.mrp.srp"]) {
-  test(`a sync that votequorum has not announced shows in ${totem}, and cmap is not asked until it ends`, async () => {
+  test(`a sync that votequorum has not announced is detected from ${totem}, and cmap is not queried until it ends`, async () => {
     await using standin = await startStandin();
     const values: Record<string, number> = {
       ...timers,
@@ -94,7 +94,7 @@ for (const totem of ["stats.srp", "runtime.totem.pg.mrp.srp"]) {
   });
 }
 
-test("corosync 2 is never asked for the statistics map, and what it lacks is absent", async () => {
+test("with corosync 2, the stats map is never opened, and the metrics that it cannot provide are absent", async () => {
   await using standin = await startStandin();
   serveCmap(standin, {
     ...timers,
@@ -132,7 +132,7 @@ test("corosync 2 is never asked for the statistics map, and what it lacks is abs
   );
 });
 
-test("the token's age is measured, because corosync's own is wrong after 50 days of uptime", async () => {
+test("the exporter measures the token's age itself, and ignores corosync's value, which is wrong after 50 days of uptime", async () => {
   await using standin = await startStandin();
   const values: Record<string, number> = {
     ...timers,

@@ -60,7 +60,7 @@ test("a quorum loss is reported even if corosync freezes right after it, and shu
   await corosync.close();
 });
 
-test("if the exporter hangs until its queue is full, the time after that is unobserved, and the state is read anew", async (t) => {
+test("if the exporter hangs until its event queue overflows, it reconnects and counts the missed time as unobserved", async (t) => {
   await using standin = await startStandin();
   const hangFile = join(folderOf(t, { hang: "" }), "hang");
   const child = standin.start([...watchArguments, hangFile]);
@@ -105,7 +105,7 @@ test("if the exporter hangs until its queue is full, the time after that is unob
   await corosync.close();
 });
 
-test("after a pause of the host, corosync gets the whole timeout before it is said to hang", async () => {
+test("after the exporter was paused, it waits a full timeout again before it reports that corosync hangs", async () => {
   await using standin = await startStandin();
   const child = standin.start(watchArguments);
   const corosync = watched(child);
@@ -122,7 +122,7 @@ test("after a pause of the host, corosync gets the whole timeout before it is sa
   assert.ok(at.monotonicMs - resumedMs > 0.9 * TIMEOUT_MS);
 });
 
-test("an answer that arrives while the exporter is stopped carries the time of its question", async () => {
+test("a poll that is answered while the exporter is paused keeps the time at which it was sent", async () => {
   await using standin = await startStandin();
   const { answers } = standin;
   const child = standin.start(watchArguments);
@@ -170,7 +170,7 @@ test("every answer of a corosync that is slow is reported, with the time at whic
   }
 });
 
-test("the first quorum callback is provisional if a member has not reported in yet", async () => {
+test("the first quorum callback is marked as provisional if it lists a member of the ring as not yet joined", async () => {
   await using standin = await startStandin();
   standin.answers["votequorum_trackstart"] = () => {
     standin.send("nodelist 1 1 2", "quorum 0 1 1 2 2", "quorum 0 1 1 2 2");
@@ -207,7 +207,7 @@ test("a failed getinfo ends the connection, CS_ERR_TRY_AGAIN does not", async ()
   assert.ok(standin.calls.includes("votequorum_finalize"));
 });
 
-test("an answer that overtook callbacks is dropped, so that one loss is not counted twice", async () => {
+test("a poll result that is newer than pending callbacks is dropped, so that a quorum loss is not counted twice", async () => {
   await using standin = await startStandin();
   const { answers } = standin;
   const corosync = watch(standin);
@@ -284,7 +284,7 @@ test("each connection error is logged once", async () => {
   assert.equal(explained.length, 2);
 });
 
-test("attempts become rare while corosync refuses access, because it logs each one", async () => {
+test("connection attempts back off while corosync refuses access, because corosync logs each one", async () => {
   await using standin = await startStandin();
   standin.answers["votequorum_initialize"] = () => CS_ERR_ACCESS;
   const corosync = watch(standin);
@@ -357,7 +357,7 @@ test("a sync that begins during a read of cmap stops it before the next key, and
   assert.deepEqual(asked(), keys);
 });
 
-test("names are valid Unicode, available without statistics, and the node ID if a node has none", async () => {
+test("names are read even without the stats map, invalid UTF-8 is replaced, and a node without a name gets its ID", async () => {
   await using standin = await startStandin();
   const cmap: Readonly<Record<string, readonly [type: number, Buffer]>> = {
     "totem.cluster_name": [CMAP_STRING, Buffer.from("\u{1f4a5}")],

@@ -59,7 +59,7 @@ test("no subquery has a fixed step, for which VictoriaMetrics would refuse a lon
     assert.doesNotMatch(expr, /:(\d+[a-z]+)?\]/);
 });
 
-test("panels have unique IDs and places", () => {
+test("panels have unique IDs and do not overlap", () => {
   for (const { panels, rows } of [cluster, fleet]) {
     const ids = [...panels, ...rows].map(({ id }) => id);
     assert.equal(new Set(ids).size, ids.length);

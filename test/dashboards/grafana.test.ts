@@ -8,7 +8,7 @@ import { cluster, fleet, type Panel } from "./shipped.ts";
 const panels = [...cluster.panels, ...fleet.panels];
 
 // prepareTimelineFields replaces values by threshold steps, and getFieldLegendItem has no legend for a gradient.
-test("state timelines show their states and colours", () => {
+test("state timelines have a fixed colour mode and a value mapping, so that Grafana shows their states", () => {
   for (const { title, fieldConfig } of panelsOf("state-timeline")) {
     assert.equal(fieldConfig.defaults.color.mode, "fixed", title);
     assert.equal(fieldConfig.defaults.mappings.length, 1, title);
@@ -23,7 +23,7 @@ test("the gap that a fenced node leaves in a timeline is not labelled", () => {
 });
 
 // transformDFToTable makes a row of each sample, and lastNotNull would show an old value of a range as current.
-test("tables and stats ask for the present, timelines and charts for a range", () => {
+test("tables and stats use instant queries, and timelines and charts use range queries", () => {
   for (const { type, title, targets } of panels) {
     const isOverTime = type === "state-timeline" || type === "timeseries";
     for (const { instant, range, format, legendFormat } of targets) {
@@ -39,7 +39,7 @@ test("tables and stats ask for the present, timelines and charts for a range", (
 });
 
 // createNoValuesFieldDisplay takes the colour of the lowest threshold, which is green by default.
-test("a stat without data does not look healthy", () => {
+test("a stat panel without data is not green", () => {
   for (const { title, fieldConfig, options } of panelsOf("stat")) {
     const base = fieldConfig.defaults.thresholds?.steps[0]?.color;
     assert.ok(base !== undefined && base !== colours.good, title);
@@ -64,7 +64,7 @@ test("a table shows all of its queries", () => {
 });
 
 // sortBy and byName match display names, and silently do nothing if there is no such field.
-test("the order and the overrides of a table name its columns", () => {
+test("the sort field and the overrides of each table refer to columns that exist", () => {
   for (const panel of panelsOf("table")) {
     const sort = panel.transformations.at(-1);
     assert.equal(sort?.id, "sortBy", panel.title);

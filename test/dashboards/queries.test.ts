@@ -32,7 +32,7 @@ function assertQuery(
   ]);
 }
 
-test("the fleet lists every quorum device that is down, and a cluster only its own", () => {
+test("the fleet dashboard lists every quorum device that is down, and the cluster dashboard only its own", () => {
   const input = {
     'up{instance="used"}': "1x20",
     'corosync_qnetd_up{instance="used"}': "1 0x19",
@@ -112,7 +112,7 @@ test("a missing node is listed with the last time that the nodes with quorum saw
   );
 });
 
-test("nodes are missing when each is alone, with or without quorum, and unknown when none responds", () => {
+test("the panel Missing nodes lists all nodes if each is isolated, and shows Unknown if none responds", () => {
   const expr = queryOf(cluster, "Missing nodes");
   for (const quorate of ["0x20", "1x20"]) {
     assertQuery(
@@ -135,7 +135,7 @@ test("nodes are missing when each is alone, with or without quorum, and unknown 
   );
 });
 
-test("there is no token headroom when the token is lost and a node leaves, or while membership is stuck", () => {
+test("token headroom is shown as 0 after a token loss, and while membership is stuck", () => {
   const calm = {
     [of("n1", "corosync_totem_token_timeout_seconds")]: "4x20",
     [of("n1", "corosync_totem_token_longest_gap_seconds")]: "0x20",
@@ -153,7 +153,7 @@ test("there is no token headroom when the token is lost and a node leaves, or wh
   }
 });
 
-test("a cluster that stopped pushing 3 minutes ago is unknown, although its last samples are still returned", () => {
+test("a cluster that stopped pushing 3 minutes ago shows No response, although Prometheus still returns its last samples", () => {
   const lingering = "1x17";
   const input = {
     'up{instance="n1"}': lingering,
@@ -196,7 +196,7 @@ function stateCalled(name: string): number {
   );
 }
 
-test("a blocked cluster tolerates no failure", () => {
+test("the panel Failures tolerated shows 0 while membership is stuck", () => {
   assertQuery(
     queryOf(cluster, "Failures tolerated"),
     {
@@ -207,7 +207,7 @@ test("a blocked cluster tolerates no failure", () => {
   );
 });
 
-test("a dead link loses all packets", () => {
+test("the packet loss panel shows 100% for a disconnected link", () => {
   assertQuery(
     queryOf(cluster, "Packet loss to each node"),
     {
@@ -251,7 +251,7 @@ test("the dashboard counts how often each node left, without the departures that
   });
 });
 
-test("the fleet shows no token headroom for a cluster whose membership was stuck earlier in the time range", () => {
+test("the fleet dashboard shows a token headroom of 0 if membership was stuck earlier in the time range", () => {
   assertQuery(
     queryOf(fleet, "Token headroom, lowest first"),
     { [of("n1", "votequorum_sync_blocked_seconds")]: "0 30 0x18" },

@@ -49,7 +49,7 @@ test("a healthy cluster is green throughout, also across a restart of its export
   assertFaults(LINKS, history, {});
 });
 
-test("a whole cluster that was off is shown, whether it is scraped or pushes", () => {
+test("the timelines show 'no response' while a whole cluster is off, whether it is scraped or pushes", () => {
   for (const off of ["stale", "_"] as const) {
     const history: History = (_, minute) => (isFault(minute) ? off : {});
     assertFaults(QUORUM, history, { "no response": NODES });
@@ -67,7 +67,7 @@ test("an outage that spans the boundary between two steps is shown in both", () 
   ]);
 });
 
-test("an outage between two samples is shown, because the exporters have counted it", () => {
+test("an outage between two scrapes is shown as 'no response', from the counter of unobserved seconds", () => {
   assertFaults(
     QUORUM,
     (_, minute) => ({
@@ -77,7 +77,7 @@ test("an outage between two samples is shown, because the exporters have counted
   );
 });
 
-test("a node that was off is down, and one whose exporter was off is not monitored", () => {
+test("the timeline shows a node that was off as 'down', and one whose exporter was off as 'not monitored'", () => {
   const without3 =
     (seen: Samples): History =>
     (node, minute) => {
@@ -93,7 +93,7 @@ test("a node that was off is down, and one whose exporter was off is not monitor
   assertFaults(QUORUM, without3({}), { "not monitored": ["n3"] });
 });
 
-test("the votes dip while a node is off, although that node itself never reported fewer", () => {
+test("the Votes chart drops while a node is off, although that node itself never reported fewer votes", () => {
   const history: History = (node, minute) => {
     if (!isFault(minute)) return {};
     return node === "n3" ? "stale" : { votequorum_total_votes: 2 };
@@ -103,7 +103,7 @@ test("the votes dip while a node is off, although that node itself never reporte
   ]);
 });
 
-test("nodes that were rebooted in turn within one step are each down", () => {
+test("nodes that were rebooted in turn within one query step are each shown as 'down'", () => {
   const history: History = (node, minute) => {
     const rebootOf = (name: string) => 32 + 2 * NODES.indexOf(name);
     const off = NODES.find((name) => rebootOf(name) === Math.floor(minute));
@@ -116,7 +116,7 @@ test("nodes that were rebooted in turn within one step are each down", () => {
   assertFaults(QUORUM, history, { down: NODES }, ON_RETURN);
 });
 
-test("a node that had no quorum, was blocked, or whose corosync did not respond is shown", () => {
+test("the timeline shows separate states for no quorum, blocked services and a corosync that does not respond", () => {
   const faults: Readonly<Record<string, Samples>> = {
     n1: { votequorum_quorate: 0 },
     n2: { votequorum_sync_blocked_seconds: 40 },
@@ -146,7 +146,7 @@ test("a loss of quorum, of a link or of the token between two scrapes is shown, 
   ]);
 });
 
-test("a quorum device that did not vote is shown", () => {
+test("the timeline shows 'no vote' for a node for which the quorum device did not vote", () => {
   assertFaults(
     DEVICE,
     (node, minute) => ({
@@ -165,7 +165,7 @@ test("a cluster is not drawn as down before its targets were added, nor in the s
   assertFaults(DEVICE, history, {});
 });
 
-test("a member whose target was added later was not monitored until then", () => {
+test("a member is shown as 'not monitored' until its scrape target is added", () => {
   assertFaults(
     QUORUM,
     (node, minute) => (node === "n3" && minute < 35 ? "_" : {}),

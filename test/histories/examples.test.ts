@@ -46,19 +46,19 @@ const examples: Readonly<Record<string, History>> = {
     ["cut", [3], 10, 30],
     ["cut", [3], 59, 90],
   ),
-  "an end that could not be delivered waits while the node is broken again":
+  "an undelivered resolved message is held back while the node is down again":
     historyOf(
       3,
       ["cut", [3], 10, 30],
       ["refuses", RECEIVERS, 40, 130],
       ["crash corosync", [3], 110, 200],
     ),
-  "a node that stays behind takes over the page": historyOf(
+  "a node that still has no quorum pages when the reporting nodes have recovered": historyOf(
     7,
     ["split", [5, 6], 10, 60],
     ["split", [7], 10, 400],
   ),
-  "a node that flaps slowly is at most three incidents": flapping,
+  "a node that flaps slowly opens at most three incidents": flapping,
   "an alert resolves if the clock is corrected just after quorum is back":
     historyOf(
       3,
@@ -66,30 +66,30 @@ const examples: Readonly<Record<string, History>> = {
       ["reset", [3], 30, 60],
       ["clock ahead", [3], 40, 66],
     ),
-  "an alert resolves if the clock is corrected after its end was sent":
+  "an alert resolves if the clock is corrected after a future endsAt was sent":
     historyOf(3, ["clock ahead", [3], 5, 200], ["cut", [3], 10, 60]),
-  "an end from a clock that was ahead is sent again to an Alertmanager that was away when the clock was corrected":
+  "a corrected endsAt is sent to an Alertmanager that was down when the node's clock was corrected":
     historyOf(
       3,
       ["clock ahead", [3], 5, 250],
       ["cut", [3], 10, 60],
       ["restarts", RECEIVERS, 200, 1_200],
     ),
-  "a clock that was set back does not make a loss that is over page afterwards":
+  "after the clock was set back, a quorum loss that is already over does not page":
     historyOf(
       3,
       ["refuses", RECEIVERS, 20, 638],
       ["clock behind", [3], 188, 276],
       ["cut", [3], 543, 615],
     ),
-  "a clock step and a restart of the exporter do not shorten the time for a reboot":
+  "a clock step and an exporter restart do not make a rebooting node be reported early":
     historyOf(
       3,
       ["reboot", [1], 5, 230],
       ["clock ahead", [2], 20, 250],
       ["stop exporter", [2], 80, 100],
     ),
-  "a restarted Alertmanager is told the end, although it missed the next loss":
+  "a restarted Alertmanager gets the resolved alert, although it missed a second quorum loss":
     historyOf(
       3,
       ["cut", [3], 10, 30],
@@ -97,14 +97,14 @@ const examples: Readonly<Record<string, History>> = {
       ["cut", [3], 110, 130],
       ["stop exporter", [3], 135, 140],
     ),
-  "a restarted Alertmanager is told the end, however long it was away":
+  "a restarted Alertmanager gets the resolved alert, however long it was down":
     historyOf(
       3,
       ["cut", [3], 10, 30],
       ["restarts", RECEIVERS, 40, 900],
       ["stop exporter", [3], 120, 130],
     ),
-  "an end that could not be delivered waits while the node starts without quorum":
+  "an undelivered resolved message is held back while the node starts without quorum":
     historyOf(
       3,
       ["cut", [3], 10, 30],
@@ -117,14 +117,14 @@ const examples: Readonly<Record<string, History>> = {
     ["freeze corosync", [1, 2, 3], 10, 136],
     ["hang in sync", [2], 20, 220],
   ),
-  "an outdated journal does not pass off a new loss as reported": historyOf(
+  "a new quorum loss pages although a stale journal shows its alert as sent": historyOf(
     3,
     ["cut", [3], 10, 30],
     ["disk full", [3], 25, 500],
     ["kill exporter", [3], 120, 150],
     ["cut", [3], 130, 400],
   ),
-  "an outdated journal keeps an end that is still to be sent": historyOf(
+  "an unsent resolved message is delivered after a restart with a stale journal": historyOf(
     3,
     ["cut", [3], 10, 30],
     ["refuses", RECEIVERS, 40, 200],

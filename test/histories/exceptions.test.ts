@@ -82,7 +82,7 @@ test("the judge lets an alert expire only in Alertmanager, after 4 hours, and if
   assert.ok(!hasExpired(recording, alertmanager, pageOf(3, 10_000)));
 });
 
-test("a wrong clock excuses a false page only in Alertmanager, and only of a node that had failed", async () => {
+test("the judge excuses a false page from a wrong clock only in Alertmanager, and only for a node that had failed before", async () => {
   const { recording, webhook, alertmanager } = await record(
     3,
     ["clock ahead", [3], 5, 300],

@@ -170,7 +170,7 @@ test("the longest line that version 0.1.0 wrote is read whole", async (context) 
   await journal.close();
 });
 
-test("wherever a power failure cuts the last line, the state before it is the last sign of life", async (context) => {
+test("if the last line is truncated at any byte, the previous state is restored and not marked as stale", async (context) => {
   const path = join(folder(context), "journal");
   const last = '{"saved":{"a":{},"b":{}}}';
   for (let length = 0; length < last.length; length += 1) {
@@ -185,7 +185,7 @@ test("wherever a power failure cuts the last line, the state before it is the la
   }
 });
 
-test("if the last line is whole but unreadable, the state before it is known to be stale", async (context) => {
+test("if the last line is complete but invalid, the previous state is restored and marked as stale", async (context) => {
   const path = join(folder(context), "journal");
   const nested = `{"saved":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
   for (const last of ['{"saved";2}', '{"savde":2}', nested]) {
@@ -197,7 +197,7 @@ test("if the last line is whole but unreadable, the state before it is known to 
   }
 });
 
-test("a journal whose first sector is zeroes is kept aside, and goes on with what is left", async (context) => {
+test("a journal whose first sector is zeroes is kept as .damaged, and its remaining lines are restored", async (context) => {
   const path = join(folder(context), "journal");
   for (const saved of [7, undefined]) {
     const damaged = "\0".repeat(512) + (saved ? `\n{"saved":${saved}}` : "");
@@ -243,7 +243,7 @@ test("a file that starts with zeroes is refused if it is as large as a disk imag
   }
 });
 
-test("a second exporter runs without the journal, also after the file was replaced", async (context) => {
+test("a second exporter can neither read nor write a locked journal, even after the first has compacted it", async (context) => {
   const path = join(folder(context), "journal");
   const locked = new Set<number>();
   const lock: Lock = (fd) => {
@@ -275,7 +275,7 @@ test("a second exporter runs without the journal, also after the file was replac
   await next.close();
 });
 
-test("the file and the events in memory are bounded", async (context) => {
+test("after 30,000 events, 10,000 are kept, and the file is less than 1 MiB larger than they are", async (context) => {
   const path = join(folder(context), "journal");
   const journal = openAt(path);
   await journal.restored;
@@ -322,7 +322,7 @@ test("a full disk is logged once and counted, and nothing is lost once there is 
   await next.close();
 });
 
-test("an exporter that gets no CPU time at its start does not blame the disk", async (context) => {
+test("an exporter that gets no CPU time while it opens the journal logs no disk timeout", async (context) => {
   const path = join(folder(context), "journal");
   writeFileSync(path, `${HEADER}\n{"saved":1}`);
   const journal = openAt(path);
@@ -366,7 +366,7 @@ test("a stuck disk delays neither start nor exit, and its journal is not overwri
   await next.close();
 });
 
-test("a sign of life takes a short line, and is restored as part of the whole state", async (context) => {
+test("a periodic refresh appends only a short patch, and a restart restores the whole patched state", async (context) => {
   const path = join(folder(context), "journal");
   const config = "c".repeat(2_000);
   const journal = openAt(path);
@@ -417,7 +417,7 @@ test("a refresh saves any state, also one that gains keys, loses them or changes
   );
 });
 
-test("a sign of life after a damaged state is not applied to an older one", async (context) => {
+test("a patch after a damaged line is not applied to an older state, which is restored as stale", async (context) => {
   const path = join(folder(context), "journal");
   writeFileSync(
     path,
@@ -431,7 +431,7 @@ test("a sign of life after a damaged state is not applied to an older one", asyn
   await journal.close();
 });
 
-test("lines that an earlier version wrote while nothing happened are compacted", async (context) => {
+test("a journal full of repeated states, as earlier versions wrote it, is compacted when it is opened", async (context) => {
   const path = join(folder(context), "journal");
   writeFileSync(
     path,

@@ -38,7 +38,7 @@ test("an empty file becomes a journal, and is not taken for a damaged one", asyn
   assert.deepEqual(readdirSync(dirname(path)), ["journal"]);
 });
 
-test("an event is written even if the state is unchanged and a sign of life follows at once", async (t) => {
+test("an event is written even if the state is unchanged and a refresh follows at once", async (t) => {
   const path = emptyFile(t);
   const journal = await opened(t, path);
   const { ino } = statSync(path);
@@ -65,7 +65,7 @@ test("IDs of events rise even if the clock is set back or the journal is lost", 
   );
 });
 
-test("a subscriber gets each new event until it unsubscribes, and is not called for a state alone", async (t) => {
+test("a subscriber gets each new event until it unsubscribes, and is not called for a write without events", async (t) => {
   const journal = await opened(t, emptyFile(t));
   const counts: number[] = [];
   const unsubscribe = journal.subscribe(({ length }) => counts.push(length));

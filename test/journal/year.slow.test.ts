@@ -60,7 +60,7 @@ for (const { nodes, flapEveryMs } of [
   { nodes: 3, flapEveryMs: 1.5 * HOUR_MS },
   { nodes: 32, flapEveryMs: 6 * HOUR_MS },
 ]) {
-  test(`${nodes} nodes: after a year with a flapping link, the counters are exact and all twelve incidents are told`, async (t) => {
+  test(`${nodes} nodes: after a year with a flapping link, the counters are exact and why finds all twelve quorum losses`, async (t) => {
     const folder = mkdtempSync(join(tmpdir(), "journal-"));
     t.after(() => rmSync(folder, { recursive: true }));
     const nodeIds = Array.from({ length: nodes }, (_, index) => index + 1);

@@ -20,7 +20,7 @@ const moment = fc.record({
   ),
 });
 
-test("a scrape shows nothing of an earlier or a concurrent one", async () => {
+test("cached formatting gives the same text as a fresh renderer, even for concurrent scrapes", async () => {
   let current: readonly MetricSample[] = [];
   const metric: Metric = {
     help: "Help.",

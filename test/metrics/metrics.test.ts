@@ -91,7 +91,7 @@ test("counters are absent until the journal was read, so they do not start at 0"
   assert.match(text, /^votequorum_quorate\{.*\} 1$/m);
 });
 
-test("after a rename of the cluster the old name is gone", async () => {
+test("after the cluster is renamed, no series has the old cluster_name", async () => {
   let state = named;
   const metrics = metricsOf(() => state, 1500);
   await metrics.render();
@@ -102,7 +102,7 @@ test("after a rename of the cluster the old name is gone", async () => {
   assert.doesNotMatch(text, /cluster_name="prod"/);
 });
 
-test("a link loss after corosync-cmapctl -C knet is counted, which sets the counters to 0", async () => {
+test("a link failure is still counted after corosync-cmapctl -C knet has reset knet's counters", async () => {
   const started = cmap(1100, { downCount: 1, upCount: 1 });
   const lost = { connected: false, downCount: 2, upCount: 1 };
   const cleared = cmap(1200, { downCount: 0, upCount: 0 });
@@ -131,7 +131,7 @@ test("a configured node without a vote is no missing voter, even if it never joi
   assert.equal(await missing(1), "1");
 });
 
-test("nodes with one configuration have one hash, also after last_man_standing lowered expected votes", async () => {
+test("corosync_config_hash stays the same when last_man_standing lowers expected votes", async () => {
   const hash = async (flags: number, expectedVotes: number) => {
     const event = poll(1400, [1, 2, 3], { flags, expectedVotes });
     const text = await scrape(run([event], named).state, 1500);
@@ -198,7 +198,7 @@ test(
   },
 );
 
-test("after connecting, it is unknown whether a sync is in progress until cmap has had time to answer", async () => {
+test("after connecting, votequorum_sync_in_progress is absent until cmap answers or 3 s have passed", async () => {
   const series = /^votequorum_sync_in_progress.* 0$/m;
   assert.doesNotMatch(await scrape(healthy, 1500), series);
   assert.match(await scrape(named, 1500), series);

@@ -49,7 +49,7 @@ function assertValues(
   assert.deepEqual(Object.fromEntries(actual), expected);
 }
 
-test("votes, options and the quorum device are those of the last poll", async () => {
+test("the metrics for votes, flags and the quorum device have the values of the last votequorum poll", async () => {
   const { quorate, wait_for_all, qdevice_registered, qdevice_alive } = flagBits;
   const flags = quorate | wait_for_all | qdevice_registered | qdevice_alive;
   const own = {
@@ -121,7 +121,7 @@ test("a quorum loss that is over still shows in the counters, with its times in 
   });
 });
 
-test("the time without corosync is counted in seconds, and a failed connection by its code", async () => {
+test("while corosync is gone, unobserved seconds rise, and the connection error is counted under its code", async () => {
   const scrapeAt = (ms: number) =>
     scrapeAfter([disconnected(1000)], { now: () => at(ms) });
   const before =
@@ -132,7 +132,7 @@ test("the time without corosync is counted in seconds, and a failed connection b
   });
 });
 
-test("a membership change counts as blocked only when it takes too long, and then from its beginning", async () => {
+test("votequorum_sync_blocked_seconds is 0 during a short sync, and counts a long one from its beginning", async () => {
   const syncFor = (seconds: number) =>
     scrapeAfter([
       cmap(1100),
@@ -148,7 +148,7 @@ test("a membership change counts as blocked only when it takes too long, and the
   assertValues(await syncFor(60), { votequorum_sync_blocked_seconds: 60 });
 });
 
-test("links, rings, token and configuration are those of the last read of cmap", async () => {
+test("the metrics for links, rings, token and configuration have the values of the last cmap read", async () => {
   const read = cmap(1100, {
     link: 1,
     latencySeconds: 0.004,
@@ -219,7 +219,7 @@ test("a link has a recent latency only while it is connected and knet counts its
     });
 });
 
-test("a late token is counted by its share of the timeout, unless corosync's counters lag as in version 2", async () => {
+test("a token gap is counted under the share of the timeout that it exceeds, and is not exported with corosync 2's lagging counters", async () => {
   const late = (lagMs: number) => [
     cmap(1100),
     tokenArrived(1200, 1100, { lagMs }),
@@ -236,7 +236,7 @@ test("a late token is counted by its share of the timeout, unless corosync's cou
   assertValues(await scrapeAfter(late(0), { now: () => at(60_000) }), absent);
 });
 
-test("a receiver is healthy after a request succeeded, unhealthy after one failed, and neither before", async () => {
+test("votequorum_receiver_healthy is 1 after a successful request, 0 after a failed one, and absent before the first", async () => {
   const unused = {
     kind: "webhook",
     pending: 0,
@@ -276,7 +276,7 @@ test("a receiver is healthy after a request succeeded, unhealthy after one faile
   });
 });
 
-test("the exporter reports its own faults and version, and its process in seconds and bytes", async (t) => {
+test("the exporter's own metrics show its errors, version and certificates, its CPU time in seconds and its memory in bytes", async (t) => {
   t.mock.method(process, "cpuUsage", () => ({
     user: 2_000_000,
     system: 500_000,

@@ -68,7 +68,7 @@ const endings: readonly Ending[] = [
     exitCode: 1,
   },
   {
-    title: "after workers that were terminated while they watched",
+    title: "after terminating worker threads that use the addon",
     code: `
       import { Worker } from "node:worker_threads";
       const code = ${JSON.stringify(`${watch}
@@ -84,7 +84,7 @@ const endings: readonly Ending[] = [
   },
 ];
 
-describe("a process that watches corosync ends", { concurrency: 2 }, () => {
+describe("a process that uses the votequorum addon exits without crashing or hanging", { concurrency: 2 }, () => {
   for (const ending of endings) {
     const { title, exitAfter, exitCode = 0 } = ending;
     test(title, async () => {

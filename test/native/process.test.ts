@@ -31,7 +31,7 @@ test("exit() does not wait for a stuck disk", () => {
   assert.equal(run(code, path).status, 7);
 });
 
-test("notify() sends to a path and an abstract name, and returns errors", async () => {
+test("notify() sends to a Unix socket by path or abstract name, and returns an error if nobody listens", async () => {
   const receive = `import socket, sys
 address = sys.argv[1]
 receiver = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)

@@ -29,7 +29,7 @@ async function request(
   });
 }
 
-test("each failure has a code, and holds neither path, query nor login", async (t) => {
+test("each kind of failed request has its error code, and the error reveals neither path, query nor login of the URL", async (t) => {
   async function fails(
     code: RequestErrorCode,
     handle: RequestListener,

@@ -38,7 +38,7 @@ async function connect(
   return { ...(await ending), open };
 }
 
-test("a dead IPv6 route costs 250 ms, however many addresses are behind it", async (t) => {
+test("a dead IPv6 route delays the IPv4 connection by only 250 ms, even with several IPv6 addresses", async (t) => {
   const paths = {
     "2001:db8::1": "black hole",
     "2001:db8::2": "black hole",
@@ -51,7 +51,7 @@ test("a dead IPv6 route costs 250 ms, however many addresses are behind it", asy
   });
 });
 
-test("a distant address is not abandoned when the next one is tried", async (t) => {
+test("a slow connection attempt keeps running, and can win, while the next addresses are tried", async (t) => {
   const paths = {
     "192.0.2.1": 1_500,
     "2001:db8::1": "refused",
@@ -86,7 +86,7 @@ test("if all addresses refuse, the first error is reported", async (t) => {
   });
 });
 
-test("the deadline closes all attempts", async (t) => {
+test("a timeout closes the sockets of all connection attempts", async (t) => {
   const paths = { "192.0.2.1": "black hole", "192.0.2.2": 10_000 } as const;
   assert.deepEqual(await connect(t, paths), {
     result: "no answer within 9 s",
@@ -95,7 +95,7 @@ test("the deadline closes all attempts", async (t) => {
   });
 });
 
-test("a deadline that passes during the lookup is blamed on the name servers", async (t) => {
+test("a timeout during the DNS lookup is reported as no answer from the name servers", async (t) => {
   const { result } = await connect(t, {}, () => new Promise(() => undefined));
   assert.equal(
     result,

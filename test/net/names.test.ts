@@ -69,7 +69,7 @@ test("a name without known addresses waits for a slow name server", async (t) =>
   assert.deepEqual(await start(t).lookUp(answers(OLD, 8_000), 8_000), OLD);
 });
 
-test("a receiver that has moved is found by the next request, or the one after a late answer", async (t) => {
+test("a changed DNS address is used at once if the answer is fast, and from the next lookup on if it is slow", async (t) => {
   const { lookUp } = start(t);
   await lookUp(answers(OLD));
   assert.deepEqual(await lookUp(answers(NEW, 150)), NEW);
@@ -77,14 +77,14 @@ test("a receiver that has moved is found by the next request, or the one after a
   assert.deepEqual(await lookUp(hangs), OLD);
 });
 
-test('"no such name" is believed, also when the name server fails afterwards', async (t) => {
+test('"no such name" deletes the cached addresses, so that a later DNS failure cannot fall back on them', async (t) => {
   const { lookUp } = start(t);
   await lookUp(answers(OLD));
   assert.equal(await lookUp(denies), "failed");
   assert.equal(await lookUp(fails), "failed");
 });
 
-test("addresses are used for 7 days after the last answer, across a reboot", async (t) => {
+test("cached addresses from the journal are used until 7 days after the last DNS answer", async (t) => {
   const { names, lookUp, wait } = start(t);
   names.restore(savedAt(-6 * DAY_MS));
   await wait(DAY_MS - 1_000);
@@ -101,7 +101,7 @@ test("a host that boots with its clock years behind still uses the saved address
   assert.deepEqual(await lookUp(fails), OLD);
 });
 
-test("a journal that is read late does not replace a newer answer", async (t) => {
+test("addresses restored from the journal do not replace those of a newer DNS answer", async (t) => {
   const { names, lookUp } = start(t);
   await lookUp(answers(NEW));
   names.restore(savedAt(0));

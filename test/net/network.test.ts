@@ -49,7 +49,7 @@ async function startReceiver(t: TestContext) {
   return { ca, url: `https://phone.test:${port}` };
 }
 
-test("all clients share one read of the system's authorities, and one context", async (t) => {
+test("the system's CA certificates are read once, and clients with equal TLS settings share one context", async (t) => {
   const { network, read } = networkOf(t, finds());
   const { get } = network.secureContexts;
   const [first, second, other] = await Promise.all([
@@ -63,7 +63,7 @@ test("all clients share one read of the system's authorities, and one context", 
 });
 
 test(
-  "a prepared request succeeds while reading the authorities fails or hangs",
+  "once the CA certificates are loaded, HTTPS requests succeed even if reading them again fails or hangs",
   needs("openssl"),
   async (t) => {
     const { ca, url } = await startReceiver(t);
@@ -106,7 +106,7 @@ test(
   },
 );
 
-test("a disk that has been stuck since the start is named at the deadline", async (t) => {
+test("if the first read of the CA certificates hangs, the request times out with the advice to check the disk", async (t) => {
   const { get } = networkOf(t, hangs);
   await assert.rejects(
     get("https://phone.test", { timeoutMs: 1 }),
@@ -114,7 +114,7 @@ test("a disk that has been stuck since the start is named at the deadline", asyn
   );
 });
 
-test("the name of a proxy is resolved instead of the receiver's, and only TLS reads the authorities", async (t) => {
+test("preparing a connection resolves the proxy's name instead of the receiver's, and reads CA certificates only for TLS", async (t) => {
   const { network, read, resolved } = networkOf(t, finds());
   const proxy = { origin: "http://proxy.test:3128", headers: {} };
   await prepareConnection(network, new URL("http://phone.test"), {

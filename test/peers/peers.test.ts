@@ -152,7 +152,7 @@ test("a damaged, foreign or oversized answer makes that peer unknown, with the r
   }
 });
 
-test("a cluster of the same name with other ring addresses is another cluster", async (t) => {
+test("a peer with the same cluster name but other ring addresses is rejected as belonging to another cluster", async (t) => {
   const nodes = [1, 2].map((nodeId) => ({
     nodeId,
     name: `#${nodeId}`,
@@ -176,7 +176,7 @@ test("a peer that never answers is reported with its port", async (t) => {
   );
 });
 
-test("the answer of a newer version is kept whole, with the offset of its clock", async (t) => {
+test("a peer's status keeps the unknown fields of a newer version, and its clock offset is measured", async (t) => {
   const server = http.createServer((request, response) => {
     answers({ ...second, time: new Date(Date.now() + 90_000), colour: "red" })(
       request,
@@ -257,7 +257,7 @@ test(
 );
 
 test(
-  "of several addresses, the failure that got furthest is reported",
+  "if all addresses of a peer fail, the error of the request that got furthest is reported",
   needs("openssl"),
   async (t) => {
     const tls = certify(t, "IP:127.0.0.3");
@@ -288,7 +288,7 @@ test(
   },
 );
 
-test("an exporter that does not know which node it is does not answer for the others", async (t) => {
+test("the status of an exporter that does not know its node ID is not used for the other nodes", async (t) => {
   const status = statusOf(1, {
     size: 2,
     status: { nodeId: null, nodeName: null, quorum: null },
@@ -316,7 +316,7 @@ test("nodes of the same name are told apart by ID", async (t) => {
   assert.deepEqual([name, status?.nodeId], ["pve (ID 2)", 2]);
 });
 
-test("a node without a name is shown and accepted by its host name, and keeps its label", async (t) => {
+test("a node without a name is shown and can be selected by its host name, while its label stays the node ID", async (t) => {
   for (const { address, hostname } of [
     { address: "lb2.example", hostname: "other" },
     { address: "127.0.0.2", hostname: "lb2.example" },

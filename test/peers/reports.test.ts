@@ -51,7 +51,7 @@ async function start(
   };
 }
 
-test("three receivers that ask together cause one request, for the short answer", async (t) => {
+test("three concurrent queries to one peer are sent as one request for ?view=messages", async (t) => {
   const { ask, requests } = await start(t);
   const answers = await Promise.all([ask(2), ask(2), ask(2)]);
   assert.deepEqual(answers, [messages, messages, messages]);
@@ -61,7 +61,7 @@ test("three receivers that ask together cause one request, for the short answer"
   );
 });
 
-test("a receiver never gets a peer's answer to a request that was sent before it asked", async (t) => {
+test("a query to a peer gets its own request instead of joining one that is already in flight", async (t) => {
   const waiting: ServerResponse[] = [];
   const { ask } = await start(t, (_, response) => waiting.push(response));
   const first = ask(2);
@@ -72,7 +72,7 @@ test("a receiver never gets a peer's answer to a request that was sent before it
   assert.deepEqual([await first, await second], [[], messages]);
 });
 
-test("the reports of another node at that address are ignored", async (t) => {
+test("if the wrong node answers at a peer's address, its message reports are ignored", async (t) => {
   const { ask } = await start(t, (_, response) => response.end(answerOf(3)));
   assert.deepEqual(await ask(2), []);
 });

@@ -148,7 +148,7 @@ function certify(name: string) {
   return { cert: read(`${name}.pem`), key: read(`${name}.key`) };
 }
 
-test("while Alertmanager does not answer, no question about another alert delays the next attempt", async (t) => {
+test("while Alertmanager does not answer, a page is retried without any GET for other alerts in between", async (t) => {
   const methods: string[] = [];
   const sender = startAlertmanager(
     alertmanagerFromUrl("http://am1:9093") ?? assert.fail(),

@@ -33,7 +33,7 @@ function answering(response: Partial<HttpResponse>): typeof realDeps {
   return { ...realDeps, createClient: () => () => respond(response) };
 }
 
-test("a changed url_file is used and shown, although the old URL works", async (t) => {
+test("after url_file changes, messages go to the new URL and the status shows it, although the old URL still works", async (t) => {
   using old = await startRecorder();
   using next = await startRecorder();
   const folder = folderOf(t, {
@@ -82,7 +82,7 @@ test("a login page with status 200 does not count as delivered, but Slack's ok d
   assert.equal(await kindOf("ok"), "accepted");
 });
 
-test("Healthchecks' 200 for an unknown UUID is an error", async (t) => {
+test("a heartbeat test fails if Healthchecks answers 200 with 'OK (not found)' for an unknown UUID", async (t) => {
   using receiver = await startRecorder("127.0.0.1", (_, response) =>
     response.end("OK (not found)"),
   );

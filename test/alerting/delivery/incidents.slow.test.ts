@@ -53,7 +53,7 @@ test("after a dead switch, only two nodes send the resolved message, whatever th
   assert.match(descriptionOf(cluster, 0), /already over.*quorate, 8 of 8/);
 });
 
-test("a loss that no other node has seen is reported afterwards, even across a reset", async () => {
+test("a quorum loss that only one node saw is reported when the webhook is back, even if that node was reset meanwhile", async () => {
   using cluster = await startScriptedCluster({ nodes: 3 });
   await cluster.play(
     "receiver down",
@@ -73,7 +73,7 @@ test("a loss that no other node has seen is reported afterwards, even across a r
   ]);
 });
 
-test("a loss that outlasts both the receiver's outage and a restart of corosync is reported", async () => {
+test("a quorum loss is reported when the webhook is back, even if corosync was restarted meanwhile", async () => {
   using cluster = await startScriptedCluster({ nodes: 3 });
   await cluster.play(
     "receiver down",
@@ -146,7 +146,7 @@ test("a dead node is reported once, through reboots of the others, and does not 
   assert.match(descriptionOf(cluster, -1), /no longer waiting for node5/);
 });
 
-test("each reset is reported, and resolves after an hour", async () => {
+test("each reset of a host sends a firing message, and the alert resolves an hour after the last one", async () => {
   using cluster = await startScriptedCluster({ nodes: 1 });
   await cluster.play(
     "off",
@@ -164,7 +164,7 @@ test("each reset is reported, and resolves after an hour", async () => {
   );
 });
 
-test("with two_node, a clean stop raises no ticket", async () => {
+test("with two_node, a clean stop of one node sends nothing to Alertmanager", async () => {
   using cluster = await startScriptedCluster({ nodes: 2, mode: "two_node" });
   await cluster.play("shutdown 2", "wait 700", "boot 2", "wait 60");
   assert.deepEqual(cluster.alertmanagerPosts, []);

@@ -55,7 +55,7 @@ test("a new quorum loss is sent without waiting for a slow all-clear, and again 
   assert.deepEqual(stored, [LOST, LOST, BACK, LOST]);
 });
 
-test("an announcement that takes minutes is sent once, and its all-clear waits for it", async () => {
+test("an outage message whose request takes minutes is sent once, and the all-clear is sent only after it", async () => {
   using clock = startClock();
   const stored: string[] = [];
   const { stay } = start(clock, slowFor(LOST, stored));
@@ -89,7 +89,7 @@ for (const [failure, send, isKept] of [
   });
 }
 
-test("peers find the reports of a renewed url_file under its new ID, before anything is delivered", async () => {
+test("after url_file changes, peers are shown the receiver's new ID even before a message is delivered", async () => {
   using clock = startClock();
   const renewed = notifyUrl.parse("ntfy+http://phone/new") ?? assert.fail();
   const reloading = { ...target, reload: () => Promise.resolve(renewed) };

@@ -12,7 +12,7 @@ const DAY = 24 * 60 * MINUTE;
 const ALONE = [1];
 const ALL = [1, 2, 3];
 
-test("the alert is sent in the tick of the event, and resolved half a minute after there is quorum again", async () => {
+test("a quorum loss is sent to Alertmanager at once, and resolved 30 s after quorum is back", async () => {
   using node = await Simulation.start();
   assert.equal(node.alertmanager.outcome(), "0 pages, ended");
   await node.setMembers(ALONE);
@@ -26,7 +26,7 @@ test("the alert is sent in the tick of the event, and resolved half a minute aft
   assert.equal(node.pager.missed(), 0);
 });
 
-test("the alert does not wait for an answer of Alertmanager to an earlier question", async () => {
+test("a quorum loss is sent at once while an earlier GET to Alertmanager still hangs", async () => {
   using node = await Simulation.start();
   node.alertmanager.isAnswering = false;
   await node.pass(6 * MINUTE);
@@ -61,7 +61,7 @@ for (const [name, restartExporter] of [
   ["", false],
   [", and the exporter as well", true],
 ] as const) {
-  test(`the end is sent again if Alertmanager is restarted before it has reported it${name}`, async () => {
+  test(`a resolved alert is sent again if, before notifying anybody of it, Alertmanager is restarted${name}`, async () => {
     using node = await Simulation.start();
     await node.setMembers(ALONE);
     await node.setMembers(ALL);
@@ -92,7 +92,7 @@ test("Alertmanager gets a resolved alert once, and again after its restart unles
   assert.equal(alertmanager.posts.length, 0);
 });
 
-test("a resolved alert that had to wait for the alerts of other nodes follows them within a minute", async () => {
+test("a resolved alert is held back while other nodes fire the same alert, and sent within a minute after they stop", async () => {
   using node = await Simulation.start();
   const { alertmanager } = node;
   await node.setMembers(ALONE);
@@ -140,7 +140,7 @@ for (const method of ["GET", "POST"]) {
   });
 }
 
-test("a page does not wait for the query that follows the previous resolution", async () => {
+test("a new page is sent at once while the status query after the previous resolved alert still hangs", async () => {
   using node = await Simulation.start();
   await node.setMembers(ALONE);
   await node.setMembers(ALL);
@@ -151,7 +151,7 @@ test("a page does not wait for the query that follows the previous resolution", 
   assert.equal(node.alertmanager.outcome(), "2 pages, open");
 });
 
-test("a page does not wait for the previous resolution, and stays open if that arrives after it", async () => {
+test("a new page is sent while the previous resolved alert is in flight, and keeps firing if that arrives later", async () => {
   using node = await Simulation.start();
   const { alertmanager } = node;
   await node.setMembers(ALONE);
@@ -171,7 +171,7 @@ test("a page does not wait for the previous resolution, and stays open if that a
   assert.ok(alertmanager.isFiring());
 });
 
-test("a page that overlapped with the previous resolution is still resent", async () => {
+test("a page that was in flight together with the previous resolved alert is resent after Alertmanager restarts", async () => {
   using node = await Simulation.start();
   const { alertmanager } = node;
   await node.setMembers(ALONE);
@@ -251,7 +251,7 @@ test("a node that has paged for its quorum does not page again when its membersh
   );
 });
 
-test("an open alert in a journal of the first version is continued", async () => {
+test("an open alert that the first release saved in the journal is restored and resolved", async () => {
   using node = await Simulation.start();
   await node.setMembers(ALONE);
   node.killExporter();
@@ -320,7 +320,7 @@ test("the alert of a node that was reset stays open until the node has quorum", 
   assert.equal(node.alertmanager.outcome(), "1 page, ended");
 });
 
-test("a loss that is over before Alertmanager answers is counted, not sent", async () => {
+test("a quorum loss that ends while Alertmanager is down is counted as missed, and not sent afterwards", async () => {
   using node = await Simulation.start();
   node.alertmanager.isUp = false;
   await node.setMembers(ALONE);
@@ -349,7 +349,7 @@ test("a loss that is over before Alertmanager answers is counted, not sent", asy
   assert.match(text ?? "", /It had lost quorum at/);
 });
 
-test("a loss that was over before a hanging exporter could process it is not sent", async () => {
+test("a quorum loss that ends before a hanging exporter can process it is counted as missed, and not sent", async () => {
   using node = await Simulation.start();
   node.nowMs += MINUTE;
   await node.apply([quorum(node.nowMs, false), quorum(node.nowMs, true)]);
@@ -370,7 +370,7 @@ test("an Alertmanager that answers again is not reported as unreachable, even af
   assert.equal(node.pager.alertmanagers()[0]?.pending, 0);
 });
 
-test("losses are counted without an Alertmanager as well", async () => {
+test("a quorum loss is counted as missed if no Alertmanager is configured", async () => {
   using node = await Simulation.start({ alertmanagers: 0 });
   await node.setMembers(ALONE);
   await node.setMembers(ALL);
@@ -378,7 +378,7 @@ test("losses are counted without an Alertmanager as well", async () => {
   assert.equal(node.pager.missed(), 1);
 });
 
-test("a starting corosync sends no alert, and one that ends without quorum does not resolve it", async () => {
+test("starting corosync raises no alert, and stopping it during a quorum loss does not resolve the alert", async () => {
   using node = await Simulation.start();
   await node.stopCorosync();
   await node.startCorosync();
@@ -391,7 +391,7 @@ test("a starting corosync sends no alert, and one that ends without quorum does 
   assert.equal(node.alertmanager.outcome(), "1 page, open");
 });
 
-test("an open alert that is missing in the journal is resolved at the start", async () => {
+test("an alert that fires in Alertmanager but is missing from the journal is resolved when the exporter starts with quorum", async () => {
   using node = await Simulation.start();
   await node.setMembers(ALONE);
   node.killExporter({ isBehind: true });
@@ -401,7 +401,7 @@ test("an open alert that is missing in the journal is resolved at the start", as
   assert.equal(node.alertmanager.outcome(), "1 page, ended");
 });
 
-test("the text is current when it is sent, and does not list nodes that are back", async () => {
+test("the description of an alert is updated as nodes return, and lists only those that are still missing", async () => {
   using node = await Simulation.start();
   const text = () =>
     node.alertmanager.posts.at(-1)?.annotations["description"] ?? "";

@@ -75,7 +75,7 @@ function received(
 const PAGES = ["phone page", "webhook page"];
 const WHOLE = ["phone end", "phone page", "webhook end", "webhook page"];
 
-test("if a reload puts a new entry before one with the same URL, each is paged once", async () => {
+test("if a reload inserts a receiver before another with the same URL, each gets one page and one resolved message", async () => {
   using cluster = await start("old");
   await cluster.pass(1, outage);
   cluster.pager(1).reconfigure(configOf("new", "old"));
@@ -87,7 +87,7 @@ test("if a reload puts a new entry before one with the same URL, each is paged o
   );
 });
 
-test("receivers that share a URL get the records that version 0.4.0 saved for them by number", async () => {
+test("webhooks that share a URL restore their delivery state from the numbered IDs of version 0.4.0", async () => {
   using cluster = await start("ann", "bob");
   await cluster.pass(1, outage);
   const saved = cluster.pager(1).saved();
@@ -108,7 +108,7 @@ test("receivers that share a URL get the records that version 0.4.0 saved for th
   assert.deepEqual(cluster.pager(1).saved().webhooks, saved.webhooks);
 });
 
-test("a corrected token is tried at once", async () => {
+test("after a reload corrects a receiver's rejected token, the page is sent at once", async () => {
   using cluster = await start("wrong");
   await cluster.pass(5 * SECOND, outage);
   cluster.pager(1).reconfigure(configOf("right"));
@@ -125,7 +125,7 @@ test("a removed receiver does not get the page that was waiting for it", async (
   assert.deepEqual(cluster.deliveries, []);
 });
 
-test("a receiver that an emptied file has removed for a moment is not paged again", async () => {
+test("a receiver that one reload removes and the next adds back is not paged a second time", async () => {
   using cluster = await start("old");
   await cluster.pass(1, outage);
   cluster.pager(1).reconfigure(configOf());

@@ -103,7 +103,7 @@ const texts = [
   ...["drop this", "keep!", "A9", "other"],
 ];
 
-test("a node gives an alert the labels that Prometheus gives it", async (t) => {
+test("the exporter's alert_relabel_configs produces the same labels as a real Prometheus, for every action", async (t) => {
   const alerts = texts.map((text, index) => ({
     alert: `A${index}`,
     expr: "vector(1)",
@@ -146,7 +146,7 @@ test("a node gives an alert the labels that Prometheus gives it", async (t) => {
   assert.deepEqual(new Set(ours), new Set(theirs));
 });
 
-test("a relabelled alert is found again, and resolves", async (t) => {
+test("a relabelled alert can be looked up and resolved in Alertmanager by its original labels", async (t) => {
   const api = await connect(t, [severityTo("page")]);
   const alert = page("found");
   await api.post(alert);
@@ -158,7 +158,7 @@ test("a relabelled alert is found again, and resolves", async (t) => {
   assert.deepEqual(await firing("found"), []);
 });
 
-test("another node's alert is found although a rule copies the node's name", async (t) => {
+test("another node's alert is found in Alertmanager even if a relabel rule copies node_name to another label", async (t) => {
   const rules = [
     severityTo("page"),
     "source_labels: [node_name], target_label: instance, replacement: '$1:10064'",

@@ -108,7 +108,7 @@ async function send(origin: string): Promise<DeliveryOutcome> {
 }
 
 for (const [service, rows] of Object.entries(answers)) {
-  test(`a refusal of ${service} names its remedy`, async () => {
+  test(`each error response of ${service} is reported with advice on how to fix it`, async () => {
     for (const row of rows) {
       using receiver = await startRecorder("127.0.0.1", answering(row));
       const { reason = "" } = await send(`${service}+${receiver.url}`);
@@ -117,7 +117,7 @@ for (const [service, rows] of Object.entries(answers)) {
   });
 }
 
-test("a refusal of Alertmanager is quoted, and names its remedy", async () => {
+test("an error response of Alertmanager is quoted, with advice on how to fix it", async () => {
   const rows: readonly Row[] = [
     [404, "404 page not found", /\(404 page not found\).+--web\.route-prefix/],
     [401, "Unauthorized", /set basic_auth/],
@@ -134,7 +134,7 @@ test("a refusal of Alertmanager is quoted, and names its remedy", async () => {
   }
 });
 
-test("a request that gets no answer names its remedy, and whether it may have arrived", async () => {
+test("a request without a response is reported with advice, and as unconfirmed only if it was sent", async () => {
   using receiver = await startRecorder("127.0.0.1", ({ socket }) =>
     socket.destroy(),
   );

@@ -146,7 +146,7 @@ test("resolved messages of earlier incidents do not resolve the alert that is fi
   assert.deepEqual(cluster.lines, [FIRING]);
 });
 
-test("the queue keeps the latest 32 messages", () => {
+test("a webhook's outbox keeps only the latest 32 resolved messages", () => {
   const annotations = { summary: "", description: "" };
   const messages = Array.from({ length: 100 }, (_, index) => ({
     key: String(index),
@@ -187,7 +187,7 @@ for (const [fault, repair] of [
   ["stop 1", "start 1"],
   ["block", "unblock"],
 ] as const) {
-  test(`the heartbeat comes once a minute, and not even as a test between "${fault}" and "${repair}"`, async () => {
+  test(`the heartbeat is sent once a minute, but between "${fault}" and "${repair}" not even test-alert sends one`, async () => {
     using cluster = await startOne();
     await cluster.play("wait 200", fault, "wait 200");
     const results = await cluster.pager(1).test("info");

@@ -30,7 +30,7 @@ function webhookPages({ deliveries }: PhoneCluster): readonly string[] {
 }
 
 for (const nodes of [2, 16]) {
-  test(`with ${nodes} nodes, a stopped exporter gets one quiet message after 15 minutes, for one question a node in 2 minutes`, async () => {
+  test(`with ${nodes} nodes, each queries one peer every 2 minutes, and a stopped exporter causes one quiet message after 15 minutes`, async () => {
     let questions = 0;
     using cluster = startPhoneCluster(
       nodes,
@@ -73,7 +73,7 @@ test("an exporter that stays down after all are restarted is reported", async ()
   assert.deepEqual(cluster.titles(), [EXPORTER_DOWN]);
 });
 
-test("rolling reboots, exporters that are down for 14 minutes, and a node without one get no message", async () => {
+test("no message is sent for rolling reboots, an exporter that is down for 14 minutes, or a node that never had an exporter", async () => {
   using cluster = startPhoneCluster(4);
   for (const nodeId of [1, 2, 3]) {
     await cluster.pass(5, { "stop exporter": [4] });
@@ -83,13 +83,13 @@ test("rolling reboots, exporters that are down for 14 minutes, and a node withou
   assert.deepEqual(cluster.titles(), []);
 });
 
-test("exporters that could never reach each other send no message", async () => {
+test("exporters that could never reach each other do not report each other as down", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, firewalled);
   await cluster.pass(60);
   assert.deepEqual(cluster.titles(), []);
 });
 
-test("the same invalid file on all nodes is one quiet message", async () => {
+test("the same invalid configuration on all nodes causes only one message", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, () => ({
     setupFindings: () => configFindings(["A typo."]),
   }));
@@ -110,7 +110,7 @@ test("a peer reports that a broken file has left a node without receivers", asyn
   );
 });
 
-test("a peer reports that only one node cannot reach the phone", async () => {
+test("if one node cannot reach the --notify.url, another node sends a warning about it", async () => {
   using cluster = startPhoneCluster(3, onlyPhone, (nodeId) =>
     nodeId === 1
       ? { createClient: () => () => Promise.reject(new Error("no route")) }
@@ -126,7 +126,7 @@ test("a peer reports that only one node cannot reach the phone", async () => {
 });
 
 for (const outage of ["refuses", "hangs", "answers 401"] as const) {
-  test(`a phone that ${outage} during a whole incident gets one message afterwards, and no node keeps its error`, async () => {
+  test(`a --notify.url that ${outage} during a whole incident gets one message afterwards, and all nodes clear its error`, async () => {
     using cluster = startPhoneCluster(3);
     await cluster.pass(1);
     await cluster.pass(1, { [outage]: [1], reset: [3] });
@@ -140,7 +140,7 @@ for (const outage of ["refuses", "hangs", "answers 401"] as const) {
   });
 }
 
-test("the heartbeat stops within 30 minutes if the only receiver refuses everything, and resumes with it", async () => {
+test("the heartbeat stops within 30 minutes if the only receiver rejects every request, and resumes when that works again", async () => {
   using cluster = startPhoneCluster(1, {
     ...onlyPhone,
     heartbeats: [heartbeat],
@@ -156,7 +156,7 @@ test("the heartbeat stops within 30 minutes if the only receiver refuses everyth
   assert.ok(lastBeat() > 60);
 });
 
-test("an urgent message reaches a phone within 10 minutes after it has hung for hours", async () => {
+test("a --notify.url that has hung for hours gets the urgent message within 10 minutes of its recovery", async () => {
   using cluster = startPhoneCluster(2);
   await cluster.pass(1);
   await cluster.pass(150, { hangs: [1], reset: [2] });

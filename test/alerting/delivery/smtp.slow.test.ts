@@ -198,7 +198,7 @@ test("a mail counts as unconfirmed if the server hangs up after reading it", asy
   await firstMail(server);
 });
 
-test("each refusal of Postfix or Exim has its own remedy", async (t) => {
+test("each SMTP error reply of Postfix or Exim is reported with matching advice", async (t) => {
   const rows = [
     ["554 5.7.1 <a@localhost>: Relay access denied", /does not relay/],
     ["550 relay not permitted", /does not relay/],
@@ -253,7 +253,7 @@ async function listen(
   return (server.address() as AddressInfo).port;
 }
 
-test("a server that greets later than the entry's timeout gets the mail once", async (t) => {
+test("a mail server whose greeting takes longer than the configured timeout still gets the mail, once", async (t) => {
   await using server = await startMailServer();
   const port = await listen(t, (client) => {
     setTimeout(() => {
@@ -268,7 +268,7 @@ test("a server that greets later than the entry's timeout gets the mail once", a
   assert.equal(server.mails().length, 1);
 });
 
-test("a server that never greets is given up, and its connection closed", async (t) => {
+test("sending to a mail server that never greets times out, and closes the connection", async (t) => {
   let closed: Promise<unknown> | undefined;
   const port = await listen(t, (socket) => {
     closed = once(socket.resume(), "close");

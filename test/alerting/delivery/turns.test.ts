@@ -66,12 +66,12 @@ function clusters(slowestMs: number): fc.Arbitrary<Delay[]> {
     .filter((delays) => delays.some((each) => each !== "dead"));
 }
 
-test("if all other exporters are dead, the last node in line sends after 1.4 s", async () => {
+test("if all other exporters are dead, the node with the highest ID sends the page after 1.4 s", async () => {
   const others = Array<Delay>(NODES - 1).fill("dead");
   assert.deepEqual(await pageTimes([...others, 1]), [1_400]);
 });
 
-test("a page leaves within 1.8 s, however many exporters are slow or dead", () =>
+test("the first page is sent within 1.8 s, however many exporters are slow or dead", () =>
   fc.assert(
     fc.asyncProperty(clusters(1_500), async (delays) => {
       const [firstMs = Infinity] = await pageTimes(delays);
@@ -80,7 +80,7 @@ test("a page leaves within 1.8 s, however many exporters are slow or dead", () =
     { seed: 1, numRuns: 50 },
   ));
 
-test("exporters that answer within 0.4 s send one page, however many others are dead", () =>
+test("exactly one page is sent if all running exporters answer each other within 0.4 s, however many are dead", () =>
   fc.assert(
     fc.asyncProperty(clusters(399), async (delays) => {
       assert.equal((await pageTimes(delays)).length, 1);

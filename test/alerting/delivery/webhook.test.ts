@@ -92,7 +92,7 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
   );
 });
 
-test("the start of a login with an unescaped slash is not taken for the host", () => {
+test("a webhook URL with an unescaped slash in its login is refused with the advice to write %2F", () => {
   const nameOf = (url: string) => webhookUrl.parse(url)?.name;
   assert.throws(() => nameOf("https://to/ken@example.org/hook"), /%2F/);
   assert.throws(() => nameOf("https://user:12/34@example.org/hook"), /%2F/);
@@ -156,7 +156,7 @@ test("a page is not lost if url_file and the token were renewed since the start"
   assert.equal(webhook.status().sent, 1);
 });
 
-test("a timeout is retried, with headers, proxy and the URL's login; send_resolved can be off", async (t) => {
+test("a webhook request that times out is retried with its headers, proxy and login, and send_resolved: false is obeyed", async (t) => {
   let isFirst = true;
   using proxy = await startRecorder("127.0.0.1", (_request, response) => {
     if (!isFirst) response.end();
@@ -206,7 +206,7 @@ test("a page that was never sent gets no resolved message if other nodes report 
   assert.equal(webhook.status().pending, 0);
 });
 
-test("status 200 delivers a page, even if its body never comes", async (t) => {
+test("a page counts as delivered at status 200, even if the response body never arrives", async (t) => {
   using receiver = await startRecorder("127.0.0.1", (_request, response) =>
     response.flushHeaders(),
   );
@@ -219,7 +219,7 @@ test("status 200 delivers a page, even if its body never comes", async (t) => {
   assert.equal(webhook.status().failed, 0);
 });
 
-test("another topic on the same host does not inherit what was delivered", async (t) => {
+test("webhook URLs that differ only in their path get different IDs, and so separate delivery state", async (t) => {
   const idOf = async (topic: string) =>
     (
       await webhookOf(t, folderOf(t), `url: "https://push.example/${topic}"`)
@@ -244,7 +244,7 @@ test("receivers are named by their host, and a URL in both flag and file is one 
   assert.doesNotMatch(JSON.stringify(settings), /s3cret/);
 });
 
-test("an invalid URL is refused with its place, and without being quoted", async (t) => {
+test("the error for an invalid receiver URL names the flag or line, and does not quote the URL", async (t) => {
   const cases = [
     {
       flag: "--webhook.url=push.example/s3cret",

@@ -22,7 +22,7 @@ function field({ body }: Post, name: string): unknown {
   return (JSON.parse(body) as Record<string, unknown>)[name];
 }
 
-test("priority follows severity where the service has one", () => {
+test("each message priority maps to the priority or silent flag of ntfy, Gotify, Discord and Telegram", () => {
   const rows = (["urgent", "high", "normal", "quiet"] as const).map(
     (priority) => {
       const each = { ...message, priority };
@@ -42,7 +42,7 @@ test("priority follows severity where the service has one", () => {
   ]);
 });
 
-test("a pasted URL leads to the service's API", () => {
+test("each usual form of a service's URL is normalized to its API endpoint", () => {
   assert.equal(ntfy(message, `${url}/?template=alertmanager`).url, url);
   assert.equal(
     discord(message, `${url}?thread_id=1`).url,
@@ -65,7 +65,7 @@ test("a pasted URL leads to the service's API", () => {
   }
 });
 
-test("Discord is asked in a version that gives Retry-After in seconds", () => {
+test("Discord webhook URLs are rewritten to API v10, which gives Retry-After in seconds", () => {
   const api = "https://discord.com/api";
   for (const version of ["", "/v6", "/v10"]) {
     const pasted = `${api}${version}/webhooks/1/a`;
@@ -82,12 +82,12 @@ test("Discord is asked in a version that gives Retry-After in seconds", () => {
   assert.equal(discord(message, compatible).url, `${compatible}?wait=true`);
 });
 
-test("Telegram's topic General is reached without its ID", () => {
+test("message_thread_id=1, Telegram's topic General, is left out of the request", () => {
   const post = telegram(message, `${url}?chat_id=-1&message_thread_id=1`);
   assert.equal(field(post, "message_thread_id"), undefined);
 });
 
-test("Google Chat and a Slack workflow get nothing but text", () => {
+test("the JSON for Google Chat and Slack workflows has only the field text", () => {
   for (const pasted of [
     "https://chat.googleapis.com/v1/spaces/A/messages?key=a&token=b",
     "https://hooks.slack.com/triggers/T1/2/a",
@@ -121,14 +121,14 @@ test("a node name in a chat message cannot mention anybody or act as markup", ()
   assert.equal(field(telegram(named, url), "parse_mode"), undefined);
 });
 
-test("ntfy gets a title that is not ASCII as in the example of its manual", () => {
+test("a non-ASCII title is sent to ntfy in RFC 2047 encoding", () => {
   assert.equal(
     ntfy({ ...message, title: "🇩🇪" }, url).headers?.["Title"],
     "=?UTF-8?B?8J+HqfCfh6o=?=",
   );
 });
 
-test("any text fits each service's limit and a header, and no character is split", () => {
+test("any title and body are cut to each service's limit without splitting a character, and give valid headers", () => {
   const text = fc
     .tuple(
       fc.string({

@@ -22,11 +22,11 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /Still missing: node1\.\nRun/,
   },
-  "corosyncs that thaw are not reported as stuck membership": {
+  "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership": {
     history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
     says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,
   },
-  "a second hang counts from its start, and not from its page": {
+  "the reported duration of a second hang counts from its start, not from its page": {
     history: historyOf(
       3,
       ["freeze corosync", [1, 2, 3], 60, 660],
@@ -34,7 +34,7 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /2 times \(20 min in all\)/,
   },
-  "a node that is cut off and then stopped had no quorum": {
+  "a node that is cut off and then stopped is reported as having had no quorum": {
     history: historyOf(
       3,
       ["cut", [3], 60, 400],
@@ -43,7 +43,7 @@ const examples: Readonly<Record<string, Example>> = {
     route: "nowhere",
     says: /^node3 had no quorum\.$/m,
   },
-  "an absence whose start no exporter has watched has no duration": {
+  "a node's absence is reported without a duration if no exporter saw it begin": {
     history: historyOf(
       3,
       ["stop exporter", [1, 2], 30, 400],
@@ -51,7 +51,7 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /^node3 was away\.$/m,
   },
-  "a corosync that thaws does not shorten the absence of a node that failed meanwhile":
+  "a corosync that resumes after a freeze does not shorten the reported absence of a node that failed meanwhile":
     {
       history: historyOf(
         3,
@@ -62,7 +62,7 @@ const examples: Readonly<Record<string, Example>> = {
       route: "management network",
       says: /node2 was .*reset/,
     },
-  "a node that came back, and left while corosync was stopped here, is not said to have left without a clean stop":
+  "a message does not say how a node left if the sender's corosync was stopped at that time":
     {
       history: {
         ...historyOf(
@@ -76,7 +76,7 @@ const examples: Readonly<Record<string, Example>> = {
       route: "nowhere",
       says: /node2 is down or cut off\nThe cluster has quorum/,
     },
-  "a clock that is set while the exporters are down does not prolong an absence":
+  "setting the clock ahead while the exporters are down does not lengthen a node's reported absence":
     {
       history: historyOf(
         3,
@@ -86,7 +86,7 @@ const examples: Readonly<Record<string, Example>> = {
       ),
       says: /for at least 10 min/,
     },
-  "a node that is cut off does not prolong the absence of one that returns meanwhile":
+  "a node's reported absence ends at its return, even if another node is cut off and does not see that":
     {
       history: historyOf(5, ["reset", [5], 60, 300], ["cut", [1], 200, 400]),
       says: /node5 was away for 4 min/,
@@ -108,7 +108,7 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /It cannot reach node2 and node3/,
   },
-  "with two_node, neither side of a split says that it is back": {
+  "with two_node, no all-clear is sent until the split has ended": {
     history: {
       ...historyOf(2, ["reset", [1, 2], 60, 90], ["cut", [1], 130, 600]),
       mode: "two_node",

@@ -7,7 +7,7 @@ import { judgeMessages } from "./judge.ts";
 import { playMessages, routes } from "./simulation.ts";
 
 for (const route of routes) {
-  test(`messages follow the rules of every history; exporters reach each other: ${route}`, () =>
+  test(`messages keep all guarantees in random histories of faults; network between the exporters: ${route}`, () =>
     assertHistories(async (history) => {
       const played = await playMessages(history, route);
       const violations = judgeMessages(played);

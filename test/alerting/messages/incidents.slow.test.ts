@@ -57,7 +57,7 @@ for (const nodes of [3, 7]) {
   const all = Array.from({ length: nodes }, (_, index) => index + 1);
   const BACK = `3 prod: all ${nodes} nodes are back`;
 
-  test(`${nodes} nodes: a node that is cut off is one urgent message and one all-clear`, async () => {
+  test(`${nodes} nodes: cutting off a node sends one urgent message and one all-clear`, async () => {
     const { titles, firstBody, lastBody } = await play(nodes, [
       fault("cut", [3], 100),
     ]);
@@ -71,7 +71,7 @@ for (const nodes of [3, 7]) {
     assert.match(lastBody, /^node3 was away for 9\d s\.$/);
   });
 
-  test(`${nodes} nodes: sides that cannot ask each other send one message each, the urgent one within 2 s`, async () => {
+  test(`${nodes} nodes: partitions whose exporters cannot reach each other send one message each, the urgent one within 2 s`, async () => {
     const { titles, delayMs } = await play(
       nodes,
       [fault("cut", [3], 100)],
@@ -92,7 +92,7 @@ for (const nodes of [3, 7]) {
     }
   });
 
-  test(`${nodes} nodes: a dead switch is one incident`, async () => {
+  test(`${nodes} nodes: a dead switch sends one urgent message and one all-clear`, async () => {
     const { titles } = await play(nodes, [fault("cut", all, 300)]);
     assert.deepEqual(titles, ["5 prod: no node has quorum", BACK]);
   });
@@ -106,14 +106,14 @@ for (const nodes of [3, 7]) {
     assert.match(lastBody, /^node3 was away 7 times/);
   });
 
-  test(`${nodes} nodes: a rolling reboot is silent`, async () => {
+  test(`${nodes} nodes: a rolling reboot sends no message`, async () => {
     const reboots = all.map((id) =>
       fault("reboot", [id], 75, { afterSeconds: 90 }),
     );
     assert.deepEqual((await play(nodes, reboots)).titles, []);
   });
 
-  test(`${nodes} nodes: a receiver that was unreachable throughout learns what happened, once`, async () => {
+  test(`${nodes} nodes: a receiver that was unreachable for a whole incident gets one summary afterwards`, async () => {
     const { titles, lastBody } = await play(nodes, [
       fault("refuses", [1], 400),
       fault("cut", [3], 100),
@@ -122,7 +122,7 @@ for (const nodes of [3, 7]) {
     assert.match(lastBody, /^node3 was away for 9\d s\./);
   });
 
-  test(`${nodes} nodes: the next in line sends if the first exporter is dead`, async () => {
+  test(`${nodes} nodes: another node sends the messages if the exporter with the lowest ID is dead`, async () => {
     const { titles } = await play(nodes, [
       fault("kill exporter", [1], 600),
       fault("reset", [3], 100),
@@ -130,7 +130,7 @@ for (const nodes of [3, 7]) {
     assert.deepEqual(titles, [DOWN, BACK]);
   });
 
-  test(`${nodes} nodes: a restart of all exporters repeats nothing and keeps the all-clear`, async () => {
+  test(`${nodes} nodes: restarting all exporters during an incident repeats no message, and the all-clear is still sent`, async () => {
     const { titles } = await play(nodes, [
       fault("cut", [3], 100),
       fault("kill exporter", all, 5),
@@ -146,7 +146,7 @@ for (const nodes of [3, 7]) {
   });
 }
 
-test("an incident that gets worse sends one more message", async () => {
+test("a second node failure that costs quorum sends an urgent message after the one about the first", async () => {
   const { titles } = await play(3, [
     fault("reset", [3], 130),
     fault("reset", [2], 100),
@@ -170,7 +170,7 @@ test("a partition sends one message within 2 s, even if its first exporter is de
   assert.ok(delayMs < 2_000, String(delayMs));
 });
 
-test("a node that stays away hides neither the end nor the repetition of another incident", async () => {
+test("while one node stays down, each outage of another node gets its own message and all-clear", async () => {
   const { titles } = await play(5, [
     fault("reset", [5], 900),
     fault("cut", [3], 30, { pausesSeconds: [300] }),
@@ -199,7 +199,7 @@ test("each node that loses quorum says so once, however many others flap", async
 });
 
 for (const nodes of [3, 5]) {
-  test(`${nodes} nodes: a loss is urgent at once, hours into an incident whose node has stayed off`, async () => {
+  test(`${nodes} nodes: a quorum loss sends an urgent message even if another node has been off for hours`, async () => {
     const { titles } = await play(nodes, [
       ...[1, 2, 3].map((id) => fault("cut", [id], 15)),
       fault("reset", [3], 9_000, { afterSeconds: 40 }),
@@ -306,7 +306,7 @@ test("a quorum device that is back for only 45 s gets no all-clear, and its next
   assert.match(lastBody, /2 times \(23 min in all\)/);
 });
 
-test("a stale journal does not turn a dead quorum device into an all-clear", async () => {
+test("restarting the exporters with a stale journal sends no all-clear while the quorum device is still dead", async () => {
   const faults = [
     fault("stop qnetd", [1], 3_000),
     fault("disk full", [1, 2], 100, { afterSeconds: 700 }),

@@ -161,7 +161,7 @@ const omissions: Readonly<Record<string, readonly [History, Forge]>> = {
 };
 
 for (const [row, [history, forge]] of Object.entries(omissions)) {
-  test(`the judge misses the message for "${row}"`, async () => {
+  test(`the judge objects if the message for "${row}" is missing`, async () => {
     assert.ok((await objections(history, forge)).includes(`is owed: "${row}"`));
   });
 }
@@ -192,7 +192,7 @@ for (const [situation, history] of Object.entries({
   ),
   "a loss beside a node that is dead": besideDeadNode,
 })) {
-  test(`the judge holds ${situation} to 2 s`, async () => {
+  test(`the judge objects if the page for ${situation} takes more than 2 s`, async () => {
     const found = await objections(history, (each) => [
       { ...each, ms: each.ms + 2_000 },
     ]);

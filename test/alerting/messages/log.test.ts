@@ -83,7 +83,7 @@ test("an early warning is sent after 10 minutes, and then once a day, however of
   assert.deepEqual(times, [10 * MINUTE, DAY + 10 * MINUTE]);
 });
 
-test("an outage is announced again after a gap in which another node may have sent the all-clear", () => {
+test("an outage message is sent again if the exporter was down for 2 minutes or its clock went back, but not after 20 s", () => {
   const { log } = step(emptyLog, "outage", crashed, 0);
   const isRepeatedAt = (ms: number) =>
     step(restart(log, 0, ms), "outage", crashed, ms).text !== undefined;
@@ -105,7 +105,7 @@ test("a journal without messages, or with damaged ones, starts an empty log", ()
     assert.deepEqual(restorePhone(saved, 0), emptyLog);
 });
 
-test("a line break in a name does not start a line", () => {
+test("a line break in a cluster or node name does not add a line to the message", () => {
   const view = {
     ...crashed,
     clusterName: "büro\nAll clear",
@@ -141,7 +141,7 @@ test("an outage that version 0.3.0 has announced is not announced again", () => 
   assert.equal(step(log, "outage", crashed, 5_000).text, undefined);
 });
 
-test("without a node list, a node that corosync has forgotten is away for as long as its vote is expected", () => {
+test("without a node list, a node that corosync no longer lists gets no all-clear while its vote is still expected", () => {
   const quorum = current(healthyState, at(1_000)) ?? assert.fail();
   const vanished = {
     subject: "node/3",

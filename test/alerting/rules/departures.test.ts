@@ -33,7 +33,7 @@ test("a failed node is reported as vanished even if the token's return is report
   assert.deepEqual(vanishedAfter(loss), [3]);
 });
 
-test("a token loss that all members survived does not turn the next clean stop into a failure", () => {
+test("a node that stops cleanly after an earlier, harmless token loss is not reported as vanished", () => {
   assert.deepEqual(vanishedAfter([...loss, poll(2_300, [1, 2, 3])]), []);
 });
 

@@ -33,7 +33,7 @@ test("a quorum loss fires at once, resolves 30 s after quorum is back, and ends 
   assert.deepEqual(node.resolvedKeys, [LOSS]);
 });
 
-test("a relapse within 30 s keeps the start of the incident, and a later loss has its own", () => {
+test("a second quorum loss within 30 s keeps the alert's start time, and a later one gets a new start time", () => {
   for (const [pauseSeconds, openedMs] of [
     [20, 0],
     [40, 40_000],
@@ -104,7 +104,7 @@ test("the third crash in a row pages, unless the crashes are as short as a clean
   assert.deepEqual(pagesOf(14, 130), [0, 0, 0]);
 });
 
-test("after a restart of corosync, an open loss is held back for a minute, in which the node may join", () => {
+test("after a restart of corosync, an open quorum alert is not announced for a minute, so that the node can rejoin", () => {
   const node = scriptedNode();
   const isAnnounced = () =>
     shouldBeAnnounced(node.alert(LOSS).phase, node.now());
@@ -120,7 +120,7 @@ test("after a restart of corosync, an open loss is held back for a minute, in wh
   assert.ok(!isAnnounced());
 });
 
-test("stuck membership is one page with one start, also if corosync then crashes", () => {
+test("stuck membership fires one alert, and a crash of corosync during it fires no second one", () => {
   const node = scriptedNode();
   node.hangInSync();
   node.wait(8);
@@ -138,7 +138,7 @@ test("stuck membership is one page with one start, also if corosync then crashes
   assert.deepEqual(node.resolvedKeys, [STUCK]);
 });
 
-test("a loss that is still open fires again for stuck membership, instead of a second page", () => {
+test("if membership gets stuck while CorosyncQuorumLost is open, that alert fires again and no second one opens", () => {
   const node = scriptedNode();
   node.cutTo([1]);
   node.form(ALL);
@@ -187,7 +187,7 @@ test("a clone with another node ID drops the alerts of the original, but a renam
   }
 });
 
-test("a node that vanishes is reported at once and only once, and one that is stopped after 10 minutes", () => {
+test("a node that vanishes raises one alert at once, and a cleanly stopped node raises one after 10 minutes", () => {
   const node = scriptedNode();
   node.cutTo([1, 2]);
   assert.equal(node.phase(VANISHED), "firing");
@@ -220,7 +220,7 @@ test("the 10-minute wait for a stopped node survives a restart of the exporter, 
   }
 });
 
-test("a node without quorum blames neither the other nodes nor the quorum device", () => {
+test("a node without quorum raises only CorosyncQuorumLost, and no alert about its peers or the quorum device", () => {
   const node = scriptedNode({ settings: { hasQdevice: true } });
   node.cutTo([1]);
   node.wait(700);
@@ -252,7 +252,7 @@ test("a quorum device raises no alert while it votes, and one 10 minutes after i
   assert.deepEqual(node.open(), [DEVICE]);
 });
 
-test("a loss counts as missed unless Alertmanager has accepted it, or the alert about the reset reports it", () => {
+test("a quorum loss counts as missed unless Alertmanager accepted its alert, or CorosyncNodeReset reports it", () => {
   for (const [end, hasAlertmanagers, missed] of [
     ["unsent", true, 1],
     ["accepted", true, 0],

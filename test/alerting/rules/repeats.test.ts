@@ -19,7 +19,7 @@ function pausesOf(urgency: Urgency): readonly number[] {
   return pauses;
 }
 
-test("an unconfirmed message is repeated five times, with the pauses that the manual states", () => {
+test("a message that gets no answer is resent after 1 s, 30 s, 2 min, 15 min and 2 h", () => {
   assert.deepEqual(pausesOf({ isUrgent: false }), [1, 30, 120, 900, 7_200]);
 });
 

@@ -18,7 +18,7 @@ function kindsOf({ toAlertmanagers, toWebhooks }: AlertRoute): string {
   return toWebhooks ? "webhook" : "none";
 }
 
-test("a loss that the node has watched goes to Alertmanager, but a start without quorum is left to Prometheus", () => {
+test("an observed quorum loss goes to Alertmanager and webhooks, but a start without quorum only to webhooks", () => {
   const node = scriptedNode();
   node.cutTo([1]);
   node.restartExporter();
@@ -49,7 +49,7 @@ test("a start without quorum does go to Alertmanager once membership is stuck or
   }
 });
 
-test("a healthy node resolves at Alertmanager what an earlier process may have left open, and sends webhooks nothing", () => {
+test("a healthy node routes resolved alerts to Alertmanager, in case an earlier process left them firing, but not to webhooks", () => {
   const node = scriptedNode({ flags: flagBits.two_node });
   for (const key of [LOSS, STUCK, VANISHED])
     assert.deepEqual(
@@ -101,7 +101,7 @@ test("alerts about other nodes go only to webhooks, except for a node that vanis
   }
 });
 
-test("a node leaves the report of its quorum loss to the other partition only if both reporting nodes are there", () => {
+test("a quorum loss counts as reported by peers only if both nodes with the lowest IDs are in the other partition", () => {
   const covers = ALL.map((ownId) => {
     const node = scriptedNode({ ownId });
     node.cutTo([ownId]);

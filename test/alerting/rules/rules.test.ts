@@ -91,7 +91,7 @@ test("a corosync-qdevice that registers again at once raises no alert", () => {
   );
 });
 
-test("if corosync runs on without corosync-qdevice, the loss goes to all receivers at the next poll", () => {
+test("a quorum loss after corosync-qdevice stops goes to all receivers if corosync still runs at the next poll", () => {
   const node = startNode({ hasQdevice: true });
   assert.deepEqual(node.play([...losesVote(), votesFor(3_000, [2, 3])]), [
     "CorosyncQuorumLost",
@@ -101,7 +101,7 @@ test("if corosync runs on without corosync-qdevice, the loss goes to all receive
   assert.ok(route.toAlertmanagers && route.toWebhooks);
 });
 
-test("a loss pages at once if members have left, or if the device votes for no other member", () => {
+test("a quorum loss pages at once if members have left, or if the quorum device votes for no other member", () => {
   for (const events of [
     [votesFor(1_500, ALL), ...membership(2_000, [1]).slice(0, 2)],
     losesVote([]),
@@ -111,7 +111,7 @@ test("a loss pages at once if members have left, or if the device votes for no o
     ]);
 });
 
-test("a device that does not vote for another node is reported after 10 minutes, and so is its return", () => {
+test("a quorum device that does not vote for another node raises an alert after 10 minutes, which resolves when it votes", () => {
   const { play } = startNode({ hasQdevice: true });
   assert.deepEqual(
     play([votesFor(2_000, [1, 2]), votesFor(600_000, [1, 2])]),
@@ -123,7 +123,7 @@ test("a device that does not vote for another node is reported after 10 minutes,
   assert.deepEqual(play([votesFor(660_000, ALL), votesFor(690_000, ALL)]), []);
 });
 
-test("a node that vanished, came back and was stopped is described by the way it left last, also after a restart", () => {
+test("a node that vanished, came back and was stopped cleanly no longer counts as vanished, even after an exporter restart", () => {
   const node = startNode({ hasQdevice: false });
   node.play(membership(2_000, [1, 3]), true);
   assert.deepEqual(node.symptoms(), ["node2 vanished"]);

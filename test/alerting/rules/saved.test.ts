@@ -81,7 +81,7 @@ for (const [release, saved] of Object.entries({
     missed: 3,
   },
 })) {
-  test(`an open loss of the ${release} release keeps its start, its labels and the count of missed ones`, () => {
+  test(`an open quorum alert saved by the ${release} release is restored with its start time, labels and count of missed losses`, () => {
     const evaluation = after(restore(saved), [1]);
     assert.deepEqual(
       firing(evaluation).map(({ text, beganAt }) => [
@@ -117,7 +117,7 @@ test("saved alerts keep their text and labels, although the journal also has a d
   assert.equal(evaluation.missed, 0);
 });
 
-test("no damage to a healthy node's journal raises an alert or counts a missed one", () => {
+test("restoring randomly damaged alerts on a healthy node never fires an alert or counts a missed loss", () => {
   const names = [
     "CorosyncQuorumLost",
     "CorosyncMembershipStuck",
@@ -155,7 +155,7 @@ test("no damage to a healthy node's journal raises an alert or counts a missed o
   );
 });
 
-test("the labels that Alertmanager has accepted survive restarts for 15 minutes after the end", () => {
+test("an alert keeps the labels that Alertmanager accepted across a restart, until 15 minutes after it resolved", () => {
   for (const [seconds, name] of [
     [800, "prod"],
     [1_000, "new"],
@@ -172,7 +172,7 @@ test("the labels that Alertmanager has accepted survive restarts for 15 minutes 
   }
 });
 
-test("a journal that is read late adds its open alerts and its count, and replaces no alert that has opened since", () => {
+test("a journal that is read late adds its open alerts and missed losses, without replacing alerts that opened meanwhile", () => {
   const earlier = scriptedNode();
   earlier.cutTo([1, 2]);
   earlier.cutTo([1]);

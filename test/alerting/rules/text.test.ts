@@ -95,7 +95,7 @@ test("a cluster without a name is named after its first node, and nothing is sen
   assert.equal(nodeLabels(healthy, {}), undefined);
 });
 
-test("a loss is described without votes until they are known, and its end keeps the text of that moment", () => {
+test("a quorum alert names votes only after the next poll, and its description no longer changes once it has resolved", () => {
   const node = scriptedNode();
   node.play([quorum(1, false)]);
   assert.equal(
@@ -128,7 +128,7 @@ test("a page says if corosync has crashed, hangs, was stopped since, or keeps fa
   assert.match(repeatedFailures(3).join(), /3 times in a row/);
 });
 
-test("stuck membership is dated from the start of the sync, and is called over only while corosync answers", () => {
+test("the alert for stuck membership names the start of the sync, and says 'no longer stuck' only while corosync answers", () => {
   const node = scriptedNode();
   node.wait(4);
   node.hangInSync();
@@ -140,7 +140,7 @@ test("stuck membership is dated from the start of the sync, and is called over o
   assert.match(node.description(STUCK), /no longer stuck\. Status: quorate/);
 });
 
-test("a reset names the last sign of life, and a quorum loss only if one was open", () => {
+test("the alert for a reset says when the node last ran, and mentions a quorum loss only if that alert was open", () => {
   const node = scriptedNode();
   node.bootAfter("reset");
   assert.match(node.description(RESET), /08:00:00 UTC\. It went down without/);
@@ -155,7 +155,7 @@ test("a reset names the last sign of life, and a quorum loss only if one was ope
   );
 });
 
-test("the warning of a split is given only with two_node, and only while the node has vanished", () => {
+test("CorosyncPeerVanished warns that the peer may keep quorum only with two_node, and not after its return or clean stop", () => {
   const plain = scriptedNode();
   plain.cutTo([1, 2]);
   assert.match(
@@ -174,7 +174,7 @@ test("the warning of a split is given only with two_node, and only while the nod
   );
 });
 
-test("a long absence of a node or the quorum device is dated, and its end says what has changed", () => {
+test("the alerts for a missing node or quorum device say since when, and afterwards whether it is back or was removed", () => {
   const node = scriptedNode({ settings: { hasQdevice: true } });
   node.form([1, 2]);
   node.wait(600);
