@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import type { ClusterOptions } from "../lab/cluster.ts";
 import { COMMANDS } from "../lab/commands.ts";
 import { PROFILES } from "../lab/profiles.ts";
-import { type Config, readExporterFlags } from "../src/config/config.ts";
+import { type Config, readExporterConfig } from "../src/config/config.ts";
 import { UsageError } from "../src/config/usage-error.ts";
 import { readWebConfig } from "../src/config/web/web-config.ts";
 import { errorText } from "../src/text.ts";
@@ -68,7 +68,7 @@ export async function readOptions(argv: readonly string[]): Promise<Options> {
   const listenFlags = exporterFlags.filter((flag) =>
     flag.startsWith("--web.listen-address"),
   );
-  const config = await readExporterFlags(exporterFlags, process.env);
+  const config = await readExporterConfig(exporterFlags, process.env);
   const [first] = listenFlags.length > 0 ? config.listen : [];
   const web =
     config.webConfigFile === undefined

@@ -9,7 +9,7 @@ import {
 import { pipeline } from "node:stream";
 import { formatListenAddress } from "../src/config/flags/listen-address.ts";
 import { UsageError } from "../src/config/usage-error.ts";
-import { codeOf, errorText } from "../src/text.ts";
+import { errorCodeOf, errorText } from "../src/text.ts";
 import { say } from "./prompt.ts";
 
 export interface Address {
@@ -25,7 +25,7 @@ export async function listen({ host, port }: Address): Promise<Server> {
     await once(server, "listening");
     return server;
   } catch (error) {
-    if (codeOf(error) !== "EADDRINUSE" || port === 0) {
+    if (errorCodeOf(error) !== "EADDRINUSE" || port === 0) {
       throw new UsageError(
         `${errorText(error)}: choose another --web.listen-address`,
       );

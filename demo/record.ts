@@ -6,7 +6,7 @@ import { startCluster } from "../lab/cluster.ts";
 import { collect } from "../lab/process.ts";
 import { until } from "../lab/until.ts";
 import { now } from "../src/runtime/clock.ts";
-import { readExporterFlags } from "../src/config/config.ts";
+import { readExporterConfig } from "../src/config/config.ts";
 import { watchCorosync } from "../src/corosync/watch.ts";
 import { createLog } from "../src/runtime/log.ts";
 import type { Batch } from "./recording.ts";
@@ -44,7 +44,7 @@ async function recordIncident(): Promise<void> {
 }
 
 async function printEvents(): Promise<void> {
-  const config = await readExporterFlags([], {});
+  const config = await readExporterConfig([], {});
   watchCorosync(
     {
       ...config,

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { now } from "../src/runtime/clock.ts";
-import { readExporterFlags } from "../src/config/config.ts";
+import { readExporterConfig } from "../src/config/config.ts";
 import type { CorosyncDeps } from "../src/corosync/cmap.ts";
 import type * as Exporter from "../src/service/exporter.ts";
-import { earlier, type Instant } from "../src/instant.ts";
+import { subtractMs, type Instant } from "../src/instant.ts";
 import { openJournal } from "../src/journal/journal.ts";
 import { createLog } from "../src/runtime/log.ts";
 import type { CorosyncEvent } from "../src/state/quorum/corosync-event.ts";
@@ -34,7 +34,7 @@ export async function playRecording({
 }: Options): Promise<void> {
   const server = await listen(page);
   const address = await freeAddress({ host: "127.0.0.1", port: 0 });
-  const config = await readExporterFlags(
+  const config = await readExporterConfig(
     [listenFlag(address), await startPhone(address.host), ...flags],
     { ...process.env, STATE_DIRECTORY: temporaryFolder() },
   );
@@ -98,7 +98,7 @@ function parseBatch(line: string, shiftMs = 0): Batch {
   return JSON.parse(line, (_key, value: Partial<Instant> | null) =>
     value?.monotonicMs === undefined
       ? value
-      : earlier(present, present.monotonicMs - value.monotonicMs - shiftMs),
+      : subtractMs(present, present.monotonicMs - value.monotonicMs - shiftMs),
   ) as Batch;
 }
 

@@ -5,8 +5,8 @@ import { clusterDashboard } from "../dashboards/cluster.ts";
 import { dashboardJson } from "../dashboards/dashboard.ts";
 import { fleetDashboard } from "../dashboards/fleet.ts";
 import { referencePage } from "../src/commands/help/markdown.ts";
-import { sections } from "../src/metrics/metrics.ts";
-import type { Metric } from "../src/metrics/section.ts";
+import { metricSections } from "../src/metrics/metrics.ts";
+import type { MetricDefinition } from "../src/metrics/section.ts";
 import { openapiDocument } from "./openapi.ts";
 import { prometheusRule } from "./prometheus-rule.ts";
 import { runbookIndex } from "./runbook-index.ts";
@@ -59,7 +59,7 @@ Start with these:
 | \`votequorum_node_state{peer_name,state="member"}\` | Which nodes does this node see? |
 | \`votequorum_quorum_changes_total{to="inquorate"}\` | How often was quorum lost, also between scrapes? |
 
-${sections
+${metricSections
   .map(
     ({ title, absent, metrics }) => `## ${title}
 
@@ -75,7 +75,7 @@ ${Object.entries(metrics).map(metricRow).join("\n")}
 
 function metricRow([name, { help, labelNames = [] }]: [
   string,
-  Metric,
+  MetricDefinition,
 ]): string {
   const type = name.endsWith("_total") ? "counter" : "gauge";
   const labels = labelNames.map((label) => `\`${label}\``).join(", ");

@@ -5,7 +5,7 @@ import * as v from "valibot";
 import { parseDocument } from "yaml";
 import { eventSchemas } from "../src/api/events.ts";
 import { identitySchema } from "../src/api/identity.ts";
-import { reportsSchema } from "../src/api/messages.ts";
+import { receiverReportsSchema } from "../src/api/messages.ts";
 import { described } from "../src/api/schema.ts";
 import { quorumSchema, statusSchema } from "../src/api/status.ts";
 import { changeKinds } from "../src/state/quorum/change.ts";
@@ -18,13 +18,13 @@ export function openapiDocument(): string {
         messages: v.optional(
           described(
             "For the other exporters: what each `--notify.url` has been told.",
-            reportsSchema,
+            receiverReportsSchema,
           ),
         ),
       }),
       Messages: v.object({
         ...identitySchema.entries,
-        messages: reportsSchema,
+        messages: receiverReportsSchema,
       }),
       Quorum: quorumSchema,
       Kind: v.picklist(changeKinds),

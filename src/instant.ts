@@ -4,7 +4,7 @@ export interface Instant {
   readonly monotonicMs: number;
 }
 
-export interface Observed {
+export interface ObservationTime {
   /** When the change was observed. */
   readonly at: Instant;
   /** Set if the change was not observed directly: it happened between `since` and `at`. */
@@ -17,7 +17,7 @@ export function instantAt(realtimeMs: number, now: Instant): Instant {
   return { realtimeMs, monotonicMs };
 }
 
-export function earlier(
+export function subtractMs(
   { realtimeMs, monotonicMs }: Instant,
   ms: number,
 ): Instant {

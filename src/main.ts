@@ -12,14 +12,14 @@ import {
 import { type CommandName, commandNames } from "./config/flags/flag-table.ts";
 import { UsageError } from "./config/usage-error.ts";
 import { loadAddon } from "./corosync/addon.ts";
-import { isSystemLog, priorityPrefix } from "./runtime/system-log.ts";
+import { isConnectedToJournald, priorityPrefix } from "./runtime/system-log.ts";
 import { errorText, printable } from "./text.ts";
 
 const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;
 const EXIT_UNKNOWN = 3;
 
-const commands: {
+const commandLoaders: {
   readonly [Name in CommandName]: () => Promise<{ command: Command<Name> }>;
 } = {
   status: () => import("./commands/status.ts"),
@@ -32,9 +32,9 @@ const commands: {
 };
 
 /** The parent of src/ in a checkout and of dist/ in a package. */
-const root = new URL("..", import.meta.url);
+const packageRoot = new URL("..", import.meta.url);
 const { version } = JSON.parse(
-  readFileSync(new URL("package.json", root), "utf8"),
+  readFileSync(new URL("package.json", packageRoot), "utf8"),
 ) as { readonly version: string };
 /** This file is written by the build. */
 const revisionFile = new URL("revision", import.meta.url);
@@ -42,7 +42,7 @@ const revision = existsSync(revisionFile)
   ? readFileSync(revisionFile, "utf8").trim()
   : "unknown";
 
-const VERSION = `votequorum-exporter, version ${version} (revision: ${revision})
+const VERSION_TEXT = `votequorum-exporter, version ${version} (revision: ${revision})
   node version:     ${process.version}
   platform:         ${process.platform}/${process.arch}`;
 
@@ -50,12 +50,12 @@ const stdout = createOutput(() => process.stdout);
 const stderr = createOutput(() => process.stderr);
 const deps: CommandDeps = {
   env: process.env,
-  addonDirectory: fileURLToPath(new URL("native/build/Release", root)),
+  addonDirectory: fileURLToPath(new URL("native/build/Release", packageRoot)),
   build: { version, revision },
   print: stdout.print,
 };
 
-await exit(await run(process.argv.slice(2)).catch(reportError));
+await flushAndExit(await run(process.argv.slice(2)).catch(reportError));
 
 async function run(argv: readonly string[]): Promise<number> {
   const [first, ...rest] = argv;
@@ -64,7 +64,7 @@ async function run(argv: readonly string[]): Promise<number> {
   }
   if (first === "help") {
     const [topic] = rest;
-    return printHelp(topic === undefined ? undefined : commandCalled(topic));
+    return printHelp(topic === undefined ? undefined : parseCommandName(topic));
   }
   if (argv.includes("--help-man")) {
     const { manPage } = await import("./commands/help/man.ts");
@@ -72,7 +72,7 @@ async function run(argv: readonly string[]): Promise<number> {
     return 0;
   }
   if (argv.includes("--version")) {
-    stdout.print(VERSION);
+    stdout.print(VERSION_TEXT);
     return 0;
   }
   const isExporter = first === undefined || first.startsWith("-");
@@ -84,7 +84,7 @@ async function run(argv: readonly string[]): Promise<number> {
     const exporter = await import("./service/exporter-command.ts");
     return exporter.run(argv, deps);
   }
-  return runCommand(commandCalled(first), rest);
+  return runCommand(parseCommandName(first), rest);
 }
 
 /**
@@ -101,7 +101,7 @@ function refuseMisplacedCommand(argv: readonly string[]): void {
   );
 }
 
-function commandCalled(word: string): CommandName {
+function parseCommandName(word: string): CommandName {
   const name = commandNames.find((each) => each === word);
   if (name !== undefined) return name;
   throw new UsageError(
@@ -110,7 +110,8 @@ function commandCalled(word: string): CommandName {
 }
 
 async function printHelp(name: CommandName | undefined): Promise<number> {
-  const { commandHelp, overview } = await import("./commands/help/terminal.ts");
+  const { commandHelp, overviewHelp: overview } =
+    await import("./commands/help/terminal.ts");
   stdout.print(name === undefined ? overview() : commandHelp(name));
   return 0;
 }
@@ -120,7 +121,7 @@ async function runCommand<Name extends CommandName>(
   name: Name,
   argv: readonly string[],
 ): Promise<number> {
-  const { command } = await commands[name]();
+  const { command } = await commandLoaders[name]();
   try {
     const line = readCommandLine(argv, command.flags);
     if (!command.hasLog?.(line.flags)) {
@@ -136,7 +137,9 @@ async function runCommand<Name extends CommandName>(
 }
 
 function reportError(error: unknown): number {
-  const prefix = isSystemLog(2, process.env) ? priorityPrefix.ERROR : "";
+  const prefix = isConnectedToJournald(2, process.env)
+    ? priorityPrefix.ERROR
+    : "";
   stderr.print(`${prefix}votequorum-exporter: ${describeError(error)}`);
   return error instanceof UsageError ? EXIT_USAGE : EXIT_FAILURE;
 }
@@ -146,7 +149,7 @@ function describeError(error: unknown): string {
   return prefix + printable(errorText(error));
 }
 
-async function exit(code: number): Promise<never> {
+async function flushAndExit(code: number): Promise<never> {
   const failure = await stdout.flush();
   if (failure !== undefined) {
     stderr.print(

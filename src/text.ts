@@ -7,7 +7,7 @@ export function errorText(error: unknown): string {
 }
 
 /** The code of a system call that failed, such as ENOENT. */
-export function codeOf(error: unknown): string {
+export function errorCodeOf(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "";
 }
 

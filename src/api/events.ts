@@ -8,16 +8,16 @@ import {
   type RecordedEvent,
 } from "../state/quorum/change.ts";
 import {
-  amount,
-  count,
+  measurementSchema,
+  countSchema,
   described,
   type ParseResult,
-  parseWith,
-  timestamp,
+  parseWithSchema,
+  timestampSchema,
 } from "./schema.ts";
 
 /** What the API returns without the parameter `kind`. This list never grows: `why` of 0.1.0 misreads other kinds. */
-export const defaultKinds: readonly ChangeKind[] = [
+export const defaultEventKinds: readonly ChangeKind[] = [
   "quorum-lost",
   "quorum-gained",
   "expected-votes-changed",
@@ -35,26 +35,26 @@ export const defaultKinds: readonly ChangeKind[] = [
   "exporter-started",
 ];
 
-const commonFields = {
-  id: described("Increases, also across restarts", count),
-  time: timestamp,
+const commonEventFields = {
+  id: described("Increases, also across restarts", countSchema),
+  time: timestampSchema,
   since: v.exactOptional(
     described(
       "Set if the change was not observed directly: it happened between `since` and `time`",
-      timestamp,
+      timestampSchema,
     ),
   ),
   monotonicSeconds: v.exactOptional(
     described(
       "CLOCK_MONOTONIC at `time`: it cannot be set, and starts anew with each boot",
-      amount,
+      measurementSchema,
     ),
   ),
 };
 
-const peer = { nodeId: count, nodeName: v.string() };
-const member = {
-  ...peer,
+const peerFields = { nodeId: countSchema, nodeName: v.string() };
+const memberFields = {
+  ...peerFields,
   ringId: v.exactOptional(
     described(
       "Of the new membership, as corosync prints it. Only if its forming was observed",
@@ -62,33 +62,36 @@ const member = {
     ),
   ),
 };
-const identity = v.object({ clusterName: v.string(), nodeId: count });
-const votes = { from: count, to: count };
+const nodeIdentitySchema = v.object({
+  clusterName: v.string(),
+  nodeId: countSchema,
+});
+const voteChangeFields = { from: countSchema, to: countSchema };
 
 export const totemFields = {
-  tokenTimeoutSeconds: amount,
-  consensusTimeoutSeconds: amount,
+  tokenTimeoutSeconds: measurementSchema,
+  consensusTimeoutSeconds: measurementSchema,
   transport: described("knet, udp or udpu", v.string()),
-  links: described("The configured link numbers", v.array(count)),
+  links: described("The configured link numbers", v.array(countSchema)),
 };
 
 export const linkQualityFields = {
   lossRatio: described(
     "The share of recent pings without an answer, from 0 to 1",
-    v.nullable(amount),
+    v.nullable(measurementSchema),
   ),
   recentLatencySeconds: described(
     "The round-trip time of recent pings",
-    v.nullable(amount),
+    v.nullable(measurementSchema),
   ),
   mtuBytes: described(
     "The largest payload, without headers and encryption",
-    v.nullable(count),
+    v.nullable(countSchema),
   ),
 };
 
 /** Parses the signs of degradation, and skips those that only a newer version knows. */
-const knownSigns = v.pipe(
+const degradationSignsSchema = v.pipe(
   v.array(v.string()),
   v.transform((words) =>
     degradationSigns.filter((sign) => words.includes(sign)),
@@ -104,7 +107,7 @@ type EventSchemas = {
 };
 
 export const eventSchemas: EventSchemas = {
-  "quorum-lost": event("quorum-lost", {
+  "quorum-lost": eventSchemaOfKind("quorum-lost", {
     mayBeQdeviceStop: v.exactOptional(
       described(
         "Set if the quorum device voted until then and no member left, as when a shutdown stops corosync-qdevice",
@@ -112,12 +115,18 @@ export const eventSchemas: EventSchemas = {
       ),
     ),
   }),
-  "quorum-gained": event("quorum-gained", {}),
-  "expected-votes-changed": event("expected-votes-changed", votes),
-  "total-votes-changed": event("total-votes-changed", votes),
-  "node-joined": event("node-joined", member),
-  "node-left": event("node-left", {
-    ...member,
+  "quorum-gained": eventSchemaOfKind("quorum-gained", {}),
+  "expected-votes-changed": eventSchemaOfKind(
+    "expected-votes-changed",
+    voteChangeFields,
+  ),
+  "total-votes-changed": eventSchemaOfKind(
+    "total-votes-changed",
+    voteChangeFields,
+  ),
+  "node-joined": eventSchemaOfKind("node-joined", memberFields),
+  "node-left": eventSchemaOfKind("node-left", {
+    ...memberFields,
     isTokenLost: v.exactOptional(
       described(
         "Whether the token was lost first, which a clean stop does not cause. Missing if not known",
@@ -127,28 +136,31 @@ export const eventSchemas: EventSchemas = {
   }),
   "node-added": described(
     "The node list has a new entry. Earlier events with its ID are about another node",
-    event("node-added", {
-      ...peer,
+    eventSchemaOfKind("node-added", {
+      ...peerFields,
       isMember: described("Whether it has joined already", v.boolean()),
     }),
   ),
   "ring-renewed": described(
     "A new ring has formed with the same members",
-    event("ring-renewed", {
+    eventSchemaOfKind("ring-renewed", {
       ringId: described("As corosync prints it", v.string()),
     }),
   ),
-  "qdevice-vote-gained": event("qdevice-vote-gained", {}),
-  "qdevice-vote-lost": event("qdevice-vote-lost", {}),
-  "link-up": event("link-up", { ...peer, link: count }),
-  "link-down": event("link-down", { ...peer, link: count }),
-  "corosync-lost": event("corosync-lost", {
+  "qdevice-vote-gained": eventSchemaOfKind("qdevice-vote-gained", {}),
+  "qdevice-vote-lost": eventSchemaOfKind("qdevice-vote-lost", {}),
+  "link-up": eventSchemaOfKind("link-up", { ...peerFields, link: countSchema }),
+  "link-down": eventSchemaOfKind("link-down", {
+    ...peerFields,
+    link: countSchema,
+  }),
+  "corosync-lost": eventSchemaOfKind("corosync-lost", {
     call: described("The C function that failed", v.string()),
     code: described("Such as CS_ERR_LIBRARY or TIMEOUT", v.string()),
   }),
   "corosync-exited": described(
     "What is known about the exit that corosync-lost reported. A later one replaces it",
-    event("corosync-exited", {
+    eventSchemaOfKind("corosync-exited", {
       hasCrashed: v.exactOptional(
         described(
           "Whether it left its PID file behind. Missing if that has become doubtful",
@@ -157,28 +169,34 @@ export const eventSchemas: EventSchemas = {
       ),
     }),
   ),
-  "corosync-back": event("corosync-back", {}),
-  "corosync-paused": event("corosync-paused", {
-    seconds: described("How long it got no CPU time, until `time`", amount),
+  "corosync-back": eventSchemaOfKind("corosync-back", {}),
+  "corosync-paused": eventSchemaOfKind("corosync-paused", {
+    seconds: described(
+      "How long it got no CPU time, until `time`",
+      measurementSchema,
+    ),
   }),
-  "host-booted": event("host-booted", {
+  "host-booted": eventSchemaOfKind("host-booted", {
     wasStopped: described(
       "Whether the previous boot ended with a clean shutdown",
       v.boolean(),
     ),
     sinceMonotonicSeconds: v.exactOptional(
-      described("CLOCK_MONOTONIC of the previous boot at `since`", amount),
+      described(
+        "CLOCK_MONOTONIC of the previous boot at `since`",
+        measurementSchema,
+      ),
     ),
   }),
   "exporter-started": described(
     "The exporter did not run between `since` and `time`",
-    event("exporter-started", {}),
+    eventSchemaOfKind("exporter-started", {}),
   ),
   "observation-started": described(
     "The first state after corosync was not observed between `since` and `time`",
-    event("observation-started", {
+    eventSchemaOfKind("observation-started", {
       quorate: v.boolean(),
-      members: described("Node IDs", v.array(count)),
+      members: described("Node IDs", v.array(countSchema)),
       ringId: v.exactOptional(
         described(
           "Of the membership, if corosync has just started and has joined others already",
@@ -187,12 +205,12 @@ export const eventSchemas: EventSchemas = {
       ),
     }),
   ),
-  "totem-configured": event("totem-configured", totemFields),
+  "totem-configured": eventSchemaOfKind("totem-configured", totemFields),
   "identity-changed": described(
     "From `since` on, corosync has another cluster name or node ID. Earlier events are not about this node",
-    event("identity-changed", {
-      previous: identity,
-      current: identity,
+    eventSchemaOfKind("identity-changed", {
+      previous: nodeIdentitySchema,
+      current: nodeIdentitySchema,
       isFromJournal: described(
         "Whether the change was found at the start of the exporter",
         v.boolean(),
@@ -201,42 +219,48 @@ export const eventSchemas: EventSchemas = {
   ),
   "events-evicted": described(
     "The journal was full, and some events up to `time` are missing",
-    event("events-evicted", {
+    eventSchemaOfKind("events-evicted", {
       scope: described(
         "noise: those about links and the token between incidents. links: link events during incidents too",
         v.picklist(["noise", "links"]),
       ),
     }),
   ),
-  "token-late": event("token-late", {
-    count: described("Near misses between `since` and `time`", count),
-    gapSeconds: described("The longest of them", amount),
-    tokenTimeoutSeconds: amount,
+  "token-late": eventSchemaOfKind("token-late", {
+    count: described("Near misses between `since` and `time`", countSchema),
+    gapSeconds: described("The longest of them", measurementSchema),
+    tokenTimeoutSeconds: measurementSchema,
   }),
   "token-lost": described(
     "The token was last seen at `since`",
-    event("token-lost", {}),
+    eventSchemaOfKind("token-lost", {}),
   ),
-  "token-back": event("token-back", { gapSeconds: amount }),
-  "ring-degraded": event("ring-degraded", {
-    signs: knownSigns,
-    retransmits: count,
+  "token-back": eventSchemaOfKind("token-back", {
+    gapSeconds: measurementSchema,
+  }),
+  "ring-degraded": eventSchemaOfKind("ring-degraded", {
+    signs: degradationSignsSchema,
+    retransmits: countSchema,
     links: v.array(
-      v.looseObject({ ...peer, link: count, ...linkQualityFields }),
+      v.looseObject({ ...peerFields, link: countSchema, ...linkQualityFields }),
     ),
   }),
 };
 
-function event<Kind extends ChangeKind, Fields extends v.ObjectEntries>(
-  kind: Kind,
-  fields: Fields,
-) {
-  return v.looseObject({ ...commonFields, kind: v.literal(kind), ...fields });
+function eventSchemaOfKind<
+  Kind extends ChangeKind,
+  Fields extends v.ObjectEntries,
+>(kind: Kind, fields: Fields) {
+  return v.looseObject({
+    ...commonEventFields,
+    kind: v.literal(kind),
+    ...fields,
+  });
 }
 
 /** Any event, including those of a newer version. */
 const anyEventSchema = v.looseObject({
-  ...commonFields,
+  ...commonEventFields,
   kind: v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]{0,63}$/)),
 });
 
@@ -244,7 +268,7 @@ const anyEventSchema = v.looseObject({
 export function parseEvent(input: unknown): ParseResult<RecordedEvent> {
   const hasKind = input instanceof Object && "kind" in input;
   const kind = hasKind && typeof input.kind === "string" ? input.kind : "";
-  return parseWith<RecordedEvent>(
+  return parseWithSchema<RecordedEvent>(
     isChangeKind(kind) ? eventSchemas[kind] : anyEventSchema,
     input,
   );

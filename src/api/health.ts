@@ -3,22 +3,22 @@ import type { Finding, Severity } from "../state/health/finding.ts";
 import {
   type FindingCode,
   hasCode,
-  hasEffect,
-  meaningOf,
+  needsAttention,
+  findingDefinitionOf,
   severityOf,
-  worstFirst,
+  sortFindingsWorstFirst,
 } from "../state/health/table.ts";
 import type { StatusDocument } from "./status.ts";
 
-export type Health = "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
+export type NagiosHealth = "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
 
-export const healthOfSeverity: Readonly<Record<Severity, Health>> = {
+export const healthOfSeverity: Readonly<Record<Severity, NagiosHealth>> = {
   critical: "CRITICAL",
   warning: "WARNING",
   info: "OK",
 };
 
-export function healthOf(status: StatusDocument): Health {
+export function healthOf(status: StatusDocument): NagiosHealth {
   if (status.quorum === null) return "UNKNOWN";
   const worst = worstFinding(status);
   return worst === undefined ? "OK" : healthOfSeverity[severityOf(worst)];
@@ -28,14 +28,14 @@ export function healthOf(status: StatusDocument): Health {
 export function healthSummary(status: StatusDocument): string {
   const worst = worstFinding(status);
   if (worst === undefined) return status.summary;
-  const { headline, isInSummary } = meaningOf(worst);
+  const { headline, isInSummary } = findingDefinitionOf(worst);
   if (isInSummary) return status.summary;
   const conjunction = hasFinding(status, "no-margin") ? "and" : "but";
   return `${status.summary}, ${conjunction} ${headline}`;
 }
 
 /** Whether the services that need corosync can work on this node. */
-export function isWorking(status: StatusDocument): boolean {
+export function isClusterWorking(status: StatusDocument): boolean {
   const health = healthOf(status);
   return health === "OK" || health === "WARNING";
 }
@@ -44,7 +44,7 @@ export function isWorking(status: StatusDocument): boolean {
 export function worstFinding({
   findings,
 }: StatusDocument): Finding | undefined {
-  return worstFirst(findings).find(hasEffect);
+  return sortFindingsWorstFirst(findings).find(needsAttention);
 }
 
 export function hasFinding(
@@ -58,7 +58,7 @@ export function hasFinding(
  * Returns the `problems` that are not also `findings`. An invalid configuration is in both, because programs may read
  * either.
  */
-export function problemsBesideFindings({
+export function problemsNotInFindings({
   problems,
   findings,
 }: StatusDocument): readonly string[] {

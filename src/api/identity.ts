@@ -1,12 +1,12 @@
 // The part of the status from which a peer learns that it has reached the right node of the right cluster.
 import * as v from "valibot";
-import { count, type Parsed } from "./schema.ts";
+import { countSchema, type Parsed } from "./schema.ts";
 
 export const identitySchema = v.object({
   clusterName: v.nullable(v.string()),
   nodeName: v.nullable(v.string()),
   /** Version 0.1.0 does not report its node ID. */
-  nodeId: v.optional(v.nullable(count), null),
+  nodeId: v.optional(v.nullable(countSchema), null),
   config: v.nullable(
     v.object({ nodes: v.array(v.object({ addresses: v.array(v.string()) })) }),
   ),

@@ -1,13 +1,18 @@
 // The output of `why --json`. Times are milliseconds since 1970. Optional fields are those that version 0.1.0 lacks.
 import * as v from "valibot";
-import { amount, count, described, type Parsed } from "./schema.ts";
+import {
+  measurementSchema,
+  countSchema,
+  described,
+  type Parsed,
+} from "./schema.ts";
 
 export type IncidentDocument = Parsed<typeof incidentSchema>;
 export type FaultDocument = Parsed<typeof faultSchema>;
-export type Cause = (typeof causes)[number];
+export type Cause = (typeof causeCodes)[number];
 
 /** The codes of all causes. docs/operate/why.md has the evidence for each. */
-export const causes = [
+export const causeCodes = [
   "shut-down",
   "stopped",
   "crashed",
@@ -34,7 +39,7 @@ export const causes = [
   "quorum",
 ] as const;
 
-const impacts = [
+const impactCodes = [
   "split-brain",
   "all-down",
   "quorum-moved",
@@ -43,23 +48,23 @@ const impacts = [
   "unknown",
 ] as const;
 
-const names = v.array(v.string());
+const nameListSchema = v.array(v.string());
 
 const faultSchema = v.object({
-  cause: v.picklist(causes),
-  nodes: names,
-  links: described('The links that failed, such as "link 1"', names),
+  cause: v.picklist(causeCodes),
+  nodes: nameListSchema,
+  links: described('The links that failed, such as "link 1"', nameListSchema),
   startMs: described("When it happened, not when it was noticed", v.number()),
   endMs: described("Null if no end is recorded", v.nullable(v.number())),
-  reset: described("Nodes that were reset afterwards", names),
-  shutDown: described("Nodes that were shut down afterwards", names),
-  times: described("How often in a row, at least", count),
-  nodeIds: v.exactOptional(v.array(count)),
+  reset: described("Nodes that were reset afterwards", nameListSchema),
+  shutDown: described("Nodes that were shut down afterwards", nameListSchema),
+  times: described("How often in a row, at least", countSchema),
+  nodeIds: v.exactOptional(v.array(countSchema)),
   message: v.exactOptional(described("For people", v.string())),
   undated: v.exactOptional(
     described(
       "What else happened at an unknown time before its end. Missing if nothing did",
-      v.array(v.object({ cause: v.picklist(causes), node: v.string() })),
+      v.array(v.object({ cause: v.picklist(causeCodes), node: v.string() })),
     ),
   ),
 });
@@ -70,23 +75,23 @@ const incidentSchema = v.object({
     v.number(),
   ),
   faults: v.array(faultSchema),
-  quorumLost: described("Nodes that lost quorum", names),
+  quorumLost: described("Nodes that lost quorum", nameListSchema),
   lostMs: described(
     "The longest loss of quorum; null if no end is recorded",
-    v.nullable(amount),
+    v.nullable(measurementSchema),
   ),
   maxLostMs: v.exactOptional(
     described(
       "Only if a pause of unknown time may have come during the loss: its length with that pause",
-      amount,
+      measurementSchema,
     ),
   ),
   isKept: described("Whether some node kept quorum", v.boolean()),
-  impact: v.exactOptional(v.picklist(impacts)),
+  impact: v.exactOptional(v.picklist(impactCodes)),
   blockedMs: v.exactOptional(
     described(
       "The longest known time without a token; null if it is still lost",
-      v.nullable(amount),
+      v.nullable(measurementSchema),
     ),
   ),
   isOngoing: v.exactOptional(v.boolean()),

@@ -8,7 +8,7 @@ export function memberIds({ nodes }: StatusQuorum): readonly number[] {
 }
 
 /** The nodes that some exporter saw stop cleanly, and that no exporter lists as a member. */
-export function stoppedIds(
+export function cleanlyStoppedNodeIds(
   answers: readonly { readonly status: StatusDocument | null }[],
 ): readonly number[] {
   const quorums = answers.flatMap(({ status }) => status?.quorum ?? []);

@@ -1,13 +1,18 @@
 // What an exporter tells its peers about the messages of `--notify.url`. The journal keeps it in the same form.
 import * as v from "valibot";
-import { count, described, type Parsed } from "./schema.ts";
+import { countSchema, described, type Parsed } from "./schema.ts";
 
 /** The maximum length of each list in a message log: several times the number of nodes in the largest cluster. */
-export const MAX_SUBJECTS = 256;
+export const MAX_MESSAGE_LOG_ENTRIES = 256;
 
 /** The messages of each topic are sent independently of the others. */
-export const topics = ["outage", "fault", "all-clear", "warning"] as const;
-export type Topic = (typeof topics)[number];
+export const messageTopics = [
+  "outage",
+  "fault",
+  "all-clear",
+  "warning",
+] as const;
+export type MessageTopic = (typeof messageTopics)[number];
 
 /**
  * If nodes saw the same problem differently, or it has changed over time, the kind that comes first in this list
@@ -24,17 +29,17 @@ export const problemKinds = [
 ] as const;
 export type ProblemKind = (typeof problemKinds)[number];
 
-const shortText = v.pipe(v.string(), v.maxLength(512));
+const shortTextSchema = v.pipe(v.string(), v.maxLength(512));
 
 /** A time in milliseconds. It is relative in the API and the journal, and on the monotonic clock in memory. */
-const time = described(
+const relativeTimeMsSchema = described(
   "Relative to this answer, so that clocks need not agree.",
   v.pipe(v.number(), v.minValue(-1e13), v.maxValue(0)),
 );
 
 const problemSchema = v.object({
-  subject: described("`node/ID`, `membership` or `qdevice`.", shortText),
-  name: shortText,
+  subject: described("`node/ID`, `membership` or `qdevice`.", shortTextSchema),
+  name: shortTextSchema,
   kind: v.picklist(problemKinds),
   overallKind: v.optional(
     described(
@@ -43,11 +48,11 @@ const problemSchema = v.object({
     ),
   ),
   phase: v.picklist(["firing", "unclear", "recovering", "over"]),
-  phaseSinceMs: time,
-  lastSeenMs: time,
+  phaseSinceMs: relativeTimeMsSchema,
+  lastSeenMs: relativeTimeMsSchema,
   /** When the problem last began, or null once it has recovered. */
-  beganMs: v.nullable(time),
-  count: described("How often it began.", count),
+  beganMs: v.nullable(relativeTimeMsSchema),
+  count: described("How often it began.", countSchema),
   lastedMs: described(
     "In total, until it last recovered. null if that was not observed.",
     v.nullable(v.pipe(v.number(), v.minValue(0))),
@@ -57,45 +62,48 @@ const problemSchema = v.object({
   stopped: v.optional(
     described(
       "The subjects of the nodes that were stopped cleanly while this one had no quorum.",
-      v.pipe(v.array(shortText), v.maxLength(MAX_SUBJECTS)),
+      v.pipe(v.array(shortTextSchema), v.maxLength(MAX_MESSAGE_LOG_ENTRIES)),
     ),
   ),
 });
 
-const sentSchema = v.object({
-  subject: described("That of a problem, or `warning/CODE`.", shortText),
-  topic: v.picklist(topics),
-  atMs: time,
+const sentMessageSchema = v.object({
+  subject: described("That of a problem, or `warning/CODE`.", shortTextSchema),
+  topic: v.picklist(messageTopics),
+  atMs: relativeTimeMsSchema,
   serial: described(
     "Always 1. Version 0.3.0 requires it, and counts the messages of an incident in it.",
-    count,
+    countSchema,
   ),
 });
 
-const unconfirmedSchema = v.object({
-  ...v.omit(sentSchema, ["serial"]).entries,
-  attempts: count,
+const unconfirmedMessageSchema = v.object({
+  ...v.omit(sentMessageSchema, ["serial"]).entries,
+  attempts: countSchema,
 });
 
 export const messageLogSchema = v.object({
   problems: described(
     "What this node has seen, until an all-clear is delivered.",
-    v.pipe(v.array(problemSchema), v.maxLength(MAX_SUBJECTS)),
+    v.pipe(v.array(problemSchema), v.maxLength(MAX_MESSAGE_LOG_ENTRIES)),
   ),
   sent: described(
     "The last message of each topic about each subject that any node is known to have delivered.",
-    v.pipe(v.array(sentSchema), v.maxLength(MAX_SUBJECTS)),
+    v.pipe(v.array(sentMessageSchema), v.maxLength(MAX_MESSAGE_LOG_ENTRIES)),
   ),
   unconfirmed: v.optional(
     described(
       "The last attempt for each message that the receiver may have stored without confirming it.",
-      v.pipe(v.array(unconfirmedSchema), v.maxLength(MAX_SUBJECTS)),
+      v.pipe(
+        v.array(unconfirmedMessageSchema),
+        v.maxLength(MAX_MESSAGE_LOG_ENTRIES),
+      ),
     ),
     [],
   ),
 });
 
-const reportSchema = v.object({
+const receiverReportSchema = v.object({
   receiver: described("The same on all nodes with the same URL.", v.string()),
   sending: described(
     "The topics of the messages that this node is about to send.",
@@ -105,9 +113,9 @@ const reportSchema = v.object({
 });
 
 /** One report for each receiver. */
-export const reportsSchema = v.array(reportSchema);
+export const receiverReportsSchema = v.array(receiverReportSchema);
 
-export type Problem = Parsed<typeof problemSchema>;
-export type Sent = Parsed<typeof sentSchema>;
+export type TrackedProblem = Parsed<typeof problemSchema>;
+export type SentMessage = Parsed<typeof sentMessageSchema>;
 export type MessageLog = Parsed<typeof messageLogSchema>;
-export type Report = Parsed<typeof reportSchema>;
+export type ReceiverReport = Parsed<typeof receiverReportSchema>;

@@ -1,6 +1,6 @@
 // How people see and name nodes. Metrics, alerts and JSON keep the label: `name` in corosync.conf, or else the node ID.
 import {
-  distinctName,
+  nameWithIdIfAmbiguous,
   isHostName,
   readableName,
 } from "../state/quorum/names.ts";
@@ -39,11 +39,14 @@ export function namedNodes(
       addresses,
     };
   });
-  return nodes.map((node) => ({ ...node, name: distinctName(node, nodes) }));
+  return nodes.map((node) => ({
+    ...node,
+    name: nameWithIdIfAmbiguous(node, nodes),
+  }));
 }
 
 /** Finds the nodes that match a name, ID or alias that the user gave. Names and IDs take precedence over aliases. */
-export function findNodes<Node extends Omit<NamedNode, "addresses">>(
+export function findNodesByName<Node extends Omit<NamedNode, "addresses">>(
   nodes: readonly Node[],
   word: string,
 ): readonly Node[] {
@@ -67,7 +70,8 @@ export function withoutDomain(hostname: string): string {
 
 function listNodes(status: StatusDocument): StatusConfig["nodes"] {
   const configured = status.config?.nodes ?? [];
-  const listed = configured.length > 0 ? configured : seenNodes(status);
+  const listed =
+    configured.length > 0 ? configured : nodesSeenByCorosync(status);
   const nodeId = ownNodeId(status);
   if (!nodeId || listed.some((node) => node.nodeId === nodeId)) return listed;
   // Add this node although it is not listed: it keeps running after its entry in corosync.conf is removed or gets another
@@ -79,7 +83,10 @@ function listNodes(status: StatusDocument): StatusConfig["nodes"] {
 /**
  * The nodes that corosync has seen. Their addresses are empty until cmap has been read, and in an older version's status.
  */
-function seenNodes({ config, quorum }: StatusDocument): StatusConfig["nodes"] {
+function nodesSeenByCorosync({
+  config,
+  quorum,
+}: StatusDocument): StatusConfig["nodes"] {
   const discovered = config?.discoveredNodes ?? [];
   const nodes = config === null ? [] : (quorum?.nodes ?? discovered);
   return nodes.map(({ nodeId }) => ({

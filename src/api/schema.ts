@@ -2,28 +2,32 @@
 import * as v from "valibot";
 
 /** The type of a parsed value: read-only, and with the declared fields only. */
-export type Parsed<Schema extends v.GenericSchema> = Declared<
+export type Parsed<Schema extends v.GenericSchema> = DeclaredFieldsOnly<
   v.InferOutput<Schema>
 >;
 
-type Declared<Value> = Value extends readonly (infer Item)[]
-  ? readonly Declared<Item>[]
+type DeclaredFieldsOnly<Value> = Value extends readonly (infer Item)[]
+  ? readonly DeclaredFieldsOnly<Item>[]
   : Value extends object
     ? {
         readonly [
           Key in keyof Value as unknown extends Value[Key] ? never : Key
-        ]: Declared<Value[Key]>;
+        ]: DeclaredFieldsOnly<Value[Key]>;
       }
     : Value;
 
 /** A count or an ID. */
-export const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+export const countSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** A measurement. The upper limit keeps times that are calculated from it within the range of `Date`. */
-export const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(1e10));
+export const measurementSchema = v.pipe(
+  v.number(),
+  v.minValue(0),
+  v.maxValue(1e10),
+);
 
 /** A time in RFC 3339. The extra check is needed because valibot accepts time zones that `Date` cannot read. */
-export const timestamp = v.pipe(
+export const timestampSchema = v.pipe(
   v.string(),
   v.isoTimestamp(),
   v.check((text) => !Number.isNaN(Date.parse(text))),
@@ -42,7 +46,7 @@ export type ParseResult<Value> =
   /** `problem` names the field but never its value: "quorum.nodes is missing". */
   | { readonly isValid: false; readonly problem: string };
 
-export function parseWith<Value>(
+export function parseWithSchema<Value>(
   schema: v.GenericSchema<unknown, Value>,
   input: unknown,
 ): ParseResult<Value> {

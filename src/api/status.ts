@@ -2,7 +2,13 @@
 import * as v from "valibot";
 import { severities } from "../state/health/finding.ts";
 import { linkQualityFields, totemFields } from "./events.ts";
-import { amount, count, described, type Parsed, timestamp } from "./schema.ts";
+import {
+  measurementSchema,
+  countSchema,
+  described,
+  type Parsed,
+  timestampSchema,
+} from "./schema.ts";
 
 /** The status as an exporter of any version sends it. */
 export type ReceivedStatus = Parsed<typeof statusSchema>;
@@ -17,10 +23,10 @@ export type StatusListener = Parsed<typeof listenerSchema>;
 export type AlertmanagerStatus = Parsed<typeof alertmanagerSchema>;
 export type ReceiverStatus = Parsed<typeof receiverSchema>;
 
-const texts = v.array(v.string());
+const stringListSchema = v.array(v.string());
 
 /** One of these words. Any other word comes from a newer version, and is read as `otherwise`. */
-function oneOf<const Word extends string>(
+function enumWithFallback<const Word extends string>(
   words: readonly Word[],
   otherwise: Word,
 ) {
@@ -34,11 +40,11 @@ function oneOf<const Word extends string>(
 }
 
 const nodeSchema = v.looseObject({
-  nodeId: count,
+  nodeId: countSchema,
   name: v.string(),
-  state: oneOf(["member", "dead", "leaving", "unknown"], "unknown"),
-  votes: v.nullable(count),
-  expectedVotes: v.nullable(count),
+  state: enumWithFallback(["member", "dead", "leaving", "unknown"], "unknown"),
+  votes: v.nullable(countSchema),
+  expectedVotes: v.nullable(countSchema),
   qdeviceVoting: v.exactOptional(
     described(
       "Whether the quorum device votes for it. Only for members, and if there is a device",
@@ -56,27 +62,30 @@ const nodeSchema = v.looseObject({
 const tokenSchema = v.looseObject({
   state: described(
     "overdue: away for more than half its timeout; lost: for a whole one",
-    oneOf(["circulating", "overdue", "lost"], "overdue"),
+    enumWithFallback(["circulating", "overdue", "lost"], "overdue"),
   ),
   ageSeconds: described(
     "Time since this node last saw it; 0 up to a quarter of the timeout",
-    amount,
+    measurementSchema,
   ),
-  timeoutSeconds: amount,
+  timeoutSeconds: measurementSchema,
 });
 
 export const quorumSchema = v.looseObject({
   quorate: v.boolean(),
-  expectedVotes: count,
-  totalVotes: count,
-  quorumVotes: described("Votes needed for quorum", count),
-  nodeFailuresTolerated: count,
-  missing: described("Names of nodes that are not members", texts),
-  causes: described("For people. Programs should read `findings`", texts),
-  flags: texts,
+  expectedVotes: countSchema,
+  totalVotes: countSchema,
+  quorumVotes: described("Votes needed for quorum", countSchema),
+  nodeFailuresTolerated: countSchema,
+  missing: described("Names of nodes that are not members", stringListSchema),
+  causes: described(
+    "For people. Programs should read `findings`",
+    stringListSchema,
+  ),
+  flags: stringListSchema,
   qdevice: described(
     "Null if there is no quorum device",
-    v.nullable(v.looseObject({ votes: count, voting: v.boolean() })),
+    v.nullable(v.looseObject({ votes: countSchema, voting: v.boolean() })),
   ),
   ringRepresentative: described(
     "The same on all nodes of a partition",
@@ -86,7 +95,7 @@ export const quorumSchema = v.looseObject({
   blockedSince: v.optional(
     described(
       "Since when cluster membership is stuck, which blocks services; normally null",
-      v.nullable(timestamp),
+      v.nullable(timestampSchema),
     ),
     null,
   ),
@@ -94,27 +103,33 @@ export const quorumSchema = v.looseObject({
   unknownVotes: v.exactOptional(
     described(
       "Expected votes that belong to none of `nodes`. Without a node list, corosync knows only the nodes that it has seen",
-      count,
+      countSchema,
     ),
   ),
   observedSeconds: v.exactOptional(
     described(
       "How long the exporter has been connected to this corosync process",
-      amount,
+      measurementSchema,
     ),
   ),
   token: v.exactOptional(v.nullable(tokenSchema)),
 });
 
 const configSchema = v.looseObject({
-  version: v.nullable(count),
+  version: v.nullable(countSchema),
   nodes: v.array(
-    v.looseObject({ nodeId: count, name: v.string(), addresses: texts }),
+    v.looseObject({
+      nodeId: countSchema,
+      name: v.string(),
+      addresses: stringListSchema,
+    }),
   ),
   discoveredNodes: v.exactOptional(
     described(
       "Only if corosync.conf lists no node IDs: the nodes that corosync has seen since its start",
-      v.array(v.looseObject({ nodeId: count, addresses: texts })),
+      v.array(
+        v.looseObject({ nodeId: countSchema, addresses: stringListSchema }),
+      ),
     ),
   ),
   quorum: v.optional(
@@ -129,7 +144,10 @@ const configSchema = v.looseObject({
       v.looseObject({
         ...totemFields,
         knetPingTimeoutSeconds: v.exactOptional(
-          described("The longest knet_ping_timeout of all links", amount),
+          described(
+            "The longest knet_ping_timeout of all links",
+            measurementSchema,
+          ),
         ),
         authenticated: v.exactOptional(
           described("Whether all nodes need the same authkey", v.boolean()),
@@ -138,7 +156,10 @@ const configSchema = v.looseObject({
     ),
   ),
   boundAddresses: v.exactOptional(
-    described("The addresses that corosync uses on this node", texts),
+    described(
+      "The addresses that corosync uses on this node",
+      stringListSchema,
+    ),
   ),
   reloaded: v.exactOptional(
     described(
@@ -149,11 +170,14 @@ const configSchema = v.looseObject({
 });
 
 const linkSchema = v.looseObject({
-  nodeId: count,
+  nodeId: countSchema,
   nodeName: v.string(),
-  link: count,
+  link: countSchema,
   connected: v.boolean(),
-  latencySeconds: described("knet's long-term average", v.nullable(amount)),
+  latencySeconds: described(
+    "knet's long-term average",
+    v.nullable(measurementSchema),
+  ),
   lossRatio: v.exactOptional(linkQualityFields.lossRatio),
   recentLatencySeconds: v.exactOptional(linkQualityFields.recentLatencySeconds),
   mtuBytes: v.exactOptional(linkQualityFields.mtuBytes),
@@ -162,14 +186,14 @@ const linkSchema = v.looseObject({
 const deliveryFields = {
   pending: described(
     "Above 0 while it has not accepted the latest notification or does not answer",
-    count,
+    countSchema,
   ),
   error: described(
     "Null if the last request succeeded",
     v.nullable(v.string()),
   ),
-  sent: count,
-  failed: count,
+  sent: countSchema,
+  failed: countSchema,
 };
 
 const alertmanagerSchema = v.looseObject({
@@ -193,21 +217,21 @@ const receiverSchema = v.looseObject({
 const listenerSchema = v.looseObject({
   scheme: v.picklist(["http", "https"]),
   host: described("Null for all addresses", v.nullable(v.string())),
-  port: v.pipe(count, v.maxValue(65_535)),
+  port: v.pipe(countSchema, v.maxValue(65_535)),
 });
 
 const findingSchema = v.looseObject({
   code: described("Stable, for programs", v.string()),
-  severity: oneOf(severities, "warning"),
+  severity: enumWithFallback(severities, "warning"),
   message: v.string(),
-  nextSteps: texts,
+  nextSteps: stringListSchema,
 });
 
 export const statusSchema = v.looseObject({
   version: v.string(),
-  time: timestamp,
+  time: timestampSchema,
   monotonicSeconds: v.exactOptional(
-    described("CLOCK_MONOTONIC at `time`, as in events", amount),
+    described("CLOCK_MONOTONIC at `time`, as in events", measurementSchema),
   ),
   clusterName: described(
     "Null until corosync has been read once",
@@ -229,14 +253,14 @@ export const statusSchema = v.looseObject({
     "Null until the journal has been read",
     v.nullable(
       v.looseObject({
-        quorumLost: count,
-        lastQuorumLoss: v.nullable(timestamp),
+        quorumLost: countSchema,
+        lastQuorumLoss: v.nullable(timestampSchema),
       }),
     ),
   ),
   alertmanagers: v.array(alertmanagerSchema),
-  problems: described("Of the exporter itself", texts),
-  nodeId: v.exactOptional(v.nullable(count)),
+  problems: described("Of the exporter itself", stringListSchema),
+  nodeId: v.exactOptional(v.nullable(countSchema)),
   hostname: v.exactOptional(v.string()),
   listeners: v.exactOptional(
     described("The TCP ports of this exporter", v.array(listenerSchema)),
@@ -244,7 +268,7 @@ export const statusSchema = v.looseObject({
   eventKinds: v.exactOptional(
     described(
       "The kinds of events that it records. If present, /api/v1/events accepts `kind=all`",
-      texts,
+      stringListSchema,
     ),
   ),
   findings: v.exactOptional(
@@ -262,8 +286,8 @@ export const statusSchema = v.looseObject({
       v.array(
         v.looseObject({
           name: v.string(),
-          notBefore: timestamp,
-          notAfter: timestamp,
+          notBefore: timestampSchema,
+          notAfter: timestampSchema,
         }),
       ),
     ),

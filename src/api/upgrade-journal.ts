@@ -9,7 +9,7 @@ const MEMBERSHIP_DELAY_MS = 1_000;
  * Returns a function that upgrades the events of one journal. Pass it the events in the order in which they were
  * recorded. They may come from any mix of versions.
  */
-export function journalUpgrade(): (change: KnownEvent) => KnownEvent {
+export function createEventUpgrader(): (change: KnownEvent) => KnownEvent {
   // Version 0.1.0 records neither the timeouts nor the token.
   let isTokenWatched = false;
   let tokenBackMs = -Infinity;

@@ -1,20 +1,23 @@
 // Converts the status of an older exporter to the current form. Fields that cannot be derived stay absent.
 import type { Finding } from "../state/health/finding.ts";
-import { membershipStuck, noQuorum } from "../state/health/outages.ts";
-import { RELOAD_REFUSED } from "../state/health/quorum-findings.ts";
+import {
+  membershipStuckFinding,
+  noQuorumFinding,
+} from "../state/health/outages.ts";
+import { RELOAD_REFUSED_MESSAGE } from "../state/health/quorum-findings.ts";
 import { redundancyFindings } from "../state/health/redundancy-findings.ts";
-import { memberUnreachable } from "../state/health/ring-findings.ts";
+import { detectUnreachableMembers } from "../state/health/ring-findings.ts";
 import {
   type DetectedFinding,
   type FindingCode,
   hasCode,
   toFindings,
-  worstFirst,
+  sortFindingsWorstFirst,
 } from "../state/health/table.ts";
 import { displayName } from "../state/quorum/names.ts";
 import type { ReceivedStatus, StatusDocument, StatusQuorum } from "./status.ts";
 
-const qdeviceNotVoting: DetectedFinding = {
+const qdeviceNotVotingFinding: DetectedFinding = {
   code: "qdevice-not-voting",
   message: "The vote of the quorum device is missing.",
   nextSteps: [],
@@ -23,7 +26,7 @@ const qdeviceNotVoting: DetectedFinding = {
 /**
  * For a finding that is derived here, the code under which the exporter, which knows more, may already have reported it.
  */
-const alternativeCodes: Partial<Record<FindingCode, FindingCode>> = {
+const equivalentFindingCodes: Partial<Record<FindingCode, FindingCode>> = {
   "qdevice-not-voting": "qdevice-not-running",
   "quorum-at-risk": "no-margin",
 };
@@ -31,16 +34,17 @@ const alternativeCodes: Partial<Record<FindingCode, FindingCode>> = {
 /** Leaves a status of this version as it is. */
 export function upgradeStatus(received: ReceivedStatus): StatusDocument {
   const { quorum } = received;
-  const status = completeFields(received);
+  const status = addMissingFields(received);
   return quorum === null
     ? status
-    : { ...status, findings: completeFindings(status, quorum) };
+    : { ...status, findings: addMissingFindings(status, quorum) };
 }
 
 /** Version 0.1.0 has sentences instead of findings, and its summary is about votes only. */
-function completeFields(status: ReceivedStatus): StatusDocument {
+function addMissingFields(status: ReceivedStatus): StatusDocument {
   const { findings, summary, quorum, alertmanagers } = status;
-  const unreachable = findings === undefined ? unreachableMembers(status) : [];
+  const unreachable =
+    findings === undefined ? unreachableMemberNames(status) : [];
   return {
     ...status,
     nodeId: status.nodeId ?? nodeIdFromConfig(status),
@@ -49,7 +53,7 @@ function completeFields(status: ReceivedStatus): StatusDocument {
         ? `${summary}, but all links to a member are down`
         : summary,
     findings: findings ?? [
-      ...toFindings([memberUnreachable(unreachable)]),
+      ...toFindings([detectUnreachableMembers(unreachable)]),
       ...(quorum?.causes ?? []).map(findingFromSentence),
     ],
     receivers:
@@ -69,7 +73,7 @@ function completeFields(status: ReceivedStatus): StatusDocument {
  * Derives from the other fields the findings that versions up to 0.2.0 omit, and raises their "node-missing" to a
  * warning.
  */
-function completeFindings(
+function addMissingFindings(
   { findings, config, links }: StatusDocument,
   quorum: StatusQuorum,
 ): readonly Finding[] {
@@ -82,9 +86,9 @@ function completeFindings(
   );
   const derived = [
     ...toFindings([
-      quorate ? undefined : noQuorum,
-      quorate && blockedSince !== null ? membershipStuck : undefined,
-      isQdeviceMissing ? qdeviceNotVoting : undefined,
+      quorate ? undefined : noQuorumFinding,
+      quorate && blockedSince !== null ? membershipStuckFinding : undefined,
+      isQdeviceMissing ? qdeviceNotVotingFinding : undefined,
     ]),
     ...redundancyFindings({
       quorate,
@@ -103,9 +107,9 @@ function completeFindings(
   ];
   const isNew = ({ code }: Finding<FindingCode>) =>
     !reported.some((each) =>
-      hasCode(each, code, alternativeCodes[code] ?? code),
+      hasCode(each, code, equivalentFindingCodes[code] ?? code),
     );
-  return worstFirst([...reported, ...derived.filter(isNew)]);
+  return sortFindingsWorstFirst([...reported, ...derived.filter(isNew)]);
 }
 
 function nodeIdFromConfig({ config, nodeName }: ReceivedStatus): number | null {
@@ -115,12 +119,12 @@ function nodeIdFromConfig({ config, nodeName }: ReceivedStatus): number | null {
 }
 
 function findingFromSentence(message: string): Finding<FindingCode | "other"> {
-  return message === RELOAD_REFUSED
+  return message === RELOAD_REFUSED_MESSAGE
     ? { code: "reload-refused", severity: "warning", message, nextSteps: [] }
     : { code: "other", severity: "info", message, nextSteps: [] };
 }
 
-function unreachableMembers({
+function unreachableMemberNames({
   quorum,
   links,
 }: ReceivedStatus): readonly string[] {

@@ -1,7 +1,7 @@
 // Writes to standard output or standard error, and can wait until that is done. Node.js queues what a pipe does not
 // accept at once, and would drop it when the process exits.
 import type { Writable } from "node:stream";
-import { codeOf } from "../text.ts";
+import { errorCodeOf } from "../text.ts";
 
 export interface Output {
   readonly print: (line: string) => void;
@@ -38,7 +38,7 @@ export function createOutput(open: () => Writable): Output {
     },
     async flush() {
       await lastWrite;
-      return codeOf(failure) === "EPIPE" ? undefined : failure;
+      return errorCodeOf(failure) === "EPIPE" ? undefined : failure;
     },
   };
 }

@@ -1,20 +1,26 @@
 // Asks the service of this host about its configuration files, which it reads with its own user and in its sandbox.
 import { type ConfigReport, configReportSchema } from "../api/config.ts";
 import type { Environment } from "../config/flags/command-line.ts";
-import { type Answer, ask, controlTarget } from "../peers/ask.ts";
+import {
+  type QueryResult,
+  queryExporter,
+  controlSocketTarget,
+} from "../peers/ask.ts";
 
 /** This timeout stays below the 10 s after which the exporter's server closes an idle connection. */
 const TIMEOUT_MS = 9_000;
 
-export const NOT_RELOADED =
+export const NOT_RELOADED_WARNING =
   'The configuration file was changed, but not reloaded: run "systemctl reload votequorum-exporter".';
 
-export function cannotLoad(reason: string): string {
+export function configLoadErrorText(reason: string): string {
   return `The service cannot load its configuration: ${reason}`;
 }
 
-export function requestReload(env: Environment): Promise<Answer<ConfigReport>> {
-  return ask(controlTarget(env), {
+export function requestReload(
+  env: Environment,
+): Promise<QueryResult<ConfigReport>> {
+  return queryExporter(controlSocketTarget(env), {
     method: "POST",
     path: "/-/reload",
     schema: configReportSchema,
@@ -23,10 +29,10 @@ export function requestReload(env: Environment): Promise<Answer<ConfigReport>> {
 }
 
 /** Resolves with undefined if the service cannot be asked, or is older than 0.5.0. */
-export async function askConfig(
+export async function fetchConfigReport(
   env: Environment,
 ): Promise<ConfigReport | undefined> {
-  const answer = await ask(controlTarget(env), {
+  const answer = await queryExporter(controlSocketTarget(env), {
     path: "/-/config",
     schema: configReportSchema,
     timeoutMs: TIMEOUT_MS,

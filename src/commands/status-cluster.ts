@@ -3,44 +3,45 @@ import type { StatusDocument } from "../api/status.ts";
 import type { ClusterState } from "./cluster/compare-views.ts";
 import {
   conclusionText,
-  explainMissingViews,
-  viewsOf,
+  explainUnreadableCorosync,
+  availableNodeViews,
 } from "./cluster/compare.ts";
 import { explainFailures } from "../peers/failure.ts";
-import { findingNotes } from "./cluster/findings.ts";
-import { memberIds, stoppedIds } from "../api/members.ts";
-import type { NodeAnswer } from "../peers/peers.ts";
-import type { Check } from "./doctor/check.ts";
-import { bullets, type Row, table } from "./help/layout.ts";
-import { ownName } from "./status-node.ts";
+import { formatFindingNotes } from "./cluster/findings.ts";
+import { memberIds, cleanlyStoppedNodeIds } from "../api/members.ts";
+import type { NodeStatusResult } from "../peers/peers.ts";
+import type { CheckResult } from "./doctor/check.ts";
+import { formatBullets, type Row, formatTable } from "./help/layout.ts";
+import { reportingNodeName } from "./status-node.ts";
 
-interface ClusterFacts {
+interface ClusterDetailsInput {
   /** The status of the exporter that was asked first. */
   readonly first: StatusDocument;
-  readonly nodes: readonly NodeAnswer[];
+  readonly nodes: readonly NodeStatusResult[];
   readonly state: ClusterState;
-  readonly hostChecks: readonly Check[];
+  readonly hostChecks: readonly CheckResult[];
 }
 
-export function clusterDetails({
+export function clusterDetailLines({
   first,
   nodes,
   state,
   hostChecks,
-}: ClusterFacts): readonly string[] {
+}: ClusterDetailsInput): readonly string[] {
   const notes = [
     ...conclusionNotes(state),
-    ...hostChecks.map(({ text }) => `On ${ownName(first)}: ${text}`),
-    ...explainMissingViews(nodes),
+    ...hostChecks.map(({ text }) => `On ${reportingNodeName(first)}: ${text}`),
+    ...explainUnreadableCorosync(nodes),
   ];
-  if (nodes.length === 0) notes.push(`On ${ownName(first)}: ${first.summary}.`);
+  if (nodes.length === 0)
+    notes.push(`On ${reportingNodeName(first)}: ${first.summary}.`);
   return [
-    ...bullets([
+    ...formatBullets([
       ...notes,
-      ...findingNotes(state.findings, notes),
+      ...formatFindingNotes(state.findings, notes),
       ...explainFailures(nodes),
     ]),
-    ...(nodes.length === 0 ? [] : ["", ...table(nodeRows(nodes))]),
+    ...(nodes.length === 0 ? [] : ["", ...formatTable(nodeRows(nodes))]),
   ];
 }
 
@@ -58,11 +59,11 @@ function conclusionNotes({
 }
 
 /** The last column lists the members that a node sees, such as "1 2 - 4", or why that is unknown. */
-function nodeRows(nodes: readonly NodeAnswer[]): readonly Row[] {
+function nodeRows(nodes: readonly NodeStatusResult[]): readonly Row[] {
   const seenByAny = new Set(
-    viewsOf(nodes).flatMap(({ quorum }) => memberIds(quorum)),
+    availableNodeViews(nodes).flatMap(({ quorum }) => memberIds(quorum)),
   );
-  const stopped = stoppedIds(nodes);
+  const stopped = cleanlyStoppedNodeIds(nodes);
   const noteOn = (nodeId: number) => {
     if (seenByAny.has(nodeId)) return " (others see it)";
     return stopped.includes(nodeId) ? " (left cleanly)" : "";

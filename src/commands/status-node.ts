@@ -1,36 +1,36 @@
 // What `status` prints below its first line: the cluster as one node sees it.
-import { problemsBesideFindings } from "../api/health.ts";
+import { problemsNotInFindings } from "../api/health.ts";
 import { namedNodes, ownNodeId } from "../api/node-names.ts";
 import type { StatusDocument, StatusQuorum } from "../api/status.ts";
-import { bullets, type Row, table } from "./help/layout.ts";
+import { formatBullets, type Row, formatTable } from "./help/layout.ts";
 import { findingText } from "../state/health/finding.ts";
 import { dateText } from "../text.ts";
 
-export function nodeDetails(status: StatusDocument): readonly string[] {
+export function nodeDetailLines(status: StatusDocument): readonly string[] {
   const { quorum, findings } = status;
   return [
-    ...bullets([
+    ...formatBullets([
       ...findings.map(findingText),
-      ...problemsBesideFindings(status),
+      ...problemsNotInFindings(status),
     ]),
     "",
-    ...table(factRows(status)),
-    ...(quorum === null ? [] : ["", ...table(nodeRows(status, quorum))]),
+    ...formatTable(summaryRows(status)),
+    ...(quorum === null ? [] : ["", ...formatTable(nodeRows(status, quorum))]),
   ];
 }
 
 /** The name of the node that `status` is from. */
-export function ownName(status: StatusDocument): string {
+export function reportingNodeName(status: StatusDocument): string {
   const ownId = ownNodeId(status);
   const node = namedNodes(status).find(({ nodeId }) => nodeId === ownId);
   return node?.name ?? status.nodeName ?? status.hostname ?? "unknown";
 }
 
-function factRows(status: StatusDocument): readonly Row[] {
+function summaryRows(status: StatusDocument): readonly Row[] {
   const { clusterName, config, quorum, counters } = status;
   const rows: Row[] = [
     ["Cluster", clusterName ?? (config ? "without a name" : "unknown")],
-    ["Seen from", ownName(status)],
+    ["Seen from", reportingNodeName(status)],
   ];
   if (quorum !== null) {
     const { totalVotes, expectedVotes, quorumVotes, qdevice, flags } = quorum;

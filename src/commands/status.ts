@@ -1,29 +1,29 @@
 // `status`: the first line and the exit code are for Nagios and Icinga, the rest is for people.
-import { type Health, healthOf, healthSummary } from "../api/health.ts";
+import { type NagiosHealth, healthOf, healthSummary } from "../api/health.ts";
 import { compareViews } from "./cluster/compare-views.ts";
 import { failureText } from "../peers/failure.ts";
 import { findExporter, type FirstExporter } from "../peers/find-exporter.ts";
-import { askNodes } from "../peers/peers.ts";
+import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { checkRingAddresses } from "./doctor/ring-addresses.ts";
 import { checkConfigVersion, checkSharedMemory } from "./doctor/corosync.ts";
-import { thisHost } from "./doctor/host.ts";
-import { findStandalone } from "./doctor/standalone.ts";
-import { bullets } from "./help/layout.ts";
+import { createHostAccess } from "./doctor/host.ts";
+import { detectStandaloneHost } from "./doctor/standalone.ts";
+import { formatBullets } from "./help/layout.ts";
 import { printable } from "../text.ts";
 import type { Command } from "../runtime/command.ts";
-import { clusterDetails } from "./status-cluster.ts";
-import { nodeDetails } from "./status-node.ts";
+import { clusterDetailLines } from "./status-cluster.ts";
+import { nodeDetailLines } from "./status-node.ts";
 
-interface Report {
-  readonly health: Health;
+interface StatusOutput {
+  readonly health: NagiosHealth;
   readonly headline: string;
   readonly details: readonly string[];
   readonly json: unknown;
 }
 
-const exitCodes: Readonly<Record<Health, number>> = {
+const exitCodes: Readonly<Record<NagiosHealth, number>> = {
   OK: 0,
   WARNING: 1,
   CRITICAL: 2,
@@ -37,7 +37,7 @@ export const command: Command<"status"> = {
     const { exporter, failures } = await findExporter(line, env);
     if (exporter === undefined) {
       print("VOTEQUORUM UNKNOWN: no exporter answers");
-      bullets(failures.map(failureText)).forEach(print);
+      formatBullets(failures.map(failureText)).forEach(print);
       return exitCodes.UNKNOWN;
     }
     const report = line.flags.cluster
@@ -46,7 +46,8 @@ export const command: Command<"status"> = {
     if (line.flags.json) {
       print(printable(JSON.stringify(report.json)));
     } else {
-      const headline = (await findStandalone(exporter, env)) ?? report.headline;
+      const headline =
+        (await detectStandaloneHost(exporter, env)) ?? report.headline;
       print(`VOTEQUORUM ${report.health}: ${printable(headline)}`);
       report.details.forEach(print);
     }
@@ -54,11 +55,11 @@ export const command: Command<"status"> = {
   },
 };
 
-function nodeReport({ status, json }: FirstExporter): Report {
+function nodeReport({ status, json }: FirstExporter): StatusOutput {
   return {
     health: healthOf(status),
     headline: healthSummary(status),
-    details: nodeDetails(status),
+    details: nodeDetailLines(status),
     json,
   };
 }
@@ -66,11 +67,11 @@ function nodeReport({ status, json }: FirstExporter): Report {
 async function clusterReport(
   first: FirstExporter,
   env: Environment,
-): Promise<Report> {
+): Promise<StatusOutput> {
   const { status, isLocal } = first;
-  const nodes = await askNodes(first);
+  const nodes = await fetchAllNodeStatuses(first);
   const state = compareViews(nodes, status);
-  const host = thisHost(env);
+  const host = createHostAccess(env);
   // If the cluster is unhealthy, also check the local host for causes that the exporters cannot see.
   const hostChecks =
     isLocal && state.health !== "OK"
@@ -83,7 +84,7 @@ async function clusterReport(
   return {
     health: state.health,
     headline: state.headline,
-    details: clusterDetails({ first: status, nodes, state, hostChecks }),
+    details: clusterDetailLines({ first: status, nodes, state, hostChecks }),
     json: nodes.map(({ nodeId, label, failure, exporter }) => ({
       nodeId,
       name: label,

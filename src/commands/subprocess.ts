@@ -24,7 +24,10 @@ export type RunTool = (
 ) => Promise<ToolResult>;
 
 /** Creates a function that runs programs. All its calls share one deadline, `timeoutMs` from now. */
-export function toolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
+export function createToolRunner(
+  env: NodeJS.ProcessEnv,
+  timeoutMs: number,
+): RunTool {
   const options = {
     // Colours would break journalctl's JSON.
     env: { ...env, SYSTEMD_COLORS: "0" },
@@ -49,14 +52,14 @@ export function toolRunner(env: NodeJS.ProcessEnv, timeoutMs: number): RunTool {
           resolve({
             stdout,
             stderr,
-            failure: error === null ? undefined : failureOf(error),
+            failure: error === null ? undefined : classifyExecError(error),
           });
         },
       );
     });
 }
 
-function failureOf({ code }: ExecFileException): ToolFailure {
+function classifyExecError({ code }: ExecFileException): ToolFailure {
   if (typeof code === "number") return "failed";
   switch (code) {
     case "ENOENT":

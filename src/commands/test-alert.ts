@@ -2,11 +2,15 @@
 import * as v from "valibot";
 import type { ConfigReport } from "../api/config.ts";
 import { type TestResult, testResultSchema } from "../api/test-alert.ts";
-import { ask, controlTarget } from "../peers/ask.ts";
+import { queryExporter, controlSocketTarget } from "../peers/ask.ts";
 import { failureText } from "../peers/failure.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
-import { askConfig, cannotLoad, NOT_RELOADED } from "./service-config.ts";
-import { paragraph } from "./help/layout.ts";
+import {
+  fetchConfigReport,
+  configLoadErrorText,
+  NOT_RELOADED_WARNING,
+} from "./service-config.ts";
+import { wrapParagraph } from "./help/layout.ts";
 import type { Severity } from "../state/health/finding.ts";
 import type { Command } from "../runtime/command.ts";
 
@@ -22,14 +26,17 @@ export const command: Command<"test-alert"> = {
   flags: flagTable["test-alert"],
   async run(line, { env, print }) {
     const { severity } = line.flags;
-    const config = await askConfig(env);
-    const { value: results, failure } = await ask(controlTarget(env), {
-      method: "POST",
-      path: `/-/test-alert?severity=${severity}`,
-      schema: v.array(testResultSchema),
-      // The test of an Alertmanager takes two requests.
-      timeoutMs: TIMEOUT_MS + 2 * (config?.timeoutMs ?? 0),
-    });
+    const config = await fetchConfigReport(env);
+    const { value: results, failure } = await queryExporter(
+      controlSocketTarget(env),
+      {
+        method: "POST",
+        path: `/-/test-alert?severity=${severity}`,
+        schema: v.array(testResultSchema),
+        // The test of an Alertmanager takes two requests.
+        timeoutMs: TIMEOUT_MS + 2 * (config?.timeoutMs ?? 0),
+      },
+    );
     const verdicts = failure
       ? [
           {
@@ -37,35 +44,35 @@ export const command: Command<"test-alert"> = {
             text: `Cannot query the exporter: ${failureText(failure)}`,
           },
         ]
-      : verdictsOf(results, severity, config);
-    for (const text of config ? warningsOf(config) : [])
-      paragraph("WARN  ", text).forEach(print);
+      : receiverTestVerdicts(results, severity, config);
+    for (const text of config ? configWarnings(config) : [])
+      wrapParagraph("WARN  ", text).forEach(print);
     for (const { isOk, text } of verdicts) {
-      paragraph(isOk ? "ok    " : "FAIL  ", text).forEach(print);
+      wrapParagraph(isOk ? "ok    " : "FAIL  ", text).forEach(print);
     }
     return verdicts.every(({ isOk }) => isOk) ? 0 : 1;
   },
 };
 
-function warningsOf({
+function configWarnings({
   error,
   needsReload,
   warnings,
 }: ConfigReport): readonly string[] {
   return [
-    ...(error === undefined ? [] : [cannotLoad(error)]),
-    ...(needsReload ? [NOT_RELOADED] : []),
+    ...(error === undefined ? [] : [configLoadErrorText(error)]),
+    ...(needsReload ? [NOT_RELOADED_WARNING] : []),
     ...warnings,
   ];
 }
 
-function verdictsOf(
+function receiverTestVerdicts(
   results: readonly TestResult[],
   wanted: Severity,
   config: ConfigReport | undefined,
 ): readonly TestVerdict[] {
   if (results.length > 0)
-    return results.map((result) => verdictOf(result, wanted));
+    return results.map((result) => receiverTestVerdict(result, wanted));
   const isExplained =
     config !== undefined && (config.error !== undefined || config.needsReload);
   const text = isExplained
@@ -74,7 +81,7 @@ function verdictsOf(
   return [{ isOk: false, text }];
 }
 
-function verdictOf(
+function receiverTestVerdict(
   { url, kind, severity, error }: TestResult,
   wanted: Severity,
 ): TestVerdict {

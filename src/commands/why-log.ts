@@ -1,28 +1,28 @@
 // Asks the system log of this host about the incident that `why` explains.
 import type { Cause } from "../api/incidents.ts";
-import type { NodeAnswer } from "../peers/peers.ts";
+import type { NodeStatusResult } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { readEvidence } from "./system-log/evidence.ts";
 import type { Incident } from "../why/incidents/incidents.ts";
-import { firstStart, maxOf, nodesOf } from "../why/periods.ts";
+import { earliestStartMs, maxOf, nodesOf } from "../why/periods.ts";
 import type { ClusterRecords, NodeId } from "../why/records.ts";
-import { type LogFact, SLOWEST_FENCING_MS } from "../why/text/text.ts";
+import { type SystemLogFact, MAX_FENCING_DELAY_MS } from "../why/text/text.ts";
 
 export interface LogFacts {
-  readonly facts: readonly LogFact[];
+  readonly facts: readonly SystemLogFact[];
   /** What could not be read, and where to look for more. */
   readonly notes: readonly string[];
 }
 
 interface LogContext {
   readonly localNodeId: NodeId;
-  readonly answers: readonly NodeAnswer[];
+  readonly answers: readonly NodeStatusResult[];
   readonly cluster: ClusterRecords;
   readonly env: Environment;
 }
 
 /** Start searching the log this long before the incident, because fencing is decided some time before it takes effect. */
-const MARGIN_MS = 120_000;
+const SEARCH_BEFORE_INCIDENT_MS = 120_000;
 
 /**
  * These causes need no log entry to explain them. The log is still searched, because a fence agent can shut a node down
@@ -43,10 +43,10 @@ export async function readLogFacts(
 ): Promise<LogFacts> {
   const offsetMs = cluster.records.get(localNodeId)?.clockOffsetMs ?? 0;
   const query = {
-    fromMs: firstStart(faults) - MARGIN_MS + offsetMs,
+    fromMs: earliestStartMs(faults) - SEARCH_BEFORE_INCIDENT_MS + offsetMs,
     untilMs:
       maxOf(faults, ({ lastNoticedMs }) => lastNoticedMs) +
-      SLOWEST_FENCING_MS +
+      MAX_FENCING_DELAY_MS +
       offsetMs,
     localNodeId,
     nodes: answers.map(({ nodeId, name, addresses, status }) => ({

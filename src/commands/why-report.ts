@@ -1,17 +1,17 @@
 // The answer of `why`, laid out for a terminal.
 import { explainFailures } from "../peers/failure.ts";
-import type { Journals } from "../peers/journals.ts";
-import { paragraph } from "./help/layout.ts";
+import type { ClusterJournals } from "../peers/journals.ts";
+import { wrapParagraph } from "./help/layout.ts";
 import { dateText, durationText, listText } from "../text.ts";
 import type { Incident } from "../why/incidents/incidents.ts";
-import { recordedSince } from "../why/clocks/merge.ts";
-import type { NameOf } from "../why/records.ts";
+import { oldestEventTimeMs } from "../why/clocks/merge.ts";
+import type { NodeNameLookup } from "../why/records.ts";
 import {
   affectsQuorum,
   type IncidentQuery,
 } from "../why/incidents/selection.ts";
 import { type ExplainedFault, explainIncident } from "../why/text/text.ts";
-import { traceLines } from "../why/text/trace.ts";
+import { ruleDebugLines } from "../why/text/trace.ts";
 import type { ClusterManager } from "../why/text/wording.ts";
 import type { LogFacts } from "./why-log.ts";
 
@@ -20,10 +20,10 @@ interface WhyReport {
   readonly incidents: readonly Incident[];
   /** The incident that is shown in full. */
   readonly main: Incident | undefined;
-  readonly journals: Journals;
+  readonly journals: ClusterJournals;
   readonly log: LogFacts;
   readonly manager: ClusterManager;
-  readonly nameOf: NameOf;
+  readonly nameOf: NodeNameLookup;
 }
 
 const MAX_OTHER_INCIDENTS = 10;
@@ -31,15 +31,15 @@ const MAX_OTHER_INCIDENTS = 10;
 export function reportLines(report: WhyReport): readonly string[] {
   const { main, journals, log } = report;
   return [
-    ...(main ? incidentDetailLines(main, report) : nothingRecorded(report)),
-    ...labelled("Unknown", explainFailures(journals.unread)),
-    ...labelled("Note", [
+    ...(main ? incidentDetailLines(main, report) : noIncidentsLines(report)),
+    ...labelledParagraphs("Unknown", explainFailures(journals.unread)),
+    ...labelledParagraphs("Note", [
       ...log.notes,
-      ...nodeNotes(report),
-      ...unrecordedLosses(report),
-      ...timerNotes(report),
+      ...journalAndClockNotes(report),
+      ...unexplainedNoQuorumNotes(report),
+      ...assumedTimeoutNotes(report),
     ]),
-    ...otherIncidents(report),
+    ...otherIncidentLines(report),
   ];
 }
 
@@ -51,26 +51,26 @@ export function debugLines({
   const lines = incidents
     .flatMap(({ faults }) => faults)
     .flatMap((fault) =>
-      traceLines(fault, nameOf).flatMap((line) =>
-        paragraph(`  ${dateText(fault.startMs)}  `, line),
+      ruleDebugLines(fault, nameOf).flatMap((line) =>
+        wrapParagraph(`  ${dateText(fault.startMs)}  `, line),
       ),
     );
   return lines.length === 0 ? [] : ["", "Rules", ...lines];
 }
 
-function nothingRecorded({
+function noIncidentsLines({
   question,
   journals,
   nameOf,
 }: WhyReport): readonly string[] {
   const { nodes } = question;
-  const beganMs = recordedSince(journals.cluster);
+  const beganMs = oldestEventTimeMs(journals.cluster);
   const since =
     beganMs > question.sinceMs
       ? `${dateText(beganMs)} UTC, when the journals begin`
       : `${dateText(question.sinceMs)} UTC`;
   const about = nodes.length > 0 ? ` about ${listText(nodes.map(nameOf))}` : "";
-  return paragraph("", `No incidents are recorded${about} since ${since}`);
+  return wrapParagraph("", `No incidents are recorded${about} since ${since}`);
 }
 
 function incidentDetailLines(
@@ -83,16 +83,21 @@ function incidentDetailLines(
   });
   return [
     `${dateText(startMs)} UTC`,
-    ...paragraph("  ", headline),
+    ...wrapParagraph("  ", headline),
     ...faults.flatMap((fault, index) => [
-      ...labelled(timeOfDay(fault.startMs), [fault.message + backAt(fault)]),
-      ...labelled("Log", fault.quotes),
-      ...labelled("Check", newSteps(fault, faults.slice(0, index))),
+      ...labelledParagraphs(timeOfDay(fault.startMs), [
+        fault.message + recoveryTimeText(fault),
+      ]),
+      ...labelledParagraphs("Log", fault.quotes),
+      ...labelledParagraphs(
+        "Check",
+        nextStepsNotYetShown(fault, faults.slice(0, index)),
+      ),
     ]),
   ];
 }
 
-function newSteps(
+function nextStepsNotYetShown(
   { nextSteps }: ExplainedFault,
   earlier: readonly ExplainedFault[],
 ): readonly string[] {
@@ -100,13 +105,16 @@ function newSteps(
   return nextSteps.filter((step) => !shown.includes(step));
 }
 
-function backAt({ cause, startMs, endMs }: ExplainedFault): string {
+function recoveryTimeText({ cause, startMs, endMs }: ExplainedFault): string {
   if (endMs === Infinity || cause === "expected") return "";
   const isSameDay = dayOf(startMs) === dayOf(endMs);
   return ` Back at ${isSameDay ? timeOfDay(endMs) : dateText(endMs)}.`;
 }
 
-function nodeNotes({ journals, nameOf }: WhyReport): readonly string[] {
+function journalAndClockNotes({
+  journals,
+  nameOf,
+}: WhyReport): readonly string[] {
   const { cluster, damaged, sinceMs } = journals;
   const notes = damaged.map(
     (node) => `Invalid events from ${nameOf(node)} were skipped.`,
@@ -146,7 +154,7 @@ function nodeNotes({ journals, nameOf }: WhyReport): readonly string[] {
  * Adds a note for nodes that lack quorum now, but appear in no ongoing incident. A node that has had no quorum since
  * corosync started has never recorded a loss.
  */
-function unrecordedLosses({
+function unexplainedNoQuorumNotes({
   journals,
   incidents,
   question,
@@ -173,14 +181,14 @@ function unrecordedLosses({
   ];
 }
 
-function timerNotes({ main, journals }: WhyReport): readonly string[] {
+function assumedTimeoutNotes({ main, journals }: WhyReport): readonly string[] {
   if (!main || journals.cluster.totem) return [];
   return [
     "No exporter reports the token timeout, so corosync's default is assumed. One exporter of version 0.2.0 is enough.",
   ];
 }
 
-function otherIncidents({
+function otherIncidentLines({
   incidents,
   main,
   nameOf,
@@ -203,7 +211,7 @@ function otherIncidents({
 
 function incidentSummaryLines(
   incident: Incident,
-  nameOf: NameOf,
+  nameOf: NodeNameLookup,
 ): readonly string[] {
   const { startMs, endMs, headline, faults } = explainIncident(
     incident,
@@ -211,11 +219,14 @@ function incidentSummaryLines(
   );
   const sentences = new Set(faults.map(({ summary }) => summary));
   if (affectsQuorum(incident) || endMs === Infinity) sentences.add(headline);
-  return paragraph(`  ${dateText(startMs)}  `, [...sentences].join(". "));
+  return wrapParagraph(`  ${dateText(startMs)}  `, [...sentences].join(". "));
 }
 
-function labelled(label: string, texts: readonly string[]): readonly string[] {
-  return texts.flatMap((text) => paragraph(`  ${label.padEnd(10)}`, text));
+function labelledParagraphs(
+  label: string,
+  texts: readonly string[],
+): readonly string[] {
+  return texts.flatMap((text) => wrapParagraph(`  ${label.padEnd(10)}`, text));
 }
 
 function dayOf(ms: number): string {

@@ -1,24 +1,24 @@
 // `why`: explains from the journals of all nodes why quorum was lost, or why a node left.
 import {
-  findNodes,
+  findNodesByName,
   type NamedNode,
   namedNodes,
   ownNodeId,
 } from "../api/node-names.ts";
 import { explainFailures, failureText } from "../peers/failure.ts";
 import { findExporter } from "../peers/find-exporter.ts";
-import { readJournals } from "../peers/journals.ts";
-import { askNodes } from "../peers/peers.ts";
+import { fetchClusterJournals } from "../peers/journals.ts";
+import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { UsageError } from "../config/usage-error.ts";
 import { printable } from "../text.ts";
 import { incidentDocument } from "../why/text/document.ts";
 import { findIncidents } from "../why/incidents/incidents.ts";
-import { nodeLabels, nodeNames } from "../why/names.ts";
+import { createNodeLabelLookup, createNodeNameLookup } from "../why/names.ts";
 import type { NodeId } from "../why/records.ts";
 import { mainIncident, selectIncidents } from "../why/incidents/selection.ts";
 import type { Command } from "../runtime/command.ts";
-import { findStandalone } from "./doctor/standalone.ts";
+import { detectStandaloneHost } from "./doctor/standalone.ts";
 import { installedClusterManager } from "./why-cluster-manager.ts";
 import { readLogFacts } from "./why-log.ts";
 import { debugLines, reportLines } from "./why-report.ts";
@@ -38,14 +38,14 @@ export const command: Command<"why"> = {
     const known = namedNodes(exporter.status);
     if (known.length === 0) {
       throw new UsageError(
-        (await findStandalone(exporter, env)) ??
+        (await detectStandaloneHost(exporter, env)) ??
           'the exporter does not know the nodes of the cluster yet: run "votequorum-exporter doctor"',
       );
     }
     refuseUnknownNodeEarly(known, word);
-    const answers = await askNodes(exporter);
+    const answers = await fetchAllNodeStatuses(exporter);
     const nodes = requestedNodes(answers, word);
-    const journals = await readJournals(answers, lookBackMs);
+    const journals = await fetchClusterJournals(answers, lookBackMs);
     const { cluster, sinceMs, unread } = journals;
     if (cluster.records.size === 0) {
       throw new UsageError(
@@ -54,14 +54,14 @@ export const command: Command<"why"> = {
     }
     const question = { sinceMs, nodes };
     const incidents = selectIncidents(findIncidents(cluster), question);
-    const nameOf = nodeNames(answers, cluster);
+    const nameOf = createNodeNameLookup(answers, cluster);
 
     if (line.flags.json) {
       const labels = answers.map(({ nodeId, label }) => ({
         nodeId,
         name: label,
       }));
-      const labelOf = nodeLabels(labels, cluster);
+      const labelOf = createNodeLabelLookup(labels, cluster);
       print(
         printable(
           JSON.stringify(
@@ -114,7 +114,7 @@ function requestedNodes(
   word: string,
 ): readonly NodeId[] {
   if (word === "") return [];
-  const found = findNodes(nodes, word);
+  const found = findNodesByName(nodes, word);
   if (found.length > 0) return found.map(({ nodeId }) => nodeId);
   const names = nodes.map(({ name }) => name).join(", ");
   throw new UsageError(`unknown node "${word}", expected one of ${names}`);

@@ -1,7 +1,7 @@
 // The configuration of the exporter: its flags, and the files with receivers.
 import { lstat, realpath, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { codeOf } from "../text.ts";
+import { errorCodeOf } from "../text.ts";
 import {
   readReceiversFile,
   type ReceiversConfig,
@@ -35,7 +35,7 @@ export interface Config extends ServerConfig, ReceiversConfig {
  * Reads the flags, and the files with receivers. Rejects with a `UsageError` that names flag, value and what is accepted.
  * @param defaultFile for `--config.file`. Without it, only files that the flags name are read.
  */
-export async function readExporterFlags(
+export async function readExporterConfig(
   argv: readonly string[],
   env: Environment,
   defaultFile?: string,
@@ -43,8 +43,8 @@ export async function readExporterFlags(
 ): Promise<Config> {
   const { flags } = readCommandLine(argv, flagTable.exporter);
   const chosen = flags["config.file"];
-  if (chosen !== undefined && (await isMissing(chosen))) {
-    const config = await readWithMainFile(argv, env, undefined, options);
+  if (chosen !== undefined && (await isFileMissing(chosen))) {
+    const config = await readConfigWithReceivers(argv, env, undefined, options);
     const warning = `--config.file: ${chosen} does not exist, so it adds no receivers`;
     return {
       ...config,
@@ -57,11 +57,11 @@ export async function readExporterFlags(
     path === undefined
       ? undefined
       : await readReceiversFile(path, env, options);
-  return readWithMainFile(argv, env, main, options);
+  return readConfigWithReceivers(argv, env, main, options);
 }
 
 /** Builds the configuration from the flags, but takes `main` in place of reading the file of `--config.file`. */
-export async function readWithMainFile(
+export async function readConfigWithReceivers(
   argv: readonly string[],
   env: Environment,
   main: ReceiversFile | undefined,
@@ -76,7 +76,10 @@ export async function readWithMainFile(
     ),
   );
   const receiverFiles = main === undefined ? further : [main, ...further];
-  const receivers = mergeSources([receiversOfFlags(flags), ...receiverFiles]);
+  const receivers = mergeReceiverSources([
+    receiversOfFlags(flags),
+    ...receiverFiles,
+  ]);
   return {
     ...server,
     externalUrl: flags["web.external-url"],
@@ -96,35 +99,35 @@ async function defaultFileToRead(
   path: string | undefined,
   flags: FlagsOf<"exporter">,
 ): Promise<string | undefined> {
-  if (path === undefined || (await isDeleted(path))) return undefined;
+  if (path === undefined || (await isFileDeleted(path))) return undefined;
   // Skip the default file if another flag names it. An older installation may use that path for something else, even for
   // its web configuration.
   const named = [
     flags["web.config.file"] ?? [],
     flags["alertmanager.config.file"],
   ].flat();
-  return (await isAmong(path, named)) ? undefined : path;
+  return (await isSameFileAsAny(path, named)) ? undefined : path;
 }
 
 /**
  * A file behind a dangling link does not count as deleted, because the link may lead into a file system that is mounted
  * later.
  */
-async function isDeleted(path: string): Promise<boolean> {
-  if (!(await isMissing(path, lstat))) return false;
+async function isFileDeleted(path: string): Promise<boolean> {
+  if (!(await isFileMissing(path, lstat))) return false;
   const folder = dirname(path);
-  return !(await isMissing(folder)) || isDeleted(folder);
+  return !(await isFileMissing(folder)) || isFileDeleted(folder);
 }
 
 /** Only ENOENT counts as missing. Other errors, such as an inaccessible folder, are reported when the file is read. */
-function isMissing(path: string, look = stat): Promise<boolean> {
+function isFileMissing(path: string, look = stat): Promise<boolean> {
   return look(path).then(
     () => false,
-    (error: unknown) => codeOf(error) === "ENOENT",
+    (error: unknown) => errorCodeOf(error) === "ENOENT",
   );
 }
 
-async function isAmong(
+async function isSameFileAsAny(
   path: string,
   others: readonly string[],
 ): Promise<boolean> {
@@ -143,7 +146,9 @@ function receiversOfFlags(flags: FlagsOf<"exporter">): ReceiversConfig {
 }
 
 /** Merges the receivers and labels of flags and files. For the same URL or label, the last source wins. */
-function mergeSources(sources: readonly ReceiversSource[]): ReceiversConfig {
+function mergeReceiverSources(
+  sources: readonly ReceiversSource[],
+): ReceiversConfig {
   const commonRules = sources.flatMap((each) => each.relabelRules ?? []);
   const alertmanagers = mergeReceivers(
     sources.map((each) => each.alertmanagers),
@@ -175,7 +180,9 @@ export function receiverLines(config: ReceiversConfig): readonly string[] {
 }
 
 /** Returns the active settings as log fields, without secrets. */
-export function settingsOf(config: Config): Readonly<Record<string, unknown>> {
+export function loggableSettings(
+  config: Config,
+): Readonly<Record<string, unknown>> {
   return {
     ...config,
     // Each warning is logged on a line of its own.

@@ -1,4 +1,4 @@
-const unitsMs: Readonly<Record<string, number>> = {
+const msPerUnit: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,
   m: 60_000,
@@ -13,7 +13,7 @@ export function parseDuration(text: string): number | undefined {
   const parts = text.matchAll(/([\d.]+)([a-z]+)/g);
   return [...parts].reduce(
     (sum, [, amount, unit = ""]) =>
-      sum + Number(amount) * (unitsMs[unit] ?? NaN),
+      sum + Number(amount) * (msPerUnit[unit] ?? NaN),
     0,
   );
 }

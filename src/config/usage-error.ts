@@ -5,4 +5,4 @@ export class UsageError extends Error {}
  * A parser throws this error to say what is wrong with a value. The message is printed after "expected", and must not
  * quote the value.
  */
-export class Mistake extends Error {}
+export class InvalidValueError extends Error {}

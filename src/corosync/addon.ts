@@ -5,7 +5,10 @@ import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import type { Instant } from "../instant.ts";
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
-import type { RawTokenSample, Sampling } from "../state/cmap/token-sample.ts";
+import type {
+  RawTokenSample,
+  TokenSamplingOptions,
+} from "../state/cmap/token-sample.ts";
 
 /** A thread that is connected to corosync, and its queue of events. */
 export interface NativeThread<Event> {
@@ -20,10 +23,10 @@ export interface NativeThread<Event> {
   readonly hasOverflowed: () => boolean;
 }
 
-export type VotequorumEvent = CorosyncEvent | RepeatedPoll;
+export type VotequorumEvent = CorosyncEvent | UnchangedPoll;
 
 /** A poll whose result equals that of the last poll that `take` returned, so that `nodes` is left out. */
-interface RepeatedPoll {
+interface UnchangedPoll {
   readonly kind: "poll";
   readonly at: Instant;
   readonly askedAt: Instant;
@@ -34,7 +37,7 @@ export interface CmapThread extends NativeThread<CmapAnswer | CmapSample> {
   /** Reads keys, and answers with one event. Only one read may run at a time. */
   readonly read: (map: CmapName, names: readonly string[]) => void;
   /** Starts sampling keys of a map that was just read, until its connection ends. The first sample is always reported. */
-  readonly sample: (sampling: Sampling) => void;
+  readonly sample: (sampling: TokenSamplingOptions) => void;
   /** While paused, the thread sends no request to corosync: reads and samples wait. */
   readonly setPaused: (isPaused: boolean) => void;
 }
@@ -76,12 +79,12 @@ interface Addons {
   readonly process: ProcessAddon;
 }
 
-const load = createRequire(import.meta.url);
+const requireAddon = createRequire(import.meta.url);
 
 /** Throws if the addon or one of its libraries is missing. `directory` is absolute. */
 export function loadAddon<Name extends keyof Addons>(
   directory: string,
   name: Name,
 ): Addons[Name] {
-  return load(join(directory, `${name}.node`)) as Addons[Name];
+  return requireAddon(join(directory, `${name}.node`)) as Addons[Name];
 }

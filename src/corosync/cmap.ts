@@ -1,6 +1,6 @@
 // Reads cmap on request: first the configuration with the names of the nodes, then the statistics. In between,
 // the native thread samples the token. Both wait while corosync is in a sync.
-import { inBackground } from "../runtime/background.ts";
+import { createSerialTask } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Instant } from "../instant.ts";
 import type {
@@ -14,24 +14,31 @@ import {
   loadAddon,
 } from "./addon.ts";
 import {
-  clusterConfig,
+  parseClusterConfig,
   type CmapValues,
-  number,
+  cmapNumber,
 } from "../state/cmap/cluster-config.ts";
 import {
   type CmapName,
   membershipCountKey,
   statsSource,
 } from "../state/cmap/cmap-stats.ts";
-import { tokenSample, tokenSampling } from "../state/cmap/token-sample.ts";
+import {
+  parseTokenSample,
+  tokenSamplingOptions,
+} from "../state/cmap/token-sample.ts";
 import {
   type CmapReply,
   type ConfigReading,
-  readConfig,
+  readCmapConfig,
 } from "./config-reading.ts";
-import { createFailureLog, loadFailure } from "./errors.ts";
-import { readStats, type StatsReading } from "./stats-reading.ts";
-import { type Sync, syncAfterCount, syncAfterEvent } from "./sync.ts";
+import { createFailureLog, addonLoadFailure } from "./errors.ts";
+import { readCmapStats, type StatsReading } from "./stats-reading.ts";
+import {
+  type SyncState,
+  syncStateAfterMembershipCount,
+  syncStateAfterEvent,
+} from "./sync.ts";
 
 export interface CorosyncDeps {
   /** Called with all new events, oldest first. */
@@ -49,7 +56,7 @@ interface CmapReader {
   readonly isRunning: () => boolean;
 }
 
-const TIMEOUT_MS = 2_000;
+const CMAP_READ_TIMEOUT_MS = 2_000;
 
 export function createCmapReader(
   options: { readonly collectCmap: boolean; readonly addonDirectory: string },
@@ -61,9 +68,9 @@ export function createCmapReader(
   let sampled: CmapValues = {};
   let config: ConfigReading | undefined;
   /** The decoded values of `config`. */
-  let decoded = clusterConfig({});
+  let decoded = parseClusterConfig({});
   let stats: StatsReading | undefined;
-  let sync: Sync = { kind: "unknown" };
+  let sync: SyncState = { kind: "unknown" };
   let mustReadCompletely = false;
   /** The nodes that the last votequorum poll returned. */
   let polled: readonly NodeInfo[] = [];
@@ -72,10 +79,10 @@ export function createCmapReader(
     "Cannot read names and links from cmap",
   );
 
-  const reading = inBackground(async () => {
+  const reading = createSerialTask(async () => {
     const timer = setTimeout(() => {
       apply([{ kind: "cmap-timeout", at: now() }]);
-    }, TIMEOUT_MS);
+    }, CMAP_READ_TIMEOUT_MS);
     const event = await read();
     clearTimeout(timer);
     if (event !== undefined) apply([event]);
@@ -86,16 +93,16 @@ export function createCmapReader(
     const last = mustReadCompletely ? undefined : config;
     mustReadCompletely = false;
     const seenNodeIds = polled.map(({ nodeId }) => nodeId);
-    config = await readConfig(ask, last, collectCmap, seenNodeIds);
+    config = await readCmapConfig(ask, last, collectCmap, seenNodeIds);
     if (config === undefined) return undefined;
     const { at, values } = config;
     const isUnchanged = values === last?.values;
-    if (!isUnchanged) decoded = clusterConfig(values);
+    if (!isUnchanged) decoded = parseClusterConfig(values);
     const isCounted = await countMemberships(values);
     const lastStats = isUnchanged ? stats : undefined;
     stats =
       collectCmap && isCounted
-        ? await readStats(ask, values, lastStats)
+        ? await readCmapStats(ask, values, lastStats)
         : undefined;
     if (collectCmap ? stats !== undefined : isCounted) failures.clear();
     if (stats !== undefined) sampleToken(values);
@@ -113,13 +120,13 @@ export function createCmapReader(
     const name = membershipCountKey(values);
     const countedMs = now().monotonicMs - lagMs;
     const counted = await ask(map, [name]);
-    const memberships = counted && number(counted.values, name);
+    const memberships = counted && cmapNumber(counted.values, name);
     if (memberships !== undefined)
-      setSync(syncAfterCount(sync, memberships, countedMs));
+      setSync(syncStateAfterMembershipCount(sync, memberships, countedMs));
     return counted !== undefined;
   }
 
-  function setSync(next: Sync): void {
+  function setSync(next: SyncState): void {
     const hasChanged = next.kind !== sync.kind;
     sync = next;
     if (!hasChanged) return;
@@ -130,7 +137,7 @@ export function createCmapReader(
 
   function sampleToken(values: CmapValues): void {
     sampled = values;
-    const sampling = tokenSampling(values);
+    const sampling = tokenSamplingOptions(values);
     if (sampling !== undefined) thread?.sample(sampling);
   }
 
@@ -154,7 +161,7 @@ export function createCmapReader(
       try {
         thread ??= openThread();
       } catch (error) {
-        resolve({ kind: "failed", at: now(), ...loadFailure(error) });
+        resolve({ kind: "failed", at: now(), ...addonLoadFailure(error) });
         return;
       }
       answer = resolve;
@@ -183,9 +190,9 @@ export function createCmapReader(
   }
 
   function applySample(event: CmapSample): void {
-    const sample = tokenSample(sampled, event);
+    const sample = parseTokenSample(sampled, event);
     if (sample === undefined) return;
-    setSync(syncAfterCount(sync, sample.memberships));
+    setSync(syncStateAfterMembershipCount(sync, sample.memberships));
     // A sample during a sync would show the new membership before votequorum has named its members.
     if (sync.kind !== "running")
       apply([{ kind: "token", at: event.at, sample }]);
@@ -198,7 +205,7 @@ export function createCmapReader(
       if (event.kind === "connected" || event.kind === "disconnected")
         mustReadCompletely = true;
       if (event.kind === "poll") polled = event.nodes;
-      setSync(syncAfterEvent(sync, event));
+      setSync(syncStateAfterEvent(sync, event));
     },
     read: reading.start,
     stop: () => thread?.stop(),

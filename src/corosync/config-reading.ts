@@ -8,12 +8,12 @@ import {
   isReloadFailed,
   knetLinkKeys,
   memberAddressesKey,
-  nodeIdName,
+  nodeIdKey,
   nodeKeys,
   ownNodeId,
-  pingTimeoutNames,
+  pingTimeoutKeys,
   settingKeys,
-  transport,
+  totemTransport,
 } from "../state/cmap/cluster-config.ts";
 import type { CmapName } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
@@ -24,7 +24,7 @@ export interface CmapReply {
 }
 
 /** Resolves with undefined if the map cannot be read. */
-export type AskCmap = (
+export type CmapKeyReader = (
   map: CmapName,
   names: readonly string[],
 ) => Promise<CmapReply | undefined>;
@@ -38,30 +38,30 @@ export interface ConfigReading extends CmapReply {
 
 /** Everything is read again this often, to notice keys that are set by hand and that corosync ignores. */
 const COMPLETE_READ_INTERVAL_MS = 600_000;
-const MAX_ATTEMPTS = 5;
+const MAX_READ_ATTEMPTS = 5;
 /**
  * The node list is read in batches of this many positions, until a batch has no node ID. One empty position is not the
  * end, because corosync 2 lets nodes be deleted from the middle.
  */
-const POSITIONS_PER_STEP = 8;
+const NODELIST_BATCH_SIZE = 8;
 /** This limit is well above the 384 nodes that corosync supports. */
-const MAX_POSITIONS = 1_024;
+const MAX_NODELIST_POSITIONS = 1_024;
 
 /**
  * Returns undefined if the configuration cannot be read, or keeps changing meanwhile.
  * @param seenNodeIds the nodes that votequorum knows. The node list can lack them, and cmap is not safe to iterate over.
  */
-export async function readConfig(
-  ask: AskCmap,
+export async function readCmapConfig(
+  ask: CmapKeyReader,
   last: ConfigReading | undefined,
   withStats: boolean,
   seenNodeIds: readonly number[] = [],
 ): Promise<ConfigReading | undefined> {
   let before = await ask("icmap", changeIndicatorKeys);
-  if (before && last && isCurrent(last, before, seenNodeIds))
+  if (before && last && isCachedConfigCurrent(last, before, seenNodeIds))
     return { ...last, at: before.at };
-  for (let attempt = 0; before && attempt < MAX_ATTEMPTS; attempt += 1) {
-    const values = await readValues(ask, withStats, seenNodeIds);
+  for (let attempt = 0; before && attempt < MAX_READ_ATTEMPTS; attempt += 1) {
+    const values = await readConfigValues(ask, withStats, seenNodeIds);
     if (values === undefined) return undefined;
     // A reload can come between any two requests, so check that the configuration has not changed during this read.
     const after = await ask("icmap", changeIndicatorKeys);
@@ -77,7 +77,7 @@ export async function readConfig(
   return undefined;
 }
 
-function isCurrent(
+function isCachedConfigCurrent(
   last: ConfigReading,
   { at, values }: CmapReply,
   seenNodeIds: readonly number[],
@@ -90,8 +90,8 @@ function isCurrent(
   );
 }
 
-async function readValues(
-  ask: AskCmap,
+async function readConfigValues(
+  ask: CmapKeyReader,
   withStats: boolean,
   seenNodeIds: readonly number[],
 ): Promise<CmapValues | undefined> {
@@ -107,13 +107,13 @@ async function readValues(
   ]);
   const links = await ask("icmap", [
     ...[...addressedIds].map((nodeId) => memberAddressesKey(values, nodeId)),
-    ...pingTimeoutNames(values),
+    ...pingTimeoutKeys(values),
   ]);
   if (links === undefined) return undefined;
   const names = withStats
     ? [
         ...encryptionKeys(values),
-        ...hiddenLinkKeys(values, [...listedIds, ...seenNodeIds]),
+        ...linkKeysAfterFailedReload(values, [...listedIds, ...seenNodeIds]),
       ]
     : [];
   const stats = names.length > 0 ? await ask("stats", names) : undefined;
@@ -124,27 +124,33 @@ async function readValues(
  * Returns the keys with which to probe for links after a refused reload. That can delete nodes and addresses from cmap,
  * while knet keeps their links.
  */
-function hiddenLinkKeys(
+function linkKeysAfterFailedReload(
   values: CmapValues,
   nodeIds: readonly number[],
 ): readonly string[] {
-  if (transport(values) !== "knet" || isReloadFailed(values) !== true)
+  if (totemTransport(values) !== "knet" || isReloadFailed(values) !== true)
     return [];
   return [...new Set(nodeIds)].flatMap(knetLinkKeys);
 }
 
-async function readNodeList(ask: AskCmap): Promise<CmapValues | undefined> {
+async function readNodeList(
+  ask: CmapKeyReader,
+): Promise<CmapValues | undefined> {
   let nodeIds: CmapValues = {};
   // Always read the first node, even if it has no ID, because its addresses show which links exist.
   const positions = new Set([0]);
-  for (let first = 0; first < MAX_POSITIONS; first += POSITIONS_PER_STEP) {
+  for (
+    let first = 0;
+    first < MAX_NODELIST_POSITIONS;
+    first += NODELIST_BATCH_SIZE
+  ) {
     const step = Array.from(
-      { length: POSITIONS_PER_STEP },
+      { length: NODELIST_BATCH_SIZE },
       (_, index) => first + index,
     );
-    const answer = await ask("icmap", step.map(nodeIdName));
+    const answer = await ask("icmap", step.map(nodeIdKey));
     if (answer === undefined) return undefined;
-    const found = step.filter((each) => nodeIdName(each) in answer.values);
+    const found = step.filter((each) => nodeIdKey(each) in answer.values);
     if (found.length === 0) break;
     for (const position of found) positions.add(position);
     nodeIds = { ...nodeIds, ...answer.values };

@@ -4,7 +4,7 @@ import type { ConnectionFailure } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 
 /** Returns the reason and what to do. `uid` is the user that was refused. */
-export function explainFailure(
+export function explainConnectionFailure(
   { call, code }: ConnectionFailure,
   uid = process.geteuid?.() ?? 0,
 ): string {
@@ -51,7 +51,7 @@ export function createFailureLog(log: Log, message: string): FailureLog {
       logged = `${call} ${code}`;
       log.warn(
         { call, code, error },
-        `${message}: ${explainFailure({ call, code })}`,
+        `${message}: ${explainConnectionFailure({ call, code })}`,
       );
     },
     clear(): void {
@@ -61,7 +61,7 @@ export function createFailureLog(log: Log, message: string): FailureLog {
 }
 
 /** Classifies the error of `loadAddon()`. */
-export function loadFailure(error: unknown): ConnectionFailure {
+export function addonLoadFailure(error: unknown): ConnectionFailure {
   // glibc: "libvotequorum.so.8: cannot open shared object file: No such file or directory"
   const isLibrary = /^lib\S+: cannot open shared object/.test(errorText(error));
   return {

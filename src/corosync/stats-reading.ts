@@ -3,18 +3,18 @@
 import type { CmapValues } from "../state/cmap/cluster-config.ts";
 import {
   type CmapStats,
-  cmapStats,
+  parseCmapStats,
   type KnetLink,
-  knetLinks,
-  linkCounters,
+  parseKnetLinks,
+  linkCountersToWatch,
   linkStatKeys,
-  NEWEST_PAUSE,
+  NEWEST_PAUSE_KEY,
   pauseKeys,
   statsSource,
   totemStatKeys,
 } from "../state/cmap/cmap-stats.ts";
 import type { Instant } from "../instant.ts";
-import type { AskCmap } from "./config-reading.ts";
+import type { CmapKeyReader } from "./config-reading.ts";
 
 export interface StatsReading {
   readonly at: Instant;
@@ -27,21 +27,21 @@ export interface StatsReading {
 
 /** A node with at most this many links reads all their statistics every time. */
 const LINKS_PER_READ = 16;
-const MAX_CHECKS_IN_A_ROW = 3;
+const MAX_QUICK_CHECKS_IN_A_ROW = 3;
 
 /**
  * Returns undefined if the statistics cannot be read.
  * @param last a reading with the same `config`
  */
-export async function readStats(
-  ask: AskCmap,
+export async function readCmapStats(
+  ask: CmapKeyReader,
   config: CmapValues,
   last: StatsReading | undefined,
 ): Promise<StatsReading | undefined> {
   const isQuick =
     last !== undefined &&
     last.checksLeft > 0 &&
-    (await areUnchanged(ask, last.stats.links));
+    (await areLinkCountersUnchanged(ask, last.stats.links));
   const answer = await ask(statsSource(config).map, [
     ...(isQuick ? [] : linkStatKeys(config)),
     ...totemStatKeys(config),
@@ -51,13 +51,13 @@ export async function readStats(
 
   const knownPauses = last?.pauses ?? {};
   const pauses =
-    values[NEWEST_PAUSE] === knownPauses[NEWEST_PAUSE]
+    values[NEWEST_PAUSE_KEY] === knownPauses[NEWEST_PAUSE_KEY]
       ? knownPauses
       : (await ask("stats", pauseKeys))?.values;
   if (pauses === undefined) return undefined;
 
-  const links = isQuick ? last.stats.links : knetLinks(config, values);
-  const stats = cmapStats(links, config, { ...values, ...pauses });
+  const links = isQuick ? last.stats.links : parseKnetLinks(config, values);
+  const stats = parseCmapStats(links, config, { ...values, ...pauses });
   return isQuick
     ? {
         at,
@@ -65,14 +65,14 @@ export async function readStats(
         stats: { ...stats, areLinksReused: true },
         checksLeft: last.checksLeft - 1,
       }
-    : { at, pauses, stats, checksLeft: checksInARow(links) };
+    : { at, pauses, stats, checksLeft: allowedQuickChecks(links) };
 }
 
-async function areUnchanged(
-  ask: AskCmap,
+async function areLinkCountersUnchanged(
+  ask: CmapKeyReader,
   links: readonly KnetLink[],
 ): Promise<boolean> {
-  const counters = linkCounters(links);
+  const counters = linkCountersToWatch(links);
   const answer = await ask(
     "stats",
     counters.map(({ name }) => name),
@@ -80,7 +80,7 @@ async function areUnchanged(
   return counters.every(({ name, value }) => answer?.values[name] === value);
 }
 
-function checksInARow(links: readonly KnetLink[]): number {
+function allowedQuickChecks(links: readonly KnetLink[]): number {
   const reads = Math.ceil(links.length / LINKS_PER_READ);
-  return Math.min(reads - 1, MAX_CHECKS_IN_A_ROW);
+  return Math.min(reads - 1, MAX_QUICK_CHECKS_IN_A_ROW);
 }

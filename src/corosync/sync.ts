@@ -3,7 +3,7 @@
 // sync gets stuck earlier, the only sign is that totem's count of memberships has risen.
 import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 
-export type Sync =
+export type SyncState =
   /** votequorum is not connected. Syncs are not tracked then, because nothing would report their end. */
   | { readonly kind: "unknown" }
   | { readonly kind: "running" }
@@ -15,18 +15,21 @@ export type Sync =
       readonly memberships?: number;
     };
 
-export function syncAfterEvent(sync: Sync, { kind, at }: CorosyncEvent): Sync {
+export function syncStateAfterEvent(
+  sync: SyncState,
+  { kind, at }: CorosyncEvent,
+): SyncState {
   if (kind === "nodelist") return { kind: "running" };
   if (kind === "quorum") return { kind: "ended", endedMs: at.monotonicMs };
   return kind === "disconnected" ? { kind: "unknown" } : sync;
 }
 
 /** @param countedMs the earliest time at which corosync can have counted `memberships`, by CLOCK_MONOTONIC */
-export function syncAfterCount(
-  sync: Sync,
+export function syncStateAfterMembershipCount(
+  sync: SyncState,
   memberships: number,
   countedMs = -Infinity,
-): Sync {
+): SyncState {
   if (sync.kind !== "ended") return sync;
   if (memberships > (sync.memberships ?? Infinity)) return { kind: "running" };
   return countedMs > sync.endedMs ? { ...sync, memberships } : sync;

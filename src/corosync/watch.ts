@@ -7,7 +7,7 @@ import type { CorosyncEvent } from "../state/quorum/corosync-event.ts";
 import { errorText } from "../text.ts";
 import { loadAddon, type NativeThread, type VotequorumEvent } from "./addon.ts";
 import { type CorosyncDeps, createCmapReader } from "./cmap.ts";
-import { createFailureLog, loadFailure } from "./errors.ts";
+import { createFailureLog, addonLoadFailure } from "./errors.ts";
 
 export interface CorosyncOptions extends Pick<
   Config,
@@ -26,11 +26,11 @@ interface CorosyncWatch {
 }
 
 const CLOSE_TIMEOUT_MS = 300;
-const LATE_ANSWER_MS = 100;
+const POLL_GRACE_MS = 100;
 /** The longest pause between two connection attempts of the native thread: see `RetryMs()` in native/votequorum.cc. */
-const LONGEST_RETRY_MS = 10_000;
+const MAX_RECONNECT_DELAY_MS = 10_000;
 /** How often to look for a missing library. */
-const LOAD_INTERVAL_MS = 10_000;
+const ADDON_RETRY_INTERVAL_MS = 10_000;
 /** corosync removes its PID file only when it stops cleanly. It is on a tmpfs, so looking for it cannot stall. */
 const PID_FILE = "/run/corosync.pid";
 
@@ -66,17 +66,17 @@ export function watchCorosync(
       thread = watch({ pollIntervalMs, bootId }, notify);
       awaitPoll();
     } catch (error) {
-      const failure = loadFailure(error);
+      const failure = addonLoadFailure(error);
       failures.warn(failure, errorText(error));
       apply([{ kind: "disconnected", at: now(), ...failure }]);
-      loadTimer = setTimeout(start, LOAD_INTERVAL_MS);
+      loadTimer = setTimeout(start, ADDON_RETRY_INTERVAL_MS);
     }
   }
 
   function pump(): void {
     if (thread === undefined) return;
     const hasOverflowed = thread.hasOverflowed();
-    const events = thread.take().map(withNodes).map(withPidFile);
+    const events = thread.take().map(withNodes).map(addPidFilePresence);
     if (hasOverflowed) reconnect();
     if (events.length === 0) return;
     for (const event of events) follow(event);
@@ -116,7 +116,7 @@ export function watchCorosync(
       failures.clear();
       awaitPoll();
     } else if (event.kind === "disconnected") {
-      awaitPoll(LONGEST_RETRY_MS);
+      awaitPoll(MAX_RECONNECT_DELAY_MS);
       // Do not log the loss of a working connection, because the error of the next attempt to connect explains more.
       if (!hasAnswered) failures.warn(event);
       hasAnswered = false;
@@ -131,7 +131,7 @@ export function watchCorosync(
     pollTimer = setTimeout(() => {
       // Wait longer if this process was stopped, because corosync may have been stopped too.
       const stoppedMs = now().monotonicMs - deadlineMs;
-      const graceMs = Math.max(LATE_ANSWER_MS, Math.min(stoppedMs, timeoutMs));
+      const graceMs = Math.max(POLL_GRACE_MS, Math.min(stoppedMs, timeoutMs));
       pollTimer = setTimeout(reportTimeout, graceMs);
     }, dueMs + timeoutMs);
   }
@@ -170,7 +170,7 @@ export function watchCorosync(
   };
 }
 
-function withPidFile(event: CorosyncEvent): CorosyncEvent {
+function addPidFilePresence(event: CorosyncEvent): CorosyncEvent {
   if (event.kind === "connected")
     return { ...event, hasPidFile: existsSync(PID_FILE) };
   return event.kind === "disconnected" && event.code === "CS_ERR_LIBRARY"

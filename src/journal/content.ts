@@ -2,20 +2,20 @@
 import * as v from "valibot";
 import { parseEvent } from "../api/events.ts";
 import type { RecordedEvent } from "../state/quorum/change.ts";
-import { evict } from "../state/history/eviction.ts";
+import { evictExcessEvents } from "../state/history/eviction.ts";
 import { applyPatch } from "./patch.ts";
 import {
-  MAX_BYTES,
+  MAX_PARSED_BYTES,
   MAX_EVENT_LENGTH,
-  MAX_EVENTS,
+  MAX_JOURNAL_EVENTS,
   MAX_LINE_LENGTH,
-  NEWEST_KEPT,
-  occurrences,
-  parsedBytes,
+  NEWEST_EVENTS_KEPT,
+  countCharacters,
+  estimateParsedBytes,
 } from "./size.ts";
 
 /** One line of the journal: events and the state after them. They share a line so that a crash cannot separate them. */
-export interface Entry {
+export interface JournalFileEntry {
   readonly events: readonly RecordedEvent[];
   /** The saved state, or undefined if there is none yet. It is validated later, by the modules that saved it. */
   readonly saved: unknown;
@@ -29,7 +29,7 @@ export interface PatchEntry {
 }
 
 /** The result of reading a journal: the events that are kept, and the newest saved state. */
-export interface Content extends Entry {
+export interface JournalContent extends JournalFileEntry {
   /** The length of `events` as JSON. */
   readonly eventBytes: number;
   /** The number of lines and events that were skipped. */
@@ -44,16 +44,16 @@ const entrySchema = v.object({
   patch: v.optional(v.unknown()),
 });
 
-export async function parseContent(
+export async function parseJournalContent(
   chunks: AsyncIterable<string>,
-): Promise<Content> {
-  const kept = collectEvents();
+): Promise<JournalContent> {
+  const kept = createEventCollector();
   /** The state that a patch refers to. undefined after a damaged line, which may have had a newer one. */
   let whole: unknown;
   let saved: unknown;
   let damaged = 0;
   let isStale = false;
-  for await (const line of lines(chunks)) {
+  for await (const line of splitIntoLines(chunks)) {
     const entry = parseLine(line, whole);
     if (entry === undefined) damaged += 1;
     for (const input of entry?.events ?? []) {
@@ -65,14 +65,16 @@ export async function parseContent(
     if (entry?.patch === undefined) whole = entry?.saved;
     // A truncated line does not make the state stale. It comes from a power failure, so the state before it really is the
     // last.
-    if (entry !== undefined || !isCutShort(line))
+    if (entry !== undefined || !isTruncatedLine(line))
       isStale = entry?.saved === undefined;
   }
   return { ...kept.result(), saved, damaged, isStale };
 }
 
 /** Yields the lines, without empty lines. A line over the limit is cut short. */
-async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
+async function* splitIntoLines(
+  chunks: AsyncIterable<string>,
+): AsyncGenerator<string> {
   let line = "";
   for await (const chunk of chunks) {
     // Split only the new chunk, because splitting `line` again takes seconds for several MiB.
@@ -90,7 +92,7 @@ function parseLine(
   line: string,
   whole: unknown,
 ): v.InferOutput<typeof entrySchema> | undefined {
-  if (parsedBytes(line) >= MAX_BYTES) return undefined;
+  if (estimateParsedBytes(line) >= MAX_PARSED_BYTES) return undefined;
   try {
     const entry = v.parse(entrySchema, JSON.parse(line));
     // Check that the state can be written again: `JSON.stringify` fails for values that are nested thousands of levels
@@ -118,7 +120,7 @@ function parseSizedEvent(input: unknown): SizedEvent | undefined {
       ? {
           event: parsed.value,
           jsonBytes: json.length,
-          heapBytes: parsedBytes(json),
+          heapBytes: estimateParsedBytes(json),
         }
       : undefined;
   } catch {
@@ -127,27 +129,28 @@ function parseSizedEvent(input: unknown): SizedEvent | undefined {
   }
 }
 
-function isCutShort(line: string): boolean {
+function isTruncatedLine(line: string): boolean {
   return (
-    !line.endsWith("}") || occurrences("{", line) !== occurrences("}", line)
+    !line.endsWith("}") ||
+    countCharacters("{", line) !== countCharacters("}", line)
   );
 }
 
 interface EventCollector {
   readonly add: (event: SizedEvent) => void;
-  readonly result: () => Pick<Content, "events" | "eventBytes">;
+  readonly result: () => Pick<JournalContent, "events" | "eventBytes">;
 }
 
-function collectEvents(): EventCollector {
+function createEventCollector(): EventCollector {
   let kept: SizedEvent[] = [];
   let heapBytes = 0;
 
   function shrinkTo(maxEvents: number): void {
     if (kept.length <= maxEvents) return;
     const sizes = new Map(kept.map((sized) => [sized.event, sized]));
-    kept = evict([...sizes.keys()], {
+    kept = evictExcessEvents([...sizes.keys()], {
       maxEvents,
-      newestKept: Math.min(NEWEST_KEPT, maxEvents),
+      newestKept: Math.min(NEWEST_EVENTS_KEPT, maxEvents),
     }).flatMap((event) => sizes.get(event) ?? parseSizedEvent(event) ?? []);
     heapBytes = kept.reduce((sum, each) => sum + each.heapBytes, 0);
   }
@@ -157,11 +160,12 @@ function collectEvents(): EventCollector {
       kept.push(event);
       heapBytes += event.heapBytes;
       // Evict in batches, because each eviction has to scan all events.
-      if (kept.length > 1.1 * MAX_EVENTS) shrinkTo(MAX_EVENTS);
-      while (heapBytes > MAX_BYTES) shrinkTo(Math.floor(0.9 * kept.length));
+      if (kept.length > 1.1 * MAX_JOURNAL_EVENTS) shrinkTo(MAX_JOURNAL_EVENTS);
+      while (heapBytes > MAX_PARSED_BYTES)
+        shrinkTo(Math.floor(0.9 * kept.length));
     },
     result() {
-      shrinkTo(MAX_EVENTS);
+      shrinkTo(MAX_JOURNAL_EVENTS);
       return {
         events: kept.map(({ event }) => event),
         eventBytes: kept.reduce((sum, each) => sum + each.jsonBytes, 0),

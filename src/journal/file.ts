@@ -11,21 +11,21 @@ import {
 } from "node:fs/promises";
 import { dirname } from "node:path";
 import { UsageError } from "../config/usage-error.ts";
-import { codeOf } from "../text.ts";
+import { errorCodeOf } from "../text.ts";
 import {
-  type Content,
-  type Entry,
-  parseContent,
+  type JournalContent,
+  type JournalFileEntry,
+  parseJournalContent,
   type PatchEntry,
 } from "./content.ts";
 import { MAX_GROWTH_BYTES } from "./size.ts";
 
 /** `flock(2)`, exclusive and non-blocking. Returns false if another process holds the lock. */
-export type Lock = (fd: number) => boolean;
+export type FileLocker = (fd: number) => boolean;
 
-const IN_USE = "another exporter uses it";
+const IN_USE_ERROR = "another exporter uses it";
 /** The start of the first line. It has no closing brace, because newer versions may add fields. */
-const FIRST_LINE = '{"journal":"votequorum-exporter"';
+const HEADER_PREFIX = '{"journal":"votequorum-exporter"';
 
 /**
  * A rewritten journal has at most this many events per line, so that serializing a line does not block the event loop for
@@ -33,14 +33,14 @@ const FIRST_LINE = '{"journal":"votequorum-exporter"';
  */
 const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
-const STALE_TIME = new Date(0);
+const STALE_MARKER_MTIME = new Date(0);
 /**
  * A larger file that starts with zeroes is not taken for a damaged journal, because it may be a disk image. No version
  * writes much more than half this size.
  */
-const MAX_DAMAGED_BYTES = 32 * 1024 * 1024;
+const MAX_DAMAGED_FILE_BYTES = 32 * 1024 * 1024;
 
-interface JournalFile extends Content {
+interface JournalFile extends JournalContent {
   /** The open journal, or undefined if it does not exist. */
   readonly file: FileHandle | undefined;
   /** If false, the file has to be replaced. */
@@ -50,11 +50,11 @@ interface JournalFile extends Content {
 }
 
 /** Reads the journal and keeps it open and locked. Rejects if the file is not a journal. */
-export async function readJournal(
+export async function readJournalFile(
   path: string,
-  lock: Lock,
+  lock: FileLocker,
 ): Promise<JournalFile> {
-  if (!(await exists(path))) {
+  if (!(await regularFileExists(path))) {
     return {
       file: undefined,
       canAppend: false,
@@ -67,11 +67,11 @@ export async function readJournal(
   }
   const { file, isWritable } = await openForAppending(path);
   try {
-    if (!lock(file.fd)) throw new Error(IN_USE);
-    const start = await readStart(file, path);
+    if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
+    const start = await classifyFileStart(file, path);
     const keptAs = start === "zeroes" ? await keepDamagedFile(path) : undefined;
     const { mtimeMs, size } = await file.stat();
-    const content = await parseContent(
+    const content = await parseJournalContent(
       file.createReadStream({ encoding: "utf8", start: 0, autoClose: false }),
     );
     const canAppend =
@@ -80,7 +80,9 @@ export async function readJournal(
       size - content.eventBytes <= MAX_GROWTH_BYTES;
     // A read-only journal counts as stale, because the previous exporter could neither write to it nor mark it.
     const isStale =
-      content.isStale || mtimeMs === STALE_TIME.getTime() || !isWritable;
+      content.isStale ||
+      mtimeMs === STALE_MARKER_MTIME.getTime() ||
+      !isWritable;
     return { ...content, file, canAppend, isStale, keptAs };
   } catch (error) {
     await file.close();
@@ -89,9 +91,9 @@ export async function readJournal(
 }
 
 /** Starts a new line first, because a power failure can truncate the last one. */
-export async function append(
+export async function appendEntry(
   file: FileHandle,
-  entry: Entry | PatchEntry,
+  entry: JournalFileEntry | PatchEntry,
 ): Promise<void> {
   await file.appendFile(`\n${JSON.stringify(entry)}`);
 }
@@ -100,27 +102,27 @@ export async function append(
  * Sets the modification time to 0, to tell the next process that a write failed. That works on a full disk, and the next
  * write undoes it.
  */
-export async function markStale(file: FileHandle): Promise<void> {
-  await file.utimes(STALE_TIME, STALE_TIME);
+export async function markJournalStale(file: FileHandle): Promise<void> {
+  await file.utimes(STALE_MARKER_MTIME, STALE_MARKER_MTIME);
 }
 
 /** Replaces the file atomically. */
 export async function replaceJournal(
   path: string,
-  entry: Entry,
-  lock: Lock,
+  entry: JournalFileEntry,
+  lock: FileLocker,
 ): Promise<FileHandle> {
   await mkdir(dirname(path), { recursive: true, mode: 0o750 });
   const temporary = `${path}.tmp`;
   const file = await open(temporary, "w", 0o640);
   try {
-    if (!lock(file.fd)) throw new Error(IN_USE);
-    await file.appendFile(`${FIRST_LINE}}`);
+    if (!lock(file.fd)) throw new Error(IN_USE_ERROR);
+    await file.appendFile(`${HEADER_PREFIX}}`);
     for (let start = 0; start < entry.events.length; start += EVENTS_PER_LINE) {
       const events = entry.events.slice(start, start + EVENTS_PER_LINE);
-      await append(file, { events, saved: undefined });
+      await appendEntry(file, { events, saved: undefined });
     }
-    await append(file, { events: [], saved: entry.saved });
+    await appendEntry(file, { events: [], saved: entry.saved });
     await file.sync();
     await rename(temporary, path);
     // Ignore errors, because the rename has succeeded, and some file systems cannot sync a folder.
@@ -144,14 +146,14 @@ async function syncFolder(path: string): Promise<void> {
   }
 }
 
-async function exists(path: string): Promise<boolean> {
+async function regularFileExists(path: string): Promise<boolean> {
   try {
     const found = await stat(path);
     if (found.isFile()) return true;
     const kind = found.isDirectory() ? "a directory" : "not a regular file";
     throw new UsageError(`--journal.path=${path} is ${kind}; name a file`);
   } catch (error) {
-    if (codeOf(error) === "ENOENT") return false;
+    if (errorCodeOf(error) === "ENOENT") return false;
     throw error;
   }
 }
@@ -180,18 +182,18 @@ async function keepDamagedFile(path: string): Promise<string> {
 }
 
 /** Reads the start of the file, which a power failure or a bad sector can have filled with zeroes. */
-async function readStart(
+async function classifyFileStart(
   file: FileHandle,
   path: string,
 ): Promise<"header" | "empty" | "zeroes"> {
-  const { length } = FIRST_LINE;
+  const { length } = HEADER_PREFIX;
   const { buffer, bytesRead } = await file.read(Buffer.alloc(length), {
     position: 0,
   });
   if (bytesRead === 0) return "empty";
-  if (buffer.toString("latin1") === FIRST_LINE) return "header";
+  if (buffer.toString("latin1") === HEADER_PREFIX) return "header";
   const { size } = await file.stat();
-  if (buffer.every((byte) => byte === 0) && size <= MAX_DAMAGED_BYTES)
+  if (buffer.every((byte) => byte === 0) && size <= MAX_DAMAGED_FILE_BYTES)
     return "zeroes";
   throw new UsageError(
     `--journal.path=${path} is not a journal of this exporter; name another file`,

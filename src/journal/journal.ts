@@ -2,29 +2,33 @@
 // delays nothing.
 import type { FileHandle } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
-import { inBackground } from "../runtime/background.ts";
+import { createSerialTask } from "../runtime/background.ts";
 import { UsageError } from "../config/usage-error.ts";
 import type { Log } from "../runtime/log.ts";
 import {
   type Change,
   isKnownEvent,
-  record,
+  toJournalEvent,
   type KnownEvent,
   type RecordedEvent,
 } from "../state/quorum/change.ts";
 import type { Instant } from "../instant.ts";
 import { errorText } from "../text.ts";
-import type { Entry, PatchEntry } from "./content.ts";
-import { evict } from "../state/history/eviction.ts";
+import type { JournalFileEntry, PatchEntry } from "./content.ts";
+import { evictExcessEvents } from "../state/history/eviction.ts";
 import {
-  append,
-  type Lock,
-  markStale,
-  readJournal,
+  appendEntry,
+  type FileLocker,
+  markJournalStale,
+  readJournalFile,
   replaceJournal,
 } from "./file.ts";
 import { createPatch } from "./patch.ts";
-import { MAX_EVENTS, MAX_GROWTH_BYTES, NEWEST_KEPT } from "./size.ts";
+import {
+  MAX_JOURNAL_EVENTS,
+  MAX_GROWTH_BYTES,
+  NEWEST_EVENTS_KEPT,
+} from "./size.ts";
 
 export interface Journal {
   /**
@@ -57,7 +61,7 @@ export interface Journal {
   /** Like `events`, but without the events of a newer version. */
   readonly knownEvents: () => readonly KnownEvent[];
   /** Returns a function that unsubscribes. */
-  readonly subscribe: (listener: Listener) => () => void;
+  readonly subscribe: (listener: JournalListener) => () => void;
   /** The number of failed reads and writes. */
   readonly errors: () => number;
   /** Why the journal cannot be read or written now, for people. */
@@ -66,21 +70,21 @@ export interface Journal {
   readonly close: () => Promise<void>;
 }
 
-type Listener = (events: readonly KnownEvent[]) => void;
+type JournalListener = (events: readonly KnownEvent[]) => void;
 
 interface JournalDeps {
   readonly log: Log;
   readonly now: () => Instant;
-  readonly lock: Lock;
+  readonly lock: FileLocker;
 }
 
-interface Unwritten extends Entry {
+interface PendingWrite extends JournalFileEntry {
   readonly mayBePatch: boolean;
 }
 
 /** After this time the disk is considered stuck. */
 const DISK_TIMEOUT_MS = 5_000;
-const NO_ANSWER = "the disk does not answer";
+const DISK_TIMEOUT_ERROR = "the disk does not answer";
 const CLOSE_TIMEOUT_MS = 1_000;
 
 export function openJournal(
@@ -89,7 +93,7 @@ export function openJournal(
 ): Journal {
   let events: readonly RecordedEvent[] = [];
   let knownEvents: readonly KnownEvent[] = [];
-  const listeners = new Set<Listener>();
+  const listeners = new Set<JournalListener>();
 
   let file: FileHandle | undefined;
   let isRead = false;
@@ -103,7 +107,7 @@ export function openJournal(
   let wholeJson: string | undefined;
   /** The JSON of the last state that this process has written, whole or as a patch. */
   let lastJson: string | undefined;
-  let unwritten: Unwritten | undefined;
+  let unwritten: PendingWrite | undefined;
 
   let errors = 0;
   /** Why the journal cannot be read or written now. */
@@ -114,13 +118,13 @@ export function openJournal(
   let resolveRestored: (saved: unknown) => void;
   const restored = new Promise((resolve) => (resolveRestored = resolve));
   const firstRead = read();
-  const writing = inBackground(writeNew);
-  const syncing = inBackground(sync);
+  const writing = createSerialTask(writeNew);
+  const syncing = createSerialTask(sync);
   // Write immediately, so that a new file is locked and an unwritable disk is reported at the start.
   firstRead.then(writing.start).catch(() => undefined);
 
   async function read(): Promise<void> {
-    const found = await readJournal(path, lock).catch((error: unknown) => {
+    const found = await readJournalFile(path, lock).catch((error: unknown) => {
       isUnreadable = true;
       throw error;
     });
@@ -150,10 +154,10 @@ export function openJournal(
       Math.trunc(now().realtimeMs),
     );
     const added = changes.map((change, index) =>
-      record(change, firstId + index),
+      toJournalEvent(change, firstId + index),
     );
     const all = events.concat(added);
-    events = withinLimit(all);
+    events = eventsWithinLimit(all);
     knownEvents =
       events === all ? knownEvents.concat(added) : events.filter(isKnownEvent);
     return added;
@@ -165,13 +169,13 @@ export function openJournal(
     mayBePatch = false,
   ): void {
     unwritten = {
-      events: withinLimit([...(unwritten?.events ?? []), ...added]),
+      events: eventsWithinLimit([...(unwritten?.events ?? []), ...added]),
       saved,
       mayBePatch: mayBePatch && unwritten?.mayBePatch !== false,
     };
     const { monotonicMs } = now();
     if (monotonicMs - (busySinceMs ?? monotonicMs) > DISK_TIMEOUT_MS) {
-      fail("Cannot write the journal", NO_ANSWER);
+      fail("Cannot write the journal", DISK_TIMEOUT_ERROR);
     }
     busySinceMs ??= monotonicMs;
     writing.start();
@@ -179,7 +183,7 @@ export function openJournal(
 
   async function awaitFirstRead(): Promise<void> {
     try {
-      await Promise.race([firstRead, diskTimeout()]);
+      await Promise.race([firstRead, rejectAfterDiskTimeout()]);
     } catch (error) {
       if (error instanceof UsageError) throw error;
       fail("Cannot read the journal yet", error);
@@ -198,7 +202,7 @@ export function openJournal(
         await compact(entry.saved);
       } else {
         const line = lineFor(entry);
-        if (line !== undefined) await append(file, line);
+        if (line !== undefined) await appendEntry(file, line);
         const { size, nlink } = await file.stat();
         if (size - compactBytes > MAX_GROWTH_BYTES || nlink === 0)
           isNewFileDue = true;
@@ -223,7 +227,7 @@ export function openJournal(
   function lineFor({
     mayBePatch,
     ...entry
-  }: Unwritten): Entry | PatchEntry | undefined {
+  }: PendingWrite): JournalFileEntry | PatchEntry | undefined {
     const json = JSON.stringify(entry.saved);
     if (mayBePatch && json === lastJson) return undefined;
     lastJson = json;
@@ -259,7 +263,7 @@ export function openJournal(
   async function failWrite(error: unknown): Promise<void> {
     isNewFileDue = true;
     fail("Cannot write the journal", error);
-    if (file !== undefined) await markStale(file).catch(() => undefined);
+    if (file !== undefined) await markJournalStale(file).catch(() => undefined);
   }
 
   function fail(message: string, error: unknown): void {
@@ -304,16 +308,19 @@ export function openJournal(
 }
 
 /** Waits in short steps, so that time in which this process gets no CPU is not blamed on the disk. */
-async function diskTimeout(): Promise<never> {
+async function rejectAfterDiskTimeout(): Promise<never> {
   const stepMs = 20;
   for (let waitedMs = 0; waitedMs < DISK_TIMEOUT_MS; waitedMs += stepMs) {
     await delay(stepMs, undefined, { ref: false });
   }
-  throw new Error(NO_ANSWER);
+  throw new Error(DISK_TIMEOUT_ERROR);
 }
 
-function withinLimit(
+function eventsWithinLimit(
   events: readonly RecordedEvent[],
 ): readonly RecordedEvent[] {
-  return evict(events, { maxEvents: MAX_EVENTS, newestKept: NEWEST_KEPT });
+  return evictExcessEvents(events, {
+    maxEvents: MAX_JOURNAL_EVENTS,
+    newestKept: NEWEST_EVENTS_KEPT,
+  });
 }

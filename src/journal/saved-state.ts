@@ -1,8 +1,8 @@
 // Reads the state that an earlier exporter saved. A damaged part counts as unknown, and the other parts are kept.
 import * as v from "valibot";
-import { amount, count } from "../api/schema.ts";
+import { measurementSchema, countSchema } from "../api/schema.ts";
 import type { SavedState } from "../state/quorum/state.ts";
-import { MAX_STATE_BYTES, parsedBytes } from "./size.ts";
+import { MAX_STATE_BYTES, estimateParsedBytes } from "./size.ts";
 
 /** Each part of the saved state is parsed by the module that wrote it. */
 export interface SavedParts {
@@ -10,22 +10,25 @@ export interface SavedParts {
   readonly alert?: unknown;
 }
 
-const boundedPart = v.fallback(
+const sizeLimitedPartSchema = v.fallback(
   v.optional(
     v.pipe(
       v.unknown(),
-      v.check((value) => parsedBytes(JSON.stringify(value)) <= MAX_STATE_BYTES),
+      v.check(
+        (value) =>
+          estimateParsedBytes(JSON.stringify(value)) <= MAX_STATE_BYTES,
+      ),
     ),
   ),
   undefined,
 );
-const parts = v.fallback(
-  v.object({ state: boundedPart, alert: boundedPart }),
+const savedPartsSchema = v.fallback(
+  v.object({ state: sizeLimitedPartSchema, alert: sizeLimitedPartSchema }),
   {},
 );
 
-export function savedParts(restored: unknown): SavedParts {
-  return v.parse(parts, restored);
+export function parseSavedParts(restored: unknown): SavedParts {
+  return v.parse(savedPartsSchema, restored);
 }
 
 /** This limit is well above the 384 nodes that corosync supports. */
@@ -34,62 +37,64 @@ const MAX_NODES = 1_000;
  * Names are limited in length, because many series and events repeat them. Any name that fits a line of corosync.conf
  * passes.
  */
-const name = v.pipe(v.string(), v.maxLength(1_024));
+const nameSchema = v.pipe(v.string(), v.maxLength(1_024));
 
 /** A time or a duration. The limit is in the year 5138. */
-const milliseconds = v.pipe(v.number(), v.minValue(0), v.maxValue(1e14));
-const counter = v.fallback(count, 0);
-const countedMs = v.fallback(milliseconds, 0);
+const millisecondsSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(1e14));
+const counterSchema = v.fallback(countSchema, 0);
+const millisecondsOrZeroSchema = v.fallback(millisecondsSchema, 0);
 
-const counters = v.object({
+const savedCountersSchema = v.object({
   counters: v.object({
-    quorumLost: counter,
-    quorumGained: counter,
-    expectedVotesUp: counter,
-    expectedVotesDown: counter,
-    totalVotesUp: counter,
-    totalVotesDown: counter,
+    quorumLost: counterSchema,
+    quorumGained: counterSchema,
+    expectedVotesUp: counterSchema,
+    expectedVotesDown: counterSchema,
+    totalVotesUp: counterSchema,
+    totalVotesDown: counterSchema,
     nodes: v.fallback(
       v.record(
         v.pipe(v.string(), v.digits()),
-        v.object({ joins: counter, leaves: counter }),
+        v.object({ joins: counterSchema, leaves: counterSchema }),
       ),
       {},
     ),
-    lastQuorumLossMs: countedMs,
-    lastQuorumGainMs: countedMs,
-    lastResetMs: countedMs,
-    inquorateMs: countedMs,
-    unobservedMs: countedMs,
+    lastQuorumLossMs: millisecondsOrZeroSchema,
+    lastQuorumGainMs: millisecondsOrZeroSchema,
+    lastResetMs: millisecondsOrZeroSchema,
+    inquorateMs: millisecondsOrZeroSchema,
+    unobservedMs: millisecondsOrZeroSchema,
   }),
 });
 
-const observation = v.object({
+const lastObservationSchema = v.object({
   life: v.optional(v.string()),
   known: v.object({
     quorate: v.exactOptional(v.boolean()),
-    expectedVotes: v.exactOptional(count),
-    totalVotes: v.exactOptional(count),
+    expectedVotes: v.exactOptional(countSchema),
+    totalVotes: v.exactOptional(countSchema),
     isQdeviceVoting: v.exactOptional(v.boolean()),
-    members: v.exactOptional(v.pipe(v.array(count), v.maxLength(MAX_NODES))),
+    members: v.exactOptional(
+      v.pipe(v.array(countSchema), v.maxLength(MAX_NODES)),
+    ),
   }),
   isLost: v.boolean(),
-  countedUntilMs: milliseconds,
+  countedUntilMs: millisecondsSchema,
 });
 
-const configuration = v.object({
+const savedConfigSchema = v.object({
   config: v.object({
-    clusterName: name,
-    configVersion: v.optional(count),
-    tokenTimeoutSeconds: v.optional(amount),
-    consensusTimeoutSeconds: v.optional(amount),
-    ownNodeId: v.optional(count),
+    clusterName: nameSchema,
+    configVersion: v.optional(countSchema),
+    tokenTimeoutSeconds: v.optional(measurementSchema),
+    consensusTimeoutSeconds: v.optional(measurementSchema),
+    ownNodeId: v.optional(countSchema),
     nodes: v.pipe(
       v.array(
         v.object({
-          nodeId: count,
-          name,
-          votes: count,
+          nodeId: countSchema,
+          name: nameSchema,
+          votes: countSchema,
           addresses: v.array(v.string()),
         }),
       ),
@@ -97,12 +102,14 @@ const configuration = v.object({
     ),
     discoveredNodes: v.optional(
       v.pipe(
-        v.array(v.object({ nodeId: count, addresses: v.array(v.string()) })),
+        v.array(
+          v.object({ nodeId: countSchema, addresses: v.array(v.string()) }),
+        ),
         v.maxLength(MAX_NODES),
       ),
     ),
     transport: v.optional(v.string()),
-    links: v.optional(v.array(count)),
+    links: v.optional(v.array(countSchema)),
     boundAddresses: v.optional(v.array(v.string())),
     isAuthenticated: v.optional(v.boolean()),
     isReloaded: v.optional(v.boolean()),
@@ -119,10 +126,12 @@ const configuration = v.object({
 /**
  * Telling a reset from a clean shutdown needs `bootId`, `savedAtMs` and `isStopping`, so they are restored all or none.
  */
-const lastSignOfLife = v.object({
+const lastSignOfLifeSchema = v.object({
   bootId: v.string(),
-  savedAtMs: milliseconds,
-  savedAtMonotonicMs: v.exactOptional(v.pipe(milliseconds, v.maxValue(1e13))),
+  savedAtMs: millisecondsSchema,
+  savedAtMonotonicMs: v.exactOptional(
+    v.pipe(millisecondsSchema, v.maxValue(1e13)),
+  ),
   isStopping: v.boolean(),
 });
 
@@ -136,9 +145,9 @@ export function parseSavedState(
     return result.success ? result.output : {};
   }
   return {
-    ...part(counters),
-    ...part(observation),
-    ...part(configuration),
-    ...(!isStale && part(lastSignOfLife)),
+    ...part(savedCountersSchema),
+    ...part(lastObservationSchema),
+    ...part(savedConfigSchema),
+    ...(!isStale && part(lastSignOfLifeSchema)),
   };
 }

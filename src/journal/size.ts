@@ -4,9 +4,9 @@
 const MIB = 1024 * 1024;
 
 /** At most this many events are kept, on disk and in memory. The manual names this number. */
-export const MAX_EVENTS = 10_000;
+export const MAX_JOURNAL_EVENTS = 10_000;
 /** This many of the newest events are never evicted, whatever their kind. That covers a few incidents of 32 nodes. */
-export const NEWEST_KEPT = 1_000;
+export const NEWEST_EVENTS_KEPT = 1_000;
 /** The file is compacted when it has grown by this much, so that it is never more than 1 MiB larger than its events. */
 export const MAX_GROWTH_BYTES = 0.75 * MIB;
 /**
@@ -17,26 +17,27 @@ export const MAX_EVENT_LENGTH = 4_000;
 /** Version 0.1.0 wrote all events in one line, which has 4 MiB with the longest node names. */
 export const MAX_LINE_LENGTH = 4.5 * MIB;
 /** The memory limit for a parsed line, and for all events together. The longest line of 0.1.0 takes 6.5 MiB. */
-export const MAX_BYTES = 8 * MIB;
+export const MAX_PARSED_BYTES = 8 * MIB;
 /**
  * The memory limit for the saved state, and again for the saved alerts. A cluster of 32 nodes, or a full webhook outbox,
  * takes less than a tenth of it.
  */
 export const MAX_STATE_BYTES = 2 * MIB;
 
-const BYTES_PER_VALUE = 32;
+const HEAP_BYTES_PER_JSON_VALUE = 32;
 
 /** An estimate of the memory that this JSON takes once it is parsed. */
-export function parsedBytes(json: string): number {
+export function estimateParsedBytes(json: string): number {
   // A single character beyond Latin-1 makes V8 store the whole string as UTF-16.
   const bytesPerCharacter = /[\u0100-\uffff]/.test(json) ? 2 : 1;
   return (
-    bytesPerCharacter * json.length + BYTES_PER_VALUE * occurrences(",{[", json)
+    bytesPerCharacter * json.length +
+    HEAP_BYTES_PER_JSON_VALUE * countCharacters(",{[", json)
   );
 }
 
 /** How often any of the characters occurs. Does not collect them, as `match` and `split` would. */
-export function occurrences(characters: string, text: string): number {
+export function countCharacters(characters: string, text: string): number {
   let count = 0;
   for (const character of characters) {
     let index = text.indexOf(character);

@@ -4,12 +4,18 @@ import type { ClusterConfig } from "../state/cmap/cluster-config.ts";
 import type { KnetLink } from "../state/cmap/cmap-stats.ts";
 import type { CurrentQuorum } from "../state/quorum/current.ts";
 import { adaptsExpectedVotes } from "../state/quorum/flags.ts";
-import { configuredVotes } from "../state/quorum/margin.ts";
+import { configuredExpectedVotes } from "../state/quorum/margin.ts";
 import { nodeName } from "../state/quorum/names.ts";
 import { peerLabelNames, peerLabels } from "./nodes.ts";
-import type { Metric, Metrics, Scrape, Section, Value } from "./section.ts";
+import type {
+  MetricDefinition,
+  MetricsByName,
+  ScrapeSnapshot,
+  MetricSection,
+  MetricValue,
+} from "./section.ts";
 
-const links: Metrics = {
+const linkMetrics: MetricsByName = {
   corosync_knet_link_connected: linkMetric(
     "Whether a link to another node is connected (stats.knet.nodeN.linkM.connected).",
     ({ connected }) => connected,
@@ -54,7 +60,7 @@ const links: Metrics = {
   },
 };
 
-const totem: Metrics = {
+const totemMetrics: MetricsByName = {
   corosync_totem_token_losses_total: {
     help: "How often the token was lost in operation (stats.srp.operational_token_lost).",
     read: ({ stats }) => stats?.totem.tokenLost,
@@ -85,14 +91,14 @@ const totem: Metrics = {
   },
 };
 
-const scheduling: Metrics = {
+const schedulingMetrics: MetricsByName = {
   corosync_scheduling_pauses_total: {
     help: "How often corosync got no CPU time for most of a token timeout, since the exporter started (stats.schedmiss).",
     read: ({ stats, state }) => stats?.pauses && state.pauseCount,
   },
 };
 
-const configuration: Metrics = {
+const configMetrics: MetricsByName = {
   corosync_config_version: {
     help: "Version of the running configuration (totem.config_version).",
     read: ({ config }) => config?.configVersion,
@@ -115,18 +121,23 @@ const configuration: Metrics = {
   },
 };
 
-export const context: Section = {
+export const cmapSection: MetricSection = {
   title: "Links, token, scheduling and configuration",
   absent:
     "Absent while cmap cannot be read. With `--no-collector.cmap` only the configuration is available. Link metrics need the knet transport. corosync 2 reports no scheduling pauses or failed reloads, and has `stats.srp` under `runtime.totem.pg.mrp.srp`. Counters are reset when corosync restarts.",
-  metrics: { ...links, ...totem, ...scheduling, ...configuration },
+  metrics: {
+    ...linkMetrics,
+    ...totemMetrics,
+    ...schedulingMetrics,
+    ...configMetrics,
+  },
 };
 
 /** The label `link` is the link number of `corosync-cfgtool -s`. */
 export function linkMetric(
   help: string,
-  value: (link: KnetLink, scrape: Scrape) => Value,
-): Metric {
+  value: (link: KnetLink, scrape: ScrapeSnapshot) => MetricValue,
+): MetricDefinition {
   return {
     help,
     read: (scrape) =>
@@ -143,11 +154,11 @@ export function linkMetric(
 }
 
 /** The hash must not change between versions, because nodes can run different ones. */
-function configHash({ config, quorum }: Scrape): number | undefined {
+function configHash({ config, quorum }: ScrapeSnapshot): number | undefined {
   if (config === undefined || quorum === undefined) return undefined;
   const { configVersion, nodes } = config;
   const text = [
-    `${configVersion ?? 0} ${expectedVotes(config, quorum)}`,
+    `${configVersion ?? 0} ${expectedVotesForHash(config, quorum)}`,
     ...nodes.map(({ nodeId, name, votes, addresses }) =>
       [nodeId, name, votes, ...addresses].join(" "),
     ),
@@ -160,7 +171,12 @@ function configHash({ config, quorum }: Scrape): number | undefined {
  * The expected votes for the hash, which must be equal on all nodes. If corosync lowers them as nodes leave, those of
  * corosync.conf are used.
  */
-function expectedVotes(config: ClusterConfig, quorum: CurrentQuorum): number {
+function expectedVotesForHash(
+  config: ClusterConfig,
+  quorum: CurrentQuorum,
+): number {
   const { flags, expectedVotes } = quorum;
-  return adaptsExpectedVotes(flags) ? configuredVotes(config) : expectedVotes;
+  return adaptsExpectedVotes(flags)
+    ? configuredExpectedVotes(config)
+    : expectedVotes;
 }

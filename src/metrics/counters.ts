@@ -1,8 +1,8 @@
 // Counters that survive restarts and reboots.
 import { unobservedMs } from "../state/quorum/current.ts";
-import type { Section } from "./section.ts";
+import type { MetricSection } from "./section.ts";
 
-export const counters: Section = {
+export const countersSection: MetricSection = {
   title: "Changes",
   absent:
     "Absent until the journal has been read, or reading it has failed. They survive restarts and reboots.",

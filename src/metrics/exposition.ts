@@ -1,7 +1,11 @@
 // Prometheus' text format, by prom-client. Every scrape reads every value, but formatting costs several times as much as
 // reading, so a metric is only formatted again when its samples have changed.
 import { Counter, Gauge, Registry } from "prom-client";
-import type { Metric, MetricSample, Scrape } from "./section.ts";
+import type {
+  MetricDefinition,
+  MetricSample,
+  ScrapeSnapshot,
+} from "./section.ts";
 
 /** The labels that all metrics have. */
 export type CommonLabels = Readonly<
@@ -9,9 +13,12 @@ export type CommonLabels = Readonly<
 >;
 
 /** Reads all values before it returns, so that they belong to one moment. */
-type Exposition = (scrape: Scrape, origin: CommonLabels) => Promise<string>;
+type MetricsRenderer = (
+  scrape: ScrapeSnapshot,
+  origin: CommonLabels,
+) => Promise<string>;
 
-interface Formatted {
+interface FormattedMetric {
   readonly origin: CommonLabels;
   readonly samples: readonly MetricSample[];
   readonly text: Promise<string>;
@@ -19,12 +26,12 @@ interface Formatted {
 
 const NO_LABELS = {};
 
-export function createExposition(
-  metrics: ReadonlyMap<string, Metric>,
-): Exposition {
+export function createMetricsRenderer(
+  metrics: ReadonlyMap<string, MetricDefinition>,
+): MetricsRenderer {
   const registry = new Registry();
   const parts = [...metrics].map(([name, metric]) =>
-    expose(registry, name, metric),
+    createCachedMetricRenderer(registry, name, metric),
   );
   return async (scrape, origin) => {
     const texts = await Promise.all(parts.map((part) => part(scrape, origin)));
@@ -32,11 +39,11 @@ export function createExposition(
   };
 }
 
-function expose(
+function createCachedMetricRenderer(
   registry: Registry,
   name: string,
-  { help, read, labelNames = [] }: Metric,
-): Exposition {
+  { help, read, labelNames = [] }: MetricDefinition,
+): MetricsRenderer {
   const Type = name.endsWith("_total") ? Counter : Gauge;
   const metric = new Type({
     name,
@@ -59,21 +66,24 @@ function expose(
     return registry.getSingleMetricAsString(name);
   }
 
-  let last: Formatted | undefined;
+  let last: FormattedMetric | undefined;
   return (scrape, origin) => {
     const value = read(scrape);
     const samples =
       typeof value === "object" ? value : [{ labels: NO_LABELS, value }];
-    if (last === undefined || !isSame(last, { origin, samples }, labelNames)) {
+    if (
+      last === undefined ||
+      !hasSameSamples(last, { origin, samples }, labelNames)
+    ) {
       last = { origin, samples, text: format(samples, origin) };
     }
     return last.text;
   };
 }
 
-function isSame(
-  last: Formatted,
-  { origin, samples }: Omit<Formatted, "text">,
+function hasSameSamples(
+  last: FormattedMetric,
+  { origin, samples }: Omit<FormattedMetric, "text">,
   labelNames: readonly string[],
 ): boolean {
   return (

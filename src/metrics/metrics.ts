@@ -1,28 +1,32 @@
 // Assembles all metrics of a node. Each section, such as quorum or receivers, is defined in a file of its own.
 import {
-  current,
+  currentQuorumState,
   currentConfig,
   currentStats,
 } from "../state/quorum/current.ts";
-import { identity } from "../state/quorum/names.ts";
-import { context } from "./context.ts";
-import { counters } from "./counters.ts";
-import { createExposition } from "./exposition.ts";
-import { nodes } from "./nodes.ts";
-import { exporter } from "./process.ts";
-import { quorum } from "./quorum.ts";
-import { receivers } from "./receivers.ts";
-import { ring } from "./ring.ts";
-import type { MetricsSources, Scrape, Section } from "./section.ts";
+import { ownClusterAndNodeName } from "../state/quorum/names.ts";
+import { cmapSection } from "./context.ts";
+import { countersSection } from "./counters.ts";
+import { createMetricsRenderer } from "./exposition.ts";
+import { nodesSection } from "./nodes.ts";
+import { exporterSection } from "./process.ts";
+import { quorumSection } from "./quorum.ts";
+import { receiversSection } from "./receivers.ts";
+import { earlyWarningsSection } from "./ring.ts";
+import type {
+  MetricsSources,
+  ScrapeSnapshot,
+  MetricSection,
+} from "./section.ts";
 
-export const sections: readonly Section[] = [
-  quorum,
-  nodes,
-  counters,
-  context,
-  ring,
-  exporter,
-  receivers,
+export const metricSections: readonly MetricSection[] = [
+  quorumSection,
+  nodesSection,
+  countersSection,
+  cmapSection,
+  earlyWarningsSection,
+  exporterSection,
+  receiversSection,
 ];
 
 interface ExporterMetrics {
@@ -30,25 +34,25 @@ interface ExporterMetrics {
 }
 
 export function createMetrics(sources: MetricsSources): ExporterMetrics {
-  const expose = createExposition(
-    new Map(sections.flatMap(({ metrics }) => Object.entries(metrics))),
+  const expose = createMetricsRenderer(
+    new Map(metricSections.flatMap(({ metrics }) => Object.entries(metrics))),
   );
   return {
     render() {
-      const scrape = takeScrape(sources);
-      const { clusterName, nodeName } = identity(scrape.state);
+      const scrape = takeScrapeSnapshot(sources);
+      const { clusterName, nodeName } = ownClusterAndNodeName(scrape.state);
       return expose(scrape, { cluster_name: clusterName, node_name: nodeName });
     },
   };
 }
 
-function takeScrape(sources: MetricsSources): Scrape {
+function takeScrapeSnapshot(sources: MetricsSources): ScrapeSnapshot {
   const state = sources.state();
   const at = sources.now();
   return {
     at,
     state,
-    quorum: current(state, at),
+    quorum: currentQuorumState(state, at),
     config: currentConfig(state, at),
     stats: currentStats(state, at),
     counters: sources.isRestored() ? state.counters : undefined,

@@ -1,9 +1,14 @@
 // The nodes of the cluster as seen from this node, including itself.
 import { DEAD, LEAVING, MEMBER } from "../state/quorum/corosync-event.ts";
 import { nodeName } from "../state/quorum/names.ts";
-import type { MetricSample, Scrape, Section, Value } from "./section.ts";
+import type {
+  MetricSample,
+  ScrapeSnapshot,
+  MetricSection,
+  MetricValue,
+} from "./section.ts";
 
-const states = { member: MEMBER, dead: DEAD, leaving: LEAVING };
+const nodeStateCodes = { member: MEMBER, dead: DEAD, leaving: LEAVING };
 
 export const peerLabelNames = ["peer_name", "peer_id"] as const;
 
@@ -15,7 +20,7 @@ export function peerLabels(
   return { peer_name: name, peer_id: String(nodeId) };
 }
 
-export const nodes: Section = {
+export const nodesSection: MetricSection = {
   title: "Nodes",
   absent:
     "While `votequorum_up` is 0, state and votes are absent. Joins and leaves are absent until the journal has been read.",
@@ -24,13 +29,15 @@ export const nodes: Section = {
       help: "1 for the state that a node is in; configured nodes that were never seen are dead (votequorum_info.node_state).",
       read: ({ quorum }) =>
         quorum?.nodes.flatMap((peer) =>
-          Object.entries(states).map(([state, number]): MetricSample => {
-            const labels = peerLabels(peer.name, peer.nodeId);
-            return {
-              labels: { ...labels, state },
-              value: peer.state === number,
-            };
-          }),
+          Object.entries(nodeStateCodes).map(
+            ([state, number]): MetricSample => {
+              const labels = peerLabels(peer.name, peer.nodeId);
+              return {
+                labels: { ...labels, state },
+                value: peer.state === number,
+              };
+            },
+          ),
         ),
       labelNames: [...peerLabelNames, "state"],
     },
@@ -45,21 +52,21 @@ export const nodes: Section = {
     },
     votequorum_node_joins_total: {
       help: "How often a node joined the partition of this node (node list callback).",
-      read: (scrape) => counted(scrape, "joins"),
+      read: (scrape) => joinOrLeaveSamples(scrape, "joins"),
       labelNames: peerLabelNames,
     },
     votequorum_node_leaves_total: {
       help: "How often a node left the partition of this node (node list callback).",
-      read: (scrape) => counted(scrape, "leaves"),
+      read: (scrape) => joinOrLeaveSamples(scrape, "leaves"),
       labelNames: peerLabelNames,
     },
   },
 };
 
-function counted(
-  { counters, state }: Scrape,
+function joinOrLeaveSamples(
+  { counters, state }: ScrapeSnapshot,
   what: "joins" | "leaves",
-): Value | readonly MetricSample[] {
+): MetricValue | readonly MetricSample[] {
   if (counters === undefined) return undefined;
   const configured = state.config?.nodes.map((node) => node.nodeId) ?? [];
   // Without a node list, only nodes that joined or left are known.

@@ -1,26 +1,26 @@
 // Metrics of the exporter itself.
 import { readdirSync } from "node:fs";
 import type { AlertmanagerStatus } from "../api/status.ts";
-import type { MetricSample, Scrape, Section } from "./section.ts";
+import type { MetricSample, ScrapeSnapshot, MetricSection } from "./section.ts";
 
-export const exporter: Section = {
+export const exporterSection: MetricSection = {
   title: "The exporter",
   absent:
     "`votequorum_alerts_missed_total` is absent until the journal was read, those with the label `alertmanager` without `--alertmanager.url`.",
   metrics: {
     votequorum_alerts_sent_total: {
       help: "Alerts that an Alertmanager accepted, including repetitions.",
-      read: forEachAlertmanager(({ sent }) => sent),
+      read: perAlertmanager(({ sent }) => sent),
       labelNames: ["alertmanager"],
     },
     votequorum_alerts_failed_total: {
       help: "Failed attempts to send an alert. Each is retried.",
-      read: forEachAlertmanager(({ failed }) => failed),
+      read: perAlertmanager(({ failed }) => failed),
       labelNames: ["alertmanager"],
     },
     votequorum_alerts_pending: {
       help: "1 while an Alertmanager has not accepted the latest alert or does not answer. Checked every 5 minutes if there is no alert.",
-      read: forEachAlertmanager(({ pending }) => pending),
+      read: perAlertmanager(({ pending }) => pending),
       labelNames: ["alertmanager"],
     },
     votequorum_alerts_missed_total: {
@@ -90,7 +90,7 @@ export const exporter: Section = {
     },
     process_open_fds: {
       help: "Number of open file descriptors.",
-      read: openFds,
+      read: countOpenFds,
     },
     nodejs_heap_size_total_bytes: {
       help: "Process heap size from Node.js in bytes.",
@@ -103,15 +103,15 @@ export const exporter: Section = {
   },
 };
 
-function forEachAlertmanager(value: (status: AlertmanagerStatus) => number) {
-  return ({ sources }: Scrape): readonly MetricSample[] =>
+function perAlertmanager(value: (status: AlertmanagerStatus) => number) {
+  return ({ sources }: ScrapeSnapshot): readonly MetricSample[] =>
     sources.alertmanagers().map((status) => ({
       labels: { alertmanager: status.url },
       value: value(status),
     }));
 }
 
-function openFds(): number | undefined {
+function countOpenFds(): number | undefined {
   try {
     return readdirSync("/proc/self/fd").length;
   } catch {

@@ -1,10 +1,10 @@
 // Quorum and votes.
 import { isMember } from "../state/quorum/current.ts";
 import { type VotequorumFlag, hasFlag } from "../state/quorum/flags.ts";
-import type { Scrape, Section } from "./section.ts";
+import type { ScrapeSnapshot, MetricSection } from "./section.ts";
 
 /** The flags that `votequorum_flag` exports. The other flags of votequorum have metrics of their own. */
-const options = [
+const votequorumOptionFlags = [
   "two_node",
   "wait_for_all",
   "last_man_standing",
@@ -15,7 +15,7 @@ const options = [
 /** After this time, the first read of cmap has ended or timed out. */
 const FIRST_CMAP_READ_SECONDS = 3;
 
-export const quorum: Section = {
+export const quorumSection: MetricSection = {
   title: "Quorum and votes",
   absent:
     "While `votequorum_up` is 0, all others are absent. `votequorum_sync_in_progress` can also be absent for up to 3 s after connecting.",
@@ -50,13 +50,13 @@ export const quorum: Section = {
     },
     votequorum_missing_voters: {
       help: "Nodes that are not members of this partition, plus 1 if a quorum device is configured and does not vote; without a node list, each expected vote of an unknown node counts as one (votequorum_info.node_state, VOTEQUORUM_INFO_QDEVICE_CAST_VOTE).",
-      read: missingVoters,
+      read: countMissingVoters,
     },
     votequorum_flag: {
       help: "Whether an option of votequorum(5) is in force (votequorum_info.flags).",
       read: ({ quorum }) =>
         quorum &&
-        options.map((flag) => ({
+        votequorumOptionFlags.map((flag) => ({
           labels: { flag },
           value: hasFlag(quorum.flags, flag),
         })),
@@ -99,14 +99,17 @@ export const quorum: Section = {
  * Returns undefined just after connecting, until cmap answers or times out, because no callback announces a sync that
  * began earlier.
  */
-function isSyncing({ quorum, config }: Scrape): boolean | undefined {
+function isSyncing({ quorum, config }: ScrapeSnapshot): boolean | undefined {
   if (quorum === undefined) return undefined;
   const awaitsCmap =
     config === undefined && quorum.observedSeconds < FIRST_CMAP_READ_SECONDS;
   return awaitsCmap && !quorum.isSyncing ? undefined : quorum.isSyncing;
 }
 
-function missingVoters({ quorum, state }: Scrape): number | undefined {
+function countMissingVoters({
+  quorum,
+  state,
+}: ScrapeSnapshot): number | undefined {
   if (quorum === undefined) return undefined;
   // Fall back on the configured votes, because votequorum does not know those of a node that never joined.
   const configured = new Map(

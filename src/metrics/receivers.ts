@@ -1,8 +1,12 @@
 // The health of each receiver.
 import type { ReceiverStatus } from "../api/status.ts";
-import type { Metric, Section, Value } from "./section.ts";
+import type {
+  MetricDefinition,
+  MetricSection,
+  MetricValue,
+} from "./section.ts";
 
-export const receivers: Section = {
+export const receiversSection: MetricSection = {
   title: "Receivers",
   absent:
     "`kind` is `alertmanager`, `notify`, `webhook` or `heartbeat`. `votequorum_receiver_healthy` is absent until something was sent to the receiver or a request failed.",
@@ -30,8 +34,8 @@ export const receivers: Section = {
 };
 
 function perReceiver(
-  valueOf: (status: ReceiverStatus) => Value,
-): Omit<Metric, "help"> {
+  valueOf: (status: ReceiverStatus) => MetricValue,
+): Omit<MetricDefinition, "help"> {
   return {
     labelNames: ["kind", "receiver"],
     read: ({ sources }) =>

@@ -24,34 +24,36 @@ export interface MetricsSources extends Pick<Store, "state" | "isRestored"> {
   readonly build: { readonly version: string; readonly revision: string };
 }
 
-export interface Section {
+export interface MetricSection {
   readonly title: string;
   /** When the metrics are absent, for docs/reference/metrics.md. */
   readonly absent: string;
-  readonly metrics: Metrics;
+  readonly metrics: MetricsByName;
 }
 
 /** Metrics by name. Each is a counter if its name ends with `_total`, and otherwise a gauge. */
-export type Metrics = Readonly<Record<string, Metric>>;
+export type MetricsByName = Readonly<Record<string, MetricDefinition>>;
 
-export interface Metric {
+export interface MetricDefinition {
   /** The help text ends with the source: a call or field of votequorum, or a key of cmap. */
   readonly help: string;
-  readonly read: (scrape: Scrape) => Value | readonly MetricSample[];
+  readonly read: (
+    scrape: ScrapeSnapshot,
+  ) => MetricValue | readonly MetricSample[];
   /** The labels in addition to `cluster_name` and `node_name`, which all metrics have. */
   readonly labelNames?: readonly string[];
 }
 
 /** The value of a series. If it is undefined, the series is absent. */
-export type Value = number | boolean | undefined;
+export type MetricValue = number | boolean | undefined;
 
 export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;
-  readonly value: Value;
+  readonly value: MetricValue;
 }
 
 /** The state at the time of the scrape, read once, so that all series are consistent. */
-export interface Scrape {
+export interface ScrapeSnapshot {
   readonly at: Instant;
   readonly state: State;
   readonly quorum: CurrentQuorum | undefined;

@@ -1,13 +1,20 @@
 // The HTTP client of receivers and commands: TLS, login, redirects, and limits on time and size.
 import type { IncomingMessage } from "node:http";
-import { type HttpClient, loginOfUrl } from "../config/client/http-client.ts";
+import {
+  type HttpClient,
+  authHeaderFromUrl,
+} from "../config/client/http-client.ts";
 import { withDeadline } from "./deadline.ts";
-import { type Exchange, exchange, type Route } from "./exchange.ts";
+import {
+  type PreparedRequest,
+  sendPreparedRequest,
+  type ConnectionRoute,
+} from "./exchange.ts";
 import { lowPriorityLookup } from "./lookup.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { RequestError, toRequestError } from "./request-error.ts";
 
-export interface ClientSource {
+export interface HasClientConfig {
   readonly client: HttpClient;
 }
 
@@ -15,7 +22,7 @@ export interface HttpRequest {
   readonly method: "GET" | "POST";
   /** A login in the URL takes precedence over the client's. */
   readonly url: string;
-  readonly route?: Route | undefined;
+  readonly route?: ConnectionRoute | undefined;
   /** The header `Authorization`. Takes precedence over any other login. */
   readonly authorization?: string | undefined;
   /** These headers take precedence over the client's. */
@@ -50,22 +57,22 @@ export interface HttpResponse {
 }
 
 /** Resolves with a response of any status. Rejects with a `RequestError`. */
-export type Send = (request: HttpRequest) => Promise<HttpResponse>;
+export type HttpSender = (request: HttpRequest) => Promise<HttpResponse>;
 
 const MAX_REDIRECTS = 5;
-const OPTIONAL_BODY_MS = 500;
+const OPTIONAL_BODY_TIMEOUT_MS = 500;
 
 export function isSuccess({ status }: HttpResponse): boolean {
   return status >= 200 && status <= 299;
 }
 
-export function createClient(
-  { client }: ClientSource,
+export function createHttpClient(
+  { client }: HasClientConfig,
   network: Network = createNetwork(),
-): Send {
+): HttpSender {
   return async (request) => {
     try {
-      return await send(request, client, network);
+      return await sendRequest(request, client, network);
     } catch (error) {
       const failure = toRequestError(error);
       if (failure.code === "unknown-ca") network.secureContexts.refresh();
@@ -74,14 +81,14 @@ export function createClient(
   };
 }
 
-async function send(
+async function sendRequest(
   request: HttpRequest,
   client: HttpClient,
   network: Network,
 ): Promise<HttpResponse> {
   const { method, route, body, timeoutMs = client.timeoutMs } = request;
   const url = new URL(request.url);
-  const login = request.authorization ?? loginOfUrl(url);
+  const login = request.authorization ?? authHeaderFromUrl(url);
   const headers = {
     ...client.headers,
     ...(login !== undefined && { Authorization: [login] }),
@@ -104,7 +111,9 @@ async function send(
   });
 }
 
-async function followRedirects(first: Exchange): Promise<IncomingMessage> {
+async function followRedirects(
+  first: PreparedRequest,
+): Promise<IncomingMessage> {
   // A POST follows only 307 and 308. The others turn it into a GET without a body, which would succeed and deliver
   // nothing.
   const statuses =
@@ -112,16 +121,19 @@ async function followRedirects(first: Exchange): Promise<IncomingMessage> {
   const limit = first.client.followRedirects ? MAX_REDIRECTS : 0;
   let next = first;
   for (let count = 0; ; count += 1) {
-    const response = await exchange(next);
+    const response = await sendPreparedRequest(next);
     const { statusCode = 0, headers } = response;
     const isFollowed = statuses.includes(statusCode) && count < limit;
     if (!isFollowed || headers.location === undefined) return response;
     response.destroy();
-    next = redirected(next, headers.location);
+    next = redirectedRequest(next, headers.location);
   }
 }
 
-function redirected(from: Exchange, location: string): Exchange {
+function redirectedRequest(
+  from: PreparedRequest,
+  location: string,
+): PreparedRequest {
   if (!URL.canParse(location, from.url.href)) {
     throw new RequestError("redirect", "redirects to an invalid URL");
   }
@@ -154,12 +166,12 @@ async function readResponse(
       : await readBody(response, maxBytes),
     contentType: headers["content-type"] ?? "",
     date: headers.date,
-    retryAfterMs: retryAfterMs(headers["retry-after"], headers.date),
+    retryAfterMs: parseRetryAfterMs(headers["retry-after"], headers.date),
   };
 }
 
 async function readOptionalBody(response: IncomingMessage): Promise<string> {
-  const timer = setTimeout(() => response.destroy(), OPTIONAL_BODY_MS);
+  const timer = setTimeout(() => response.destroy(), OPTIONAL_BODY_TIMEOUT_MS);
   const text = await readBody(response, undefined).catch(() => "");
   clearTimeout(timer);
   return text;
@@ -191,7 +203,7 @@ async function readBody(
  * `Retry-After` holds seconds or a date. A date is compared with the header `Date`, because the server's clock may be
  * skewed.
  */
-function retryAfterMs(header = "", date = ""): number | undefined {
+function parseRetryAfterMs(header = "", date = ""): number | undefined {
   if (/^\d+$/.test(header)) return Number(header) * 1_000;
   const delayMs = Date.parse(header) - (Date.parse(date) || Date.now());
   return delayMs >= 0 ? delayMs : undefined;

@@ -2,9 +2,9 @@
 // `autoSelectFamily` abandons an address before it tries the next: a long timeout then stalls on a dead IPv6 route, and a
 // short one never reaches a distant server.
 import { connect, isIP, type Socket } from "node:net";
-import { codeOf } from "../text.ts";
+import { errorCodeOf } from "../text.ts";
 import { unlessAborted } from "./deadline.ts";
-import type { Lookup } from "./lookup.ts";
+import type { HostLookup } from "./lookup.ts";
 import { RequestError } from "./request-error.ts";
 
 interface HostAndPort {
@@ -18,14 +18,14 @@ const ATTEMPT_DELAY_MS = 250;
 
 export async function openConnection(
   { host, port }: HostAndPort,
-  lookup: Lookup,
+  lookup: HostLookup,
   signal: AbortSignal,
 ): Promise<Socket> {
   const addresses = isIP(host)
     ? [host]
-    : await addressesOf(host, lookup, signal);
+    : await resolveHostname(host, lookup, signal);
   signal.throwIfAborted();
-  return connectToFirst(alternateFamilies(addresses), port, signal);
+  return connectToFastestAddress(interleaveIpFamilies(addresses), port, signal);
 }
 
 export function hostOf({ hostname }: URL): string {
@@ -33,7 +33,7 @@ export function hostOf({ hostname }: URL): string {
 }
 
 /** Takes IPv6 and IPv4 addresses in turn, because those of one family tend to fail together. */
-export function alternateFamilies(
+export function interleaveIpFamilies(
   addresses: readonly string[],
 ): readonly string[] {
   const family = isIP(addresses[0] ?? "");
@@ -44,15 +44,15 @@ export function alternateFamilies(
     .filter((address) => address !== undefined);
 }
 
-async function addressesOf(
+async function resolveHostname(
   hostname: string,
-  lookup: Lookup,
+  lookup: HostLookup,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   try {
     return await unlessAborted(lookup(hostname), signal);
   } catch (error) {
-    const code = codeOf(error);
+    const code = errorCodeOf(error);
     if (code === "aborted") throw error;
     const reason =
       code === "timeout" || code === "EAI_AGAIN"
@@ -63,7 +63,7 @@ async function addressesOf(
   }
 }
 
-function connectToFirst(
+function connectToFastestAddress(
   addresses: readonly string[],
   port: number,
   signal: AbortSignal,

@@ -8,22 +8,22 @@ import type { Duplex } from "node:stream";
 import type { ConnectionOptions } from "node:tls";
 import type { HttpClient, HttpProxy } from "../config/client/http-client.ts";
 import { hostOf, openConnection } from "./connection.ts";
-import { type Network, secureContextOf } from "./network.ts";
+import { type Network, loadSecureContext } from "./network.ts";
 import { RequestError } from "./request-error.ts";
 
 /** Where to connect if a URL cannot express it. No proxy is used then. */
-export type Route =
+export type ConnectionRoute =
   | { readonly socketPath: string }
   /** An IPv6 address with its interface: fe80::1%eth0 */
   | { readonly hostname: string };
 
-export interface Exchange {
+export interface PreparedRequest {
   readonly client: HttpClient;
   readonly network: Network;
   readonly method: string;
   /** The URL without a login. */
   readonly url: URL;
-  readonly route: Route | undefined;
+  readonly route: ConnectionRoute | undefined;
   readonly headers: Readonly<Record<string, string>> | undefined;
   readonly body: string | undefined;
   readonly signal: AbortSignal;
@@ -31,7 +31,9 @@ export interface Exchange {
 }
 
 /** Resolves when the headers of the response have arrived. */
-export async function exchange(what: Exchange): Promise<IncomingMessage> {
+export async function sendPreparedRequest(
+  what: PreparedRequest,
+): Promise<IncomingMessage> {
   const { client, network, method, url, route, body, signal } = what;
   const { proxy, tls } = client;
   const isTls = url.protocol === "https:";
@@ -47,22 +49,28 @@ export async function exchange(what: Exchange): Promise<IncomingMessage> {
     servername: tls.servername,
     rejectUnauthorized: tls.rejectUnauthorized,
     secureContext: isTls
-      ? await secureContextOf(network, tls, signal)
+      ? await loadSecureContext(network, tls, signal)
       : undefined,
   };
   if (proxy === undefined || route !== undefined) {
-    return request(url, options, await open(url, what), what);
+    return requestOverSocket(url, options, await openSocket(url, what), what);
   }
-  if (isTls) return request(url, options, await openTunnel(proxy, what), what);
+  if (isTls)
+    return requestOverSocket(
+      url,
+      options,
+      await openProxyTunnel(proxy, what),
+      what,
+    );
   const headers = { ...options.headers, ...proxy.headers };
   const path = url.origin + url.pathname + url.search;
-  const socket = await open(new URL(proxy.origin), what);
-  return request(url, { ...options, path, headers }, socket, what);
+  const socket = await openSocket(new URL(proxy.origin), what);
+  return requestOverSocket(url, { ...options, path, headers }, socket, what);
 }
 
-async function open(
+async function openSocket(
   url: URL,
-  { route, network, signal }: Exchange,
+  { route, network, signal }: PreparedRequest,
 ): Promise<Duplex> {
   if (route !== undefined && "socketPath" in route) {
     const socket = connect({ path: route.socketPath, signal });
@@ -77,9 +85,12 @@ function portOf({ protocol, port }: URL): number {
   return Number(port || (protocol === "https:" ? 443 : 80));
 }
 
-async function openTunnel(proxy: HttpProxy, what: Exchange): Promise<Duplex> {
+async function openProxyTunnel(
+  proxy: HttpProxy,
+  what: PreparedRequest,
+): Promise<Duplex> {
   const { url, signal } = what;
-  const toProxy = await open(new URL(proxy.origin), what);
+  const toProxy = await openSocket(new URL(proxy.origin), what);
   const path = `${url.hostname}:${portOf(url)}`;
   const headers = { ...proxy.headers, Host: path };
   const createConnection = () => toProxy;
@@ -106,11 +117,11 @@ async function openTunnel(proxy: HttpProxy, what: Exchange): Promise<Duplex> {
   });
 }
 
-async function request(
+async function requestOverSocket(
   url: URL,
   options: RequestOptions & ConnectionOptions,
   socket: Duplex,
-  { body, signal, onSent }: Exchange,
+  { body, signal, onSent }: PreparedRequest,
 ): Promise<IncomingMessage> {
   const isTls = url.protocol === "https:";
   // node:https is loaded only for TLS, because it takes memory.

@@ -1,17 +1,19 @@
 // Asks the system's resolver for the addresses of a name, without letting a dead name server occupy all threads.
 import dns from "node:dns";
-import { codeOf } from "../text.ts";
+import { errorCodeOf } from "../text.ts";
 
 /** Resolves with at least one IP address, the preferred one first. */
-export type Lookup = (hostname: string) => Promise<readonly string[]>;
+export type HostLookup = (hostname: string) => Promise<readonly string[]>;
 
 /** packaging/start.sh provides 8 threads for lookups, and half of them are kept for the receivers. */
 const MAX_LOW_PRIORITY_LOOKUPS = 4;
 
-export const systemLookup = sharedLookup(Infinity);
+export const systemLookup = createDeduplicatedLookup(Infinity);
 
 /** The lookup for requests to many hosts, which must leave threads to the receivers. */
-export const lowPriorityLookup = sharedLookup(MAX_LOW_PRIORITY_LOOKUPS);
+export const lowPriorityLookup = createDeduplicatedLookup(
+  MAX_LOW_PRIORITY_LOOKUPS,
+);
 
 /**
  * The resolver is created at startup, because that reads /etc/resolv.conf on the main thread, which must not delay a
@@ -24,11 +26,11 @@ const resolver = new dns.promises.Resolver({ tries: 1 });
  * nsswitch.conf, such as `myhostname`, getaddrinfo(3) reports the same error while all name servers are down. So they
  * are asked directly.
  */
-export async function isNoSuchName(
+export async function isNonexistentHostname(
   hostname: string,
   lookupError: unknown,
 ): Promise<boolean> {
-  if (codeOf(lookupError) !== dns.NOTFOUND) return false;
+  if (errorCodeOf(lookupError) !== dns.NOTFOUND) return false;
   const denials: readonly string[] = [dns.NOTFOUND, dns.NODATA];
   const answers = await Promise.allSettled([
     resolver.resolve4(hostname),
@@ -36,7 +38,8 @@ export async function isNoSuchName(
   ]);
   return answers.every(
     (answer) =>
-      answer.status === "rejected" && denials.includes(codeOf(answer.reason)),
+      answer.status === "rejected" &&
+      denials.includes(errorCodeOf(answer.reason)),
   );
 }
 
@@ -45,7 +48,7 @@ export async function isNoSuchName(
  * retries would otherwise occupy all threads, and delay even a name from /etc/hosts.
  * @param limit how many names are looked up at once
  */
-function sharedLookup(limit: number): Lookup {
+function createDeduplicatedLookup(limit: number): HostLookup {
   const lookups = new Map<string, Promise<readonly string[]>>();
   const queue: (() => void)[] = [];
 

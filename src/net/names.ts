@@ -6,65 +6,67 @@ import type { Parsed } from "../api/schema.ts";
 import type { Instant } from "../instant.ts";
 import { waitAtMost } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
-import { codeOf } from "../text.ts";
-import { alternateFamilies } from "./connection.ts";
-import type { Lookup } from "./lookup.ts";
+import { errorCodeOf } from "../text.ts";
+import { interleaveIpFamilies } from "./connection.ts";
+import type { HostLookup } from "./lookup.ts";
 
 /**
  * If DNS takes longer than this, the last known addresses are used. The lookup goes on, and updates them for the next
  * request.
  */
-const ANSWER_WITHIN_MS = 200;
+const DNS_WAIT_MS = 200;
 /** Known addresses expire at this age, which the manual names. It covers a cluster that was off over the holidays. */
-const MAX_AGE_MS = 7 * 86_400_000;
-const MAX_NAMES = 64;
-const MAX_ADDRESSES = 8;
+const MAX_ADDRESS_AGE_MS = 7 * 86_400_000;
+const MAX_CACHED_HOSTS = 64;
+const MAX_ADDRESSES_PER_HOST = 8;
 
-const knownNameSchema = v.object({
+const cachedHostSchema = v.object({
   hostname: v.pipe(v.string(), v.maxLength(255)),
   addresses: v.pipe(
     v.array(v.string()),
     v.minLength(1),
-    v.maxLength(MAX_ADDRESSES),
+    v.maxLength(MAX_ADDRESSES_PER_HOST),
     v.everyItem((address) => isIP(address) !== 0),
   ),
   /** The time of the answer, on the real-time clock, because it has to outlast a reboot. */
   resolvedAtMs: v.number(),
 });
 
-const savedSchema = v.object({
-  addresses: v.pipe(v.array(knownNameSchema), v.maxLength(MAX_NAMES)),
+const savedDnsCacheSchema = v.object({
+  addresses: v.pipe(v.array(cachedHostSchema), v.maxLength(MAX_CACHED_HOSTS)),
 });
 
-type KnownName = Parsed<typeof knownNameSchema>;
-export type SavedNames = Parsed<typeof savedSchema>;
+type CachedHost = Parsed<typeof cachedHostSchema>;
+export type SavedDnsCache = Parsed<typeof savedDnsCacheSchema>;
 
-export interface Names {
+export interface DnsCache {
   /** Always asks the name servers, so that a receiver that has moved is found at once. */
-  readonly lookup: Lookup;
+  readonly lookup: HostLookup;
   /** The state for the journal, as plain JSON. */
-  readonly saved: () => SavedNames;
+  readonly saved: () => SavedDnsCache;
   /** Restores the cached addresses from the journal. Invalid data is ignored. */
   readonly restore: (saved: unknown) => void;
 }
 
-interface NamesDeps {
-  readonly lookup: Lookup;
+interface DnsCacheDeps {
+  readonly lookup: HostLookup;
   /** Whether a lookup failed because the name does not exist, rather than because no name server answered. */
   readonly isNoSuchName: (hostname: string, error: unknown) => Promise<boolean>;
   readonly log: Log;
   readonly now: () => Instant;
 }
 
-export function rememberNames(deps: NamesDeps): Names {
+export function createDnsCache(deps: DnsCacheDeps): DnsCache {
   const { log, now } = deps;
   /** The name that was resolved longest ago comes first. */
-  let names: readonly KnownName[] = [];
+  let names: readonly CachedHost[] = [];
   /** The entries whose renewal has failed, which is logged once. */
-  const stale = new WeakSet<KnownName>();
+  const stale = new WeakSet<CachedHost>();
 
   const unexpired = () =>
-    names.filter((each) => now().realtimeMs - each.resolvedAtMs <= MAX_AGE_MS);
+    names.filter(
+      (each) => now().realtimeMs - each.resolvedAtMs <= MAX_ADDRESS_AGE_MS,
+    );
   const lastKnown = (hostname: string) =>
     unexpired().find((each) => each.hostname === hostname);
 
@@ -83,11 +85,14 @@ export function rememberNames(deps: NamesDeps): Names {
     const previous = lastKnown(hostname);
     if (previous !== undefined && stale.has(previous))
       log.info({ hostname }, "The name is resolved again");
-    const addresses = alternateFamilies(found).slice(0, MAX_ADDRESSES);
+    const addresses = interleaveIpFamilies(found).slice(
+      0,
+      MAX_ADDRESSES_PER_HOST,
+    );
     names = [
       ...names.filter((each) => each.hostname !== hostname),
       { hostname, addresses, resolvedAtMs: now().realtimeMs },
-    ].slice(-MAX_NAMES);
+    ].slice(-MAX_CACHED_HOSTS);
   }
 
   async function noteFailure(hostname: string, error: unknown): Promise<void> {
@@ -98,7 +103,7 @@ export function rememberNames(deps: NamesDeps): Names {
     } else if (!stale.has(known)) {
       stale.add(known);
       log.warn(
-        { hostname, code: codeOf(error), addresses: known.addresses },
+        { hostname, code: errorCodeOf(error), addresses: known.addresses },
         "Cannot resolve a name, so its last known addresses are used: check this node's name servers",
       );
     }
@@ -107,17 +112,17 @@ export function rememberNames(deps: NamesDeps): Names {
   return {
     async lookup(hostname) {
       const renewal = renew(hostname);
-      await waitAtMost(ANSWER_WITHIN_MS, renewal);
+      await waitAtMost(DNS_WAIT_MS, renewal);
       return lastKnown(hostname)?.addresses ?? renewal;
     },
     saved: () => ({ addresses: unexpired() }),
     restore(saved) {
-      const { success, output } = v.safeParse(savedSchema, saved);
+      const { success, output } = v.safeParse(savedDnsCacheSchema, saved);
       if (!success) return;
       const older = output.addresses.filter(
         ({ hostname }) => lastKnown(hostname) === undefined,
       );
-      names = [...older, ...names].slice(-MAX_NAMES);
+      names = [...older, ...names].slice(-MAX_CACHED_HOSTS);
     },
   };
 }

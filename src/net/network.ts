@@ -4,17 +4,20 @@ import type { SecureContext, SecureContextOptions } from "node:tls";
 import type { HttpClient } from "../config/client/http-client.ts";
 import { hostOf } from "./connection.ts";
 import { unlessAborted } from "./deadline.ts";
-import { type Lookup, systemLookup } from "./lookup.ts";
+import { type HostLookup, systemLookup } from "./lookup.ts";
 import { RequestError } from "./request-error.ts";
-import { cacheSecureContexts, type SecureContexts } from "./secure-context.ts";
+import {
+  createSecureContextCache,
+  type SecureContextCache,
+} from "./secure-context.ts";
 
 export interface Network {
-  readonly lookup: Lookup;
-  readonly secureContexts: SecureContexts;
+  readonly lookup: HostLookup;
+  readonly secureContexts: SecureContextCache;
 }
 
-export function createNetwork(lookup: Lookup = systemLookup): Network {
-  return { lookup, secureContexts: cacheSecureContexts() };
+export function createNetwork(lookup: HostLookup = systemLookup): Network {
+  return { lookup, secureContexts: createSecureContextCache() };
 }
 
 /** Resolves the name and loads the TLS settings for this URL, but does not connect. Never rejects. */
@@ -38,7 +41,7 @@ export async function prepareConnection(
  * Returns the TLS context. If the system's CA certificates cannot be read before the request times out, the error blames
  * the disk.
  */
-export async function secureContextOf(
+export async function loadSecureContext(
   { secureContexts }: Network,
   tls: SecureContextOptions,
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 // Why a request got no response. Path, query and login of a URL can be secrets, and are never part of a message.
 import * as v from "valibot";
-import { codeOf, errorText } from "../text.ts";
+import { errorCodeOf, errorText } from "../text.ts";
 
 export type RequestErrorCode =
   | "timeout"
@@ -73,25 +73,25 @@ export function toRequestError(error: unknown): RequestError {
     const code = PLAIN_HTTP_ERRORS.includes(tlsReason) ? "not-tls" : "tls";
     return new RequestError(code, `TLS failed: ${tlsReason}`);
   }
-  if (codeOf(error).startsWith("HPE_")) {
+  if (errorCodeOf(error).startsWith("HPE_")) {
     return new RequestError("not-http", "the response is not valid HTTP");
   }
-  const code = codesByNodeError[codeOf(error)] ?? "other";
+  const code = codesByNodeError[errorCodeOf(error)] ?? "other";
   if (code === "wrong-name") {
     // Remove the trailing colon that Node.js leaves if the certificate has no IP addresses to list.
     const message = text.replace(/: $/, "");
-    return new RequestError(code, message, certifiedName(error));
+    return new RequestError(code, message, dnsNameInCertificate(error));
   }
   return code === "closed"
     ? new RequestError(code, "connection closed without a response")
     : new RequestError(code, text);
 }
 
-const withCertificate = v.object({
+const certificateErrorSchema = v.object({
   cert: v.object({ subjectaltname: v.string() }),
 });
 
-function certifiedName(error: unknown): string | undefined {
-  if (!v.is(withCertificate, error)) return undefined;
+function dnsNameInCertificate(error: unknown): string | undefined {
+  if (!v.is(certificateErrorSchema, error)) return undefined;
   return /DNS:(?!localhost\b)([^,]+)/.exec(error.cert.subjectaltname)?.[1];
 }

@@ -2,10 +2,10 @@
 // certificates, which take megabytes and block for 25 ms when parsed.
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { systemAuthorities } from "../config/client/system-authorities.ts";
-import { inBackground } from "../runtime/background.ts";
+import { readSystemCaBundles } from "../config/client/system-authorities.ts";
+import { createSerialTask } from "../runtime/background.ts";
 
-export interface SecureContexts {
+export interface SecureContextCache {
   /** Waits for the disk only until the system's authorities have been read once. */
   readonly get: (tls: SecureContextOptions) => Promise<SecureContext>;
   /**
@@ -18,9 +18,9 @@ export interface SecureContexts {
 /** The cache is limited, because each renewal of a client certificate adds a context. */
 const MAX_CONTEXTS = 8;
 
-export function cacheSecureContexts(
-  readAuthorities = systemAuthorities,
-): SecureContexts {
+export function createSecureContextCache(
+  readAuthorities = readSystemCaBundles,
+): SecureContextCache {
   /** The contexts, by their settings. The one that was used longest ago comes first. */
   const contexts = new Map<string, SecureContext>();
   let authorities: Promise<Buffer[] | undefined> | undefined;
@@ -51,5 +51,5 @@ export function cacheSecureContexts(
     contexts.clear();
   }
 
-  return { get, refresh: inBackground(refresh).start };
+  return { get, refresh: createSerialTask(refresh).start };
 }

@@ -6,10 +6,14 @@ import {
   statusSchema,
 } from "../api/status.ts";
 import { upgradeStatus } from "../api/upgrade-status.ts";
-import { type Answer, ask, parseAnswer } from "./ask.ts";
-import { failureAt, portTarget, type ExporterTarget } from "./target.ts";
+import {
+  type QueryResult,
+  queryExporter,
+  parseExporterResponse,
+} from "./ask.ts";
+import { failureForTarget, portTarget, type ExporterTarget } from "./target.ts";
 
-export interface Exporter {
+export interface ReachedExporter {
   /** Where the exporter answered. */
   readonly target: ExporterTarget;
   readonly status: StatusDocument;
@@ -29,16 +33,16 @@ interface ClockOffset {
  * JSON that is nested deeper is refused, because unknown fields are kept and could overflow the stack in
  * `JSON.stringify`.
  */
-const MAX_DEPTH = 32;
+const MAX_JSON_DEPTH = 32;
 
 /** Tells a damaged status from the JSON of another program. */
-const anyStatus = v.object({ quorum: v.unknown() });
+const minimalStatusSchema = v.object({ quorum: v.unknown() });
 
-export async function askStatus(
+export async function fetchExporterStatus(
   target: ExporterTarget,
-): Promise<Answer<Exporter>> {
+): Promise<QueryResult<ReachedExporter>> {
   const startMs = performance.now();
-  const answer = await ask(target, {
+  const answer = await queryExporter(target, {
     path: "/api/v1/status",
     schema: v.unknown(),
   });
@@ -46,10 +50,14 @@ export async function askStatus(
   const middleMs = Date.now() - uncertaintyMs;
   if (answer.failure) return answer;
   const json = answer.value;
-  if (!v.is(anyStatus, json) || isDeeperThan(MAX_DEPTH, json)) {
-    return { failure: failureAt(target, "foreign") };
+  if (!v.is(minimalStatusSchema, json) || isDeeperThan(MAX_JSON_DEPTH, json)) {
+    return { failure: failureForTarget(target, "foreign") };
   }
-  const parsed = parseAnswer<ReceivedStatus>(target, statusSchema, json);
+  const parsed = parseExporterResponse<ReceivedStatus>(
+    target,
+    statusSchema,
+    json,
+  );
   if (parsed.failure) return parsed;
   const status = upgradeStatus(parsed.value);
   const offsetMs = Date.parse(status.time) - middleMs;
@@ -59,20 +67,22 @@ export async function askStatus(
 }
 
 /** Sends one request to one address of an exporter. Never rejects. */
-export type Query<Value> = (target: ExporterTarget) => Promise<Answer<Value>>;
-
-/** Like `askStatus`, but tries again with TLS if the port closes a plain connection. */
-export function reachExporter(
+export type ExporterQuery<Value> = (
   target: ExporterTarget,
-): Promise<Answer<Exporter>> {
-  return withTlsIfNeeded(target, askStatus);
+) => Promise<QueryResult<Value>>;
+
+/** Like `fetchExporterStatus`, but tries again with TLS if the port closes a plain connection. */
+export function fetchStatusDetectingTls(
+  target: ExporterTarget,
+): Promise<QueryResult<ReachedExporter>> {
+  return withTlsIfNeeded(target, fetchExporterStatus);
 }
 
 /** Switches to TLS if the port closes a plain connection, as an exporter with TLS does. */
 export async function withTlsIfNeeded<Value>(
   target: ExporterTarget,
-  query: Query<Value>,
-): Promise<Answer<Value>> {
+  query: ExporterQuery<Value>,
+): Promise<QueryResult<Value>> {
   const plain = await query(target);
   if (target.kind === "socket" || plain.failure?.code !== "closed")
     return plain;
@@ -84,7 +94,10 @@ export async function withTlsIfNeeded<Value>(
 }
 
 /** Whether the exporter uses TLS, or undefined if it does not report its listeners. */
-export function servesTls({ target, status }: Exporter): boolean | undefined {
+export function servesTls({
+  target,
+  status,
+}: ReachedExporter): boolean | undefined {
   if (target.kind === "port" && target.address.scheme === "https") return true;
   return status.listeners?.some(({ scheme }) => scheme === "https");
 }

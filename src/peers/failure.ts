@@ -41,7 +41,7 @@ interface FailureDetails {
  * The stages at which a request can fail, in order. If all addresses of a node fail, the latest stage is the most
  * informative.
  */
-const stages = [
+const requestStages = [
   "name",
   "route",
   "port",
@@ -52,26 +52,30 @@ const stages = [
   "content",
 ] as const;
 
-interface Kind {
-  readonly stage: (typeof stages)[number];
+interface FailureDescription {
+  readonly stage: (typeof requestStages)[number];
   readonly reason: string;
   /** @param file the path of the client file */
   readonly fix?: (file: string) => string;
 }
 
-const setAddress = (file: string) =>
+const setAddressAdvice = (file: string) =>
   `Set the address of the node's exporter under "peers" in ${file}.`;
-const checkNetwork = (file: string) =>
+const checkNetworkAdvice = (file: string) =>
   `Check that the node is up and that no firewall blocks the port. To use another network, set "peers" in ${file}.`;
-const checkLog = () =>
+const checkLogAdvice = () =>
   `Check "journalctl -u votequorum-exporter" on that node.`;
 
-const kinds: Readonly<Record<FailureCode, Kind>> = {
-  "no-address": { stage: "name", reason: "no usable address", fix: setAddress },
+const descriptionsByCode: Readonly<Record<FailureCode, FailureDescription>> = {
+  "no-address": {
+    stage: "name",
+    reason: "no usable address",
+    fix: setAddressAdvice,
+  },
   "unknown-host": {
     stage: "name",
     reason: "host name not found",
-    fix: setAddress,
+    fix: setAddressAdvice,
   },
   "no-socket": { stage: "name", reason: "does not exist" },
   aborted: { stage: "name", reason: "cancelled" },
@@ -79,14 +83,18 @@ const kinds: Readonly<Record<FailureCode, Kind>> = {
   "no-interface": {
     stage: "route",
     reason: "address without interface",
-    fix: setAddress,
+    fix: setAddressAdvice,
   },
   unreachable: {
     stage: "route",
     reason: "host unreachable",
-    fix: checkNetwork,
+    fix: checkNetworkAdvice,
   },
-  timeout: { stage: "route", reason: "no answer in time", fix: checkNetwork },
+  timeout: {
+    stage: "route",
+    reason: "no answer in time",
+    fix: checkNetworkAdvice,
+  },
   proxy: {
     stage: "route",
     reason: "the proxy refused",
@@ -99,22 +107,30 @@ const kinds: Readonly<Record<FailureCode, Kind>> = {
       `Check that the exporter is running. If it listens on another address or port, set "peers" in ${file}.`,
   },
   other: { stage: "protocol", reason: "the request failed" },
-  closed: { stage: "protocol", reason: "connection closed", fix: checkLog },
-  redirect: { stage: "protocol", reason: "invalid redirect", fix: setAddress },
+  closed: {
+    stage: "protocol",
+    reason: "connection closed",
+    fix: checkLogAdvice,
+  },
+  redirect: {
+    stage: "protocol",
+    reason: "invalid redirect",
+    fix: setAddressAdvice,
+  },
   "not-http": {
     stage: "protocol",
     reason: "the response is not HTTP",
-    fix: setAddress,
+    fix: setAddressAdvice,
   },
   foreign: {
     stage: "protocol",
     reason: "the response is not from votequorum-exporter",
-    fix: setAddress,
+    fix: setAddressAdvice,
   },
   "too-large": {
     stage: "protocol",
     reason: "the response is too large",
-    fix: setAddress,
+    fix: setAddressAdvice,
   },
   "not-tls": {
     stage: "protocol",
@@ -183,19 +199,27 @@ const kinds: Readonly<Record<FailureCode, Kind>> = {
     reason: "too many requests",
     fix: () => "Try again, or raise rate_limit in the node's web config.",
   },
-  "http-status": { stage: "content", reason: "HTTP error", fix: checkLog },
-  damaged: { stage: "content", reason: "invalid response", fix: checkLog },
+  "http-status": {
+    stage: "content",
+    reason: "HTTP error",
+    fix: checkLogAdvice,
+  },
+  damaged: {
+    stage: "content",
+    reason: "invalid response",
+    fix: checkLogAdvice,
+  },
 };
 
 /** The reason for a failure is cut off here, because it can quote the peer's response. */
 const MAX_REASON_LENGTH = 200;
 
-export function failureOf(
+export function createQueryFailure(
   code: FailureCode,
   where: string,
   details: FailureDetails = {},
 ): QueryFailure {
-  const kind = kinds[code];
+  const kind = descriptionsByCode[code];
   const {
     reason = kind.reason,
     port,
@@ -210,7 +234,7 @@ export function mostUsefulFailure(
   failures: readonly QueryFailure[],
 ): QueryFailure | undefined {
   const progress = ({ code }: QueryFailure) =>
-    stages.indexOf(kinds[code].stage);
+    requestStages.indexOf(descriptionsByCode[code].stage);
   return [...failures].sort((a, b) => progress(b) - progress(a))[0];
 }
 
@@ -226,7 +250,9 @@ export function explainFailures(
   }[],
 ): string[] {
   const failed = nodes.flatMap(({ name, failure }) =>
-    failure ? [{ name, reason: withPort(failure), fix: failure.fix }] : [],
+    failure
+      ? [{ name, reason: reasonWithPort(failure), fix: failure.fix }]
+      : [],
   );
   return [...new Set(failed.map(({ fix }) => fix))].map((fix) => {
     const group = failed.filter((node) => node.fix === fix);
@@ -240,14 +266,16 @@ export function explainFailures(
 }
 
 /** Whether the failure is what a host that is off, or an exporter that is not running, would cause. */
-export function isNoAnswer({ code }: QueryFailure): boolean {
-  const { stage } = kinds[code];
+export function isUnreachableFailure({ code }: QueryFailure): boolean {
+  const { stage } = descriptionsByCode[code];
   return stage === "route" || stage === "port";
 }
 
-function withPort(failure: QueryFailure): string {
+function reasonWithPort(failure: QueryFailure): string {
   const { code, reason, port } = failure;
   if (port === undefined) return reason;
-  if (isNoAnswer(failure)) return `${reason} on port ${port}`;
-  return kinds[code].stage === "protocol" ? `${reason} (port ${port})` : reason;
+  if (isUnreachableFailure(failure)) return `${reason} on port ${port}`;
+  return descriptionsByCode[code].stage === "protocol"
+    ? `${reason} (port ${port})`
+    : reason;
 }

@@ -4,30 +4,30 @@ import { withoutDomain } from "../api/node-names.ts";
 import { readClientFile } from "../config/client/client-file.ts";
 import type { CommandLine, Environment } from "../config/flags/command-line.ts";
 import type { ClientFlags } from "../config/flags/flag-table.ts";
-import { createClient } from "../net/client.ts";
-import { controlTarget } from "./ask.ts";
+import { createHttpClient } from "../net/client.ts";
+import { controlSocketTarget } from "./ask.ts";
 import {
-  askStatus,
-  type Exporter,
-  reachExporter,
+  fetchExporterStatus,
+  type ReachedExporter,
+  fetchStatusDetectingTls,
   servesTls,
 } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
 import {
   type PeerAccess,
-  LOCALHOST,
+  DEFAULT_LOCAL_ADDRESS,
   portTarget,
   type ExporterTarget,
 } from "./target.ts";
 
-export interface FirstExporter extends Exporter {
+export interface FirstExporter extends ReachedExporter {
   /** Whether the exporter was found without `--url`. */
   readonly isLocal: boolean;
   /** The settings with which its peers are queried. */
   readonly access: PeerAccess;
 }
 
-export type ExporterSearch =
+export type FindExporterResult =
   | { readonly exporter: FirstExporter; readonly failures?: undefined }
   /** One failure for each place that was tried. */
   | {
@@ -35,28 +35,28 @@ export type ExporterSearch =
       readonly failures: readonly QueryFailure[];
     };
 
-const always = () => Promise.resolve(true);
-const never = () => Promise.resolve(false);
+const resolveTrue = () => Promise.resolve(true);
+const resolveFalse = () => Promise.resolve(false);
 
 /** Rejects with a `ClientFileError` if the client file is invalid. */
 export async function findExporter(
   { flags }: CommandLine<ClientFlags>,
   env: Environment,
-): Promise<ExporterSearch> {
+): Promise<FindExporterResult> {
   const { url } = flags;
   const isLocal = url === undefined;
-  const access = await readAccess(flags, env);
+  const access = await readPeerAccess(flags, env);
   const targets = isLocal
     ? localTargets(access)
     : [portTarget(url.address, access)];
   const failures: QueryFailure[] = [];
   for (const target of targets) {
-    const { value: exporter, failure } = await reachExporter(target);
+    const { value: exporter, failure } = await fetchStatusDetectingTls(target);
     if (failure) {
       failures.push(withFirstExporterAdvice(failure, isLocal));
       continue;
     }
-    const usesTls = servesTls(exporter) ? always : access.usesTls;
+    const usesTls = servesTls(exporter) ? resolveTrue : access.usesTls;
     return {
       exporter: { ...exporter, isLocal, access: { ...access, usesTls } },
     };
@@ -89,7 +89,7 @@ function withFirstExporterAdvice(
   return fix === undefined ? failure : { ...failure, fix };
 }
 
-async function readAccess(
+async function readPeerAccess(
   flags: ClientFlags,
   env: Environment,
 ): Promise<PeerAccess> {
@@ -99,10 +99,12 @@ async function readAccess(
   const access: PeerAccess = {
     file,
     env,
-    send: createClient(file),
+    send: createHttpClient(file),
     urlLogin,
     // A login in --url is sent even without TLS, because the user has typed it there, and may be asking another cluster.
-    usesTls: urlLogin ? never : () => (isHostSecured ??= hostUsesTls(access)),
+    usesTls: urlLogin
+      ? resolveFalse
+      : () => (isHostSecured ??= hostUsesTls(access)),
   };
   return access;
 }
@@ -115,23 +117,30 @@ function localTargets(access: PeerAccess): readonly ExporterTarget[] {
   const shortName = (name: string) => withoutDomain(name).toLowerCase();
   const listed = [...access.file.peers]
     .filter(([node]) => shortName(node) === shortName(hostname()))
-    .map(([, address]) => ({ ...LOCALHOST, ...address }));
+    .map(([, address]) => ({ ...DEFAULT_LOCAL_ADDRESS, ...address }));
   // Use an entry only if it alone matches this host's name. With db.site1 and db.site2, the wrong one could pass for this
   // host.
-  const addresses = listed.length === 1 ? [LOCALHOST, ...listed] : [LOCALHOST];
+  const addresses =
+    listed.length === 1
+      ? [DEFAULT_LOCAL_ADDRESS, ...listed]
+      : [DEFAULT_LOCAL_ADDRESS];
   return [
-    controlTarget(access.env),
+    controlSocketTarget(access.env),
     ...addresses.map((address) => portTarget(address, access)),
   ];
 }
 
 /** Whether the exporter of this host uses TLS. If there is none, the client file decides. */
 async function hostUsesTls(access: PeerAccess): Promise<boolean> {
-  const { value: exporter } = await askStatus(controlTarget(access.env));
+  const { value: exporter } = await fetchExporterStatus(
+    controlSocketTarget(access.env),
+  );
   const reported = exporter && servesTls(exporter);
   if (reported !== undefined) return reported;
-  const withoutLogin = { ...access, usesTls: always };
-  const { failure } = await askStatus(portTarget(LOCALHOST, withoutLogin));
+  const withoutLogin = { ...access, usesTls: resolveTrue };
+  const { failure } = await fetchExporterStatus(
+    portTarget(DEFAULT_LOCAL_ADDRESS, withoutLogin),
+  );
   const speaksHttp =
     failure === undefined || failure.code === "login-needs-tls";
   return !speaksHttp && (failure.code === "closed" || access.file.hasTlsConfig);

@@ -1,15 +1,15 @@
 // Reads the journal of one exporter page by page. All of it is needed, because an ongoing incident can have begun at any
 // time.
 import { eventListSchema, parseEvent } from "../api/events.ts";
-import { hasLostBeginning } from "../state/history/eviction.ts";
-import { ownEvents } from "../state/history/identity.ts";
-import { MAX_EVENTS } from "../journal/size.ts";
+import { wereOldestEventsEvicted } from "../state/history/eviction.ts";
+import { eventsOfCurrentIdentity } from "../state/history/identity.ts";
+import { MAX_JOURNAL_EVENTS } from "../journal/size.ts";
 import { isKnownEvent, type RecordedEvent } from "../state/quorum/change.ts";
 import type { NodeJournal } from "../why/records.ts";
-import { type Answer, ask } from "./ask.ts";
-import type { Exporter } from "./exporter.ts";
+import { type QueryResult, queryExporter } from "./ask.ts";
+import type { ReachedExporter } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
-import { failureAt } from "./target.ts";
+import { failureForTarget } from "./target.ts";
 
 interface PeerJournal {
   readonly journal: NodeJournal;
@@ -29,7 +29,7 @@ interface PageRange {
 const PAGE_SIZE = 1000;
 const MAX_PAGES = 50;
 /** The timeout for all pages together. */
-const TIMEOUT_MS = 20_000;
+const TOTAL_TIMEOUT_MS = 20_000;
 /** The timeout for one page is generous, because the journals of all nodes are downloaded at once. */
 const PAGE_TIMEOUT_MS = 10_000;
 
@@ -37,31 +37,31 @@ const PAGE_TIMEOUT_MS = 10_000;
  * Never rejects.
  * @param neededSinceMs by the exporter's clock. Older events are context, which may be incomplete.
  */
-export async function readJournal(
-  { target, status }: Exporter,
+export async function fetchPeerJournal(
+  { target, status }: ReachedExporter,
   neededSinceMs: number,
-): Promise<Answer<PeerJournal>> {
+): Promise<QueryResult<PeerJournal>> {
   const pagesById = status.eventKinds !== undefined;
-  const deadlineMs = performance.now() + TIMEOUT_MS;
+  const deadlineMs = performance.now() + TOTAL_TIMEOUT_MS;
   const events = new Map<number, RecordedEvent>();
   const ranges: PageRange[] = [{}];
   let isDamaged = false;
   let failure: QueryFailure | undefined;
 
-  for (let pages = 0; ranges[0] && events.size < MAX_EVENTS; pages++) {
+  for (let pages = 0; ranges[0] && events.size < MAX_JOURNAL_EVENTS; pages++) {
     const [range] = ranges;
     const timeoutMs = Math.min(
       PAGE_TIMEOUT_MS,
       Math.ceil(deadlineMs - performance.now()),
     );
-    const answer: Answer<{ events: unknown[] }> =
+    const answer: QueryResult<{ events: unknown[] }> =
       timeoutMs > 0 && pages < MAX_PAGES
-        ? await ask(target, {
-            path: pathOf(range, pagesById),
+        ? await queryExporter(target, {
+            path: eventsPagePath(range, pagesById),
             schema: eventListSchema,
             timeoutMs,
           })
-        : { failure: failureAt(target, "timeout") };
+        : { failure: failureForTarget(target, "timeout") };
     if (answer.failure) {
       ({ failure } = answer);
       break;
@@ -74,20 +74,22 @@ export async function readJournal(
     if (received.length === PAGE_SIZE) {
       ranges.unshift(
         ...(pagesById
-          ? restById(page)
-          : restByTime(page, range, neededSinceMs)),
+          ? remainingRangesById(page)
+          : remainingRangesByTime(page, range, neededSinceMs)),
       );
     }
   }
 
   const all = [...events.values()].sort((a, b) => a.id - b.id);
   if (isDamaged && all.length === 0)
-    return { failure: failureAt(target, "foreign") };
+    return { failure: failureForTarget(target, "foreign") };
   // If only a later page fails, keep the newest events, which have been read.
   if (failure && all.length === 0) return { failure };
   const isTruncated =
-    failure !== undefined || all.length >= MAX_EVENTS || hasLostBeginning(all);
-  const journal = ownEvents(
+    failure !== undefined ||
+    all.length >= MAX_JOURNAL_EVENTS ||
+    wereOldestEventsEvicted(all);
+  const journal = eventsOfCurrentIdentity(
     all.filter(isKnownEvent),
     status.nodeId ?? undefined,
   );
@@ -101,7 +103,7 @@ function validEvents(received: readonly unknown[]): readonly RecordedEvent[] {
     .map(({ value }) => value);
 }
 
-function pathOf(
+function eventsPagePath(
   { beforeId, sinceMs, untilMs }: PageRange,
   hasNewKinds: boolean,
 ): string {
@@ -115,7 +117,9 @@ function pathOf(
   return `/api/v1/events?${query.toString()}`;
 }
 
-function restById(page: readonly RecordedEvent[]): readonly PageRange[] {
+function remainingRangesById(
+  page: readonly RecordedEvent[],
+): readonly PageRange[] {
   return page.slice(-1).map(({ id }) => ({ beforeId: id }));
 }
 
@@ -123,7 +127,7 @@ function restById(page: readonly RecordedEvent[]): readonly PageRange[] {
  * Version 0.1.0 pages by time only. If its clock was set back, older events can have times within those of a full page.
  * So most of that time range is requested again, which leaves room on the page for such events.
  */
-function restByTime(
+function remainingRangesByTime(
   page: readonly RecordedEvent[],
   range: PageRange,
   neededSinceMs: number,

@@ -1,21 +1,24 @@
 // Collects what `why` needs from the exporters of all nodes: journals, clocks, timers and current views.
 import type { StatusDocument } from "../api/status.ts";
-import { clockOffset, clusterClock } from "../why/clocks/offsets.ts";
+import {
+  significantClockOffsetMs,
+  medianClock,
+} from "../why/clocks/offsets.ts";
 import {
   type ClusterRecords,
-  type CurrentView,
+  type CurrentNodeView,
   isTwoNode,
   type NodeId,
   type NodeRecord,
   syncTimeoutMs,
 } from "../why/records.ts";
-import { askStatus, type Exporter } from "./exporter.ts";
+import { fetchExporterStatus, type ReachedExporter } from "./exporter.ts";
 import type { QueryFailure } from "./failure.ts";
-import { readJournal } from "./journal-paging.ts";
+import { fetchPeerJournal } from "./journal-paging.ts";
 import { memberIds } from "../api/members.ts";
-import type { NodeAnswer } from "./peers.ts";
+import type { NodeStatusResult } from "./peers.ts";
 
-export interface Journals {
+export interface ClusterJournals {
   readonly cluster: ClusterRecords;
   /** The start of the time that was asked for, by the cluster's clock. */
   readonly sinceMs: number;
@@ -30,32 +33,35 @@ interface UnreadJournal {
 }
 
 /** A clock that seems to be off by more than this is measured again. */
-const SUSPECT_OFFSET_MS = 250;
+const SUSPECT_CLOCK_OFFSET_MS = 250;
 
 /** Reads the journals of all nodes, and never rejects. */
-export async function readJournals(
-  answers: readonly NodeAnswer[],
+export async function fetchClusterJournals(
+  answers: readonly NodeStatusResult[],
   lookBackMs: number,
-): Promise<Journals> {
+): Promise<ClusterJournals> {
   // Measure the clock offsets first, because downloading journals would delay the responses that are timed.
   const reached = await Promise.all(
     answers
       .filter((node) => node.failure === null)
       .map(async (node) => ({
         ...node,
-        exporter: await withBestClock(node.exporter),
+        exporter: await remeasureClockIfOff(node.exporter),
       })),
   );
-  const reference = clusterClock(reached.map(({ exporter }) => exporter.clock));
+  const reference = medianClock(reached.map(({ exporter }) => exporter.clock));
   const nowMs = Math.round(Date.now() + reference.offsetMs);
   const sinceMs = Math.max(0, nowMs - lookBackMs);
   const read = await Promise.all(
     reached.map(async (node) => {
-      const clockOffsetMs = clockOffset(node.exporter.clock, reference);
+      const clockOffsetMs = significantClockOffsetMs(
+        node.exporter.clock,
+        reference,
+      );
       return {
         ...node,
         clockOffsetMs,
-        answer: await readJournal(node.exporter, sinceMs + clockOffsetMs),
+        answer: await fetchPeerJournal(node.exporter, sinceMs + clockOffsetMs),
       };
     }),
   );
@@ -98,15 +104,17 @@ export async function readJournals(
 }
 
 /** Measures the exporter's clock again if needed, because connecting and logging in slowed down its first answer. */
-async function withBestClock(first: Exporter): Promise<Exporter> {
-  if (Math.abs(first.clock.offsetMs) < SUSPECT_OFFSET_MS) return first;
-  const { value: second = first } = await askStatus(first.target);
+async function remeasureClockIfOff(
+  first: ReachedExporter,
+): Promise<ReachedExporter> {
+  if (Math.abs(first.clock.offsetMs) < SUSPECT_CLOCK_OFFSET_MS) return first;
+  const { value: second = first } = await fetchExporterStatus(first.target);
   return second.clock.uncertaintyMs < first.clock.uncertaintyMs
     ? second
     : first;
 }
 
-function currentView({ quorum, links }: StatusDocument): CurrentView {
+function currentView({ quorum, links }: StatusDocument): CurrentNodeView {
   return {
     isQuorate: quorum?.quorate === true,
     lacksQdeviceVote: quorum?.qdevice?.voting === false,

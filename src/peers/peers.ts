@@ -1,41 +1,41 @@
 // Finds the exporters of all nodes, and makes sure that each answer comes from the node that was meant.
 import { isIPv6 } from "node:net";
 import {
-  findNodes,
+  findNodesByName,
   type NamedNode,
   namedNodes,
   ownNodeId,
 } from "../api/node-names.ts";
 import type { NodeIdentity } from "../api/identity.ts";
-import { stoppedIds } from "../api/members.ts";
+import { cleanlyStoppedNodeIds } from "../api/members.ts";
 import type { StatusDocument, StatusListener } from "../api/status.ts";
 import type { PeerAddress } from "../config/client/client-file.ts";
-import type { Answer } from "./ask.ts";
+import type { QueryResult } from "./ask.ts";
 import {
-  askStatus,
-  type Exporter,
-  type Query,
+  fetchExporterStatus,
+  type ReachedExporter,
+  type ExporterQuery,
   withTlsIfNeeded,
 } from "./exporter.ts";
 import {
   type QueryFailure,
-  failureOf,
-  isNoAnswer,
+  createQueryFailure,
+  isUnreachableFailure,
   mostUsefulFailure,
 } from "./failure.ts";
 import type { FirstExporter } from "./find-exporter.ts";
 import {
-  type Address,
-  failureAt,
-  LOCALHOST,
+  type ExporterAddress,
+  failureForTarget,
+  DEFAULT_LOCAL_ADDRESS,
   portTarget,
   type ExporterTarget,
 } from "./target.ts";
 
-export type NodeAnswer = NamedNode &
+export type NodeStatusResult = NamedNode &
   (
     | {
-        readonly exporter: Exporter;
+        readonly exporter: ReachedExporter;
         readonly status: StatusDocument;
         readonly failure: null;
       }
@@ -60,15 +60,15 @@ export interface IdentifiedAnswer {
 }
 
 /** Asks all nodes of corosync's node list concurrently. Never rejects. */
-export async function askNodes(
+export async function fetchAllNodeStatuses(
   first: FirstExporter,
-): Promise<readonly NodeAnswer[]> {
+): Promise<readonly NodeStatusResult[]> {
   const answers = await Promise.all(
-    namedNodes(first.status).map(async (node): Promise<NodeAnswer> => {
+    namedNodes(first.status).map(async (node): Promise<NodeStatusResult> => {
       const { value: exporter, failure } =
         node.nodeId === ownNodeId(first.status)
           ? { value: first }
-          : await reachPeer(first, node);
+          : await fetchPeerStatus(first, node);
       return failure
         ? { ...node, exporter: null, status: null, failure }
         : { ...node, exporter, status: exporter.status, failure: null };
@@ -78,7 +78,7 @@ export async function askNodes(
     answers.map(({ nodeId, status }) => [nodeId, status?.hostname]),
   );
   const named = namedNodes(first.status, hostnames);
-  const stopped = stoppedIds(answers);
+  const stopped = cleanlyStoppedNodeIds(answers);
   return answers.map((answer, index) => ({
     ...(stopped.includes(answer.nodeId)
       ? withoutNetworkAdvice(answer)
@@ -88,29 +88,31 @@ export async function askNodes(
 }
 
 /** Removes the advice to check the firewall, for a node that is known to have been shut down. */
-function withoutNetworkAdvice(answer: NodeAnswer): NodeAnswer {
-  if (answer.failure === null || !isNoAnswer(answer.failure)) return answer;
+function withoutNetworkAdvice(answer: NodeStatusResult): NodeStatusResult {
+  if (answer.failure === null || !isUnreachableFailure(answer.failure))
+    return answer;
   return { ...answer, failure: { ...answer.failure, fix: "" } };
 }
 
 /** Asks one node for its status. */
-export function reachPeer(
+export function fetchPeerStatus(
   first: QueryingExporter,
   node: NamedNode,
-): Promise<Answer<Exporter>> {
-  return queryPeer(first, node, askStatus);
+): Promise<QueryResult<ReachedExporter>> {
+  return queryPeer(first, node, fetchExporterStatus);
 }
 
 /** Tries all addresses of a node at once, because a dead ring must not delay the answer. */
 export async function queryPeer<Value extends IdentifiedAnswer>(
   first: QueryingExporter,
   node: NamedNode,
-  query: Query<Value>,
-): Promise<Answer<Value>> {
-  const peers = addressesOf(first, node);
-  const tryAt = (base: Address) =>
-    peers.map((peer) => reachAddress(first, node, base, peer, query));
-  const [likely = LOCALHOST, ...others] = baseAddresses(first);
+  query: ExporterQuery<Value>,
+): Promise<QueryResult<Value>> {
+  const peers = peerAddresses(first, node);
+  const tryAt = (base: ExporterAddress) =>
+    peers.map((peer) => queryPeerAddress(first, node, base, peer, query));
+  const [likely = DEFAULT_LOCAL_ADDRESS, ...others] =
+    likelySchemesAndPorts(first);
   const attempts = tryAt(likely);
   const hasPort = peers.some(({ port }) => port !== undefined);
   const value = await firstSuccess([
@@ -126,19 +128,19 @@ export async function queryPeer<Value extends IdentifiedAnswer>(
   return {
     failure:
       mostUsefulFailure(failures) ??
-      failureOf("no-address", node.name, { clientFile }),
+      createQueryFailure("no-address", node.name, { clientFile }),
   };
 }
 
 /** The addresses of a node under `peers` in the client file, or else its ring addresses and its name. */
-function addressesOf(
+function peerAddresses(
   { access, status }: QueryingExporter,
   node: NamedNode,
 ): readonly PeerAddress[] {
   const nodes = access.file.peers.size > 0 ? namedNodes(status) : [];
   const listed = [...access.file.peers]
     .filter(([word]) =>
-      findNodes(nodes, word).some(({ nodeId }) => nodeId === node.nodeId),
+      findNodesByName(nodes, word).some(({ nodeId }) => nodeId === node.nodeId),
     )
     .map(([, address]) => address);
   if (listed.length > 0) return listed;
@@ -154,18 +156,19 @@ function addressesOf(
  * The schemes and ports to try on a peer, the most likely first: those of the exporter that was asked first, then the
  * default.
  */
-function baseAddresses({
+function likelySchemesAndPorts({
   isLocal,
   target,
   status,
-}: QueryingExporter): readonly Address[] {
-  const reached = target?.kind === "port" ? target.address : LOCALHOST;
+}: QueryingExporter): readonly ExporterAddress[] {
+  const reached =
+    target?.kind === "port" ? target.address : DEFAULT_LOCAL_ADDRESS;
   if (!isLocal) return [reached];
   const isLoopback = ({ host }: StatusListener) =>
     /^(?:127\.[\d.]+|::1)$/.test(host ?? "");
   const listeners = [...(status.listeners ?? [])]
     .sort((a, b) => Number(isLoopback(a)) - Number(isLoopback(b)))
-    .map(({ scheme, port }) => ({ ...LOCALHOST, scheme, port }));
+    .map(({ scheme, port }) => ({ ...DEFAULT_LOCAL_ADDRESS, scheme, port }));
   const scheme = listeners[0]?.scheme ?? reached.scheme;
   return [...listeners, { ...reached, scheme }].filter(
     ({ port }, index, all) =>
@@ -173,13 +176,13 @@ function baseAddresses({
   );
 }
 
-async function reachAddress<Value extends IdentifiedAnswer>(
+async function queryPeerAddress<Value extends IdentifiedAnswer>(
   first: QueryingExporter,
   node: NamedNode,
-  base: Address,
+  base: ExporterAddress,
   peer: PeerAddress,
-  query: Query<Value>,
-): Promise<Answer<Value>> {
+  query: ExporterQuery<Value>,
+): Promise<QueryResult<Value>> {
   const { access, isLocal } = first;
   const address = { ...base, ...peer };
   let answer = await withTlsIfNeeded(portTarget(address, access), query);
@@ -210,11 +213,14 @@ function checkIdentity(
   const { clusterName, nodeName, nodeId, config } = status;
   if (config !== null && clusterName !== own.clusterName) {
     const reason = `belongs to another cluster (${clusterName ?? "no name"})`;
-    return failureAt(target, "other-cluster", reason);
+    return failureForTarget(target, "other-cluster", reason);
   }
   // Compare the ring addresses too, because many clusters keep the same default name.
-  if (!node.addresses.includes(host) && haveSeparateRings(own, status)) {
-    return failureAt(target, "other-cluster");
+  if (
+    !node.addresses.includes(host) &&
+    haveDisjointRingAddresses(own, status)
+  ) {
+    return failureForTarget(target, "other-cluster");
   }
   const isMeant =
     nodeId === null
@@ -222,10 +228,10 @@ function checkIdentity(
       : nodeId === node.nodeId;
   if (isMeant) return undefined;
   const reason = `${host} is ${nodeName}, which runs with ID ${nodeId ?? "unknown"}`;
-  return failureAt(target, "other-node", reason);
+  return failureForTarget(target, "other-node", reason);
 }
 
-function haveSeparateRings(a: NodeIdentity, b: NodeIdentity): boolean {
+function haveDisjointRingAddresses(a: NodeIdentity, b: NodeIdentity): boolean {
   const ringAddresses = ({ config }: NodeIdentity) =>
     config?.nodes.flatMap(({ addresses }) => addresses) ?? [];
   const ours = new Set(ringAddresses(a));
@@ -239,7 +245,7 @@ function haveSeparateRings(a: NodeIdentity, b: NodeIdentity): boolean {
 
 /** Resolves as soon as one attempt succeeds, or with undefined when all have failed. */
 function firstSuccess<Value>(
-  attempts: readonly Promise<Answer<Value>>[],
+  attempts: readonly Promise<QueryResult<Value>>[],
 ): Promise<Value | undefined> {
   const values = attempts.map(async (attempt) => {
     const { value, failure } = await attempt;

@@ -1,7 +1,7 @@
 // Lets the service ask other exporters which messages they have delivered, and whether they can page. It finds them in
 // the same way as the commands do.
 import * as v from "valibot";
-import { type Report, reportsSchema } from "../api/messages.ts";
+import { type ReceiverReport, receiverReportsSchema } from "../api/messages.ts";
 import { namedNodes } from "../api/node-names.ts";
 import { identitySchema } from "../api/identity.ts";
 import type { StatusDocument } from "../api/status.ts";
@@ -9,41 +9,41 @@ import {
   type ClientFile,
   readClientFile,
 } from "../config/client/client-file.ts";
-import { withoutStalling } from "../runtime/background.ts";
+import { withBoundedWait } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
-import { createClient } from "../net/client.ts";
+import { createHttpClient } from "../net/client.ts";
 import type { Network } from "../net/network.ts";
 import { errorText } from "../text.ts";
-import { type Answer, ask } from "./ask.ts";
+import { type QueryResult, queryExporter } from "./ask.ts";
 import {
   type QueryingExporter,
   type IdentifiedAnswer,
   queryPeer,
-  reachPeer,
+  fetchPeerStatus,
 } from "./peers.ts";
-import { batchQuestions } from "./rounds.ts";
+import { batchPeerRequests } from "./rounds.ts";
 import type { ExporterTarget } from "./target.ts";
 
 /** The exporter sends itself a warm-up request after this time, by which it is listening and knows its node ID. */
 const WARM_UP_AFTER_MS = 5_000;
 /** If reading the client file takes longer than this, its previous content is used. */
-const READ_WITHIN_MS = 100;
+const CLIENT_FILE_TIMEOUT_MS = 100;
 
 /** An older version ignores the parameter, and answers with its whole status. */
 const MESSAGES_PATH = "/api/v1/status?view=messages";
 
-const answerSchema = v.object({
+const messagesResponseSchema = v.object({
   ...identitySchema.entries,
-  messages: v.fallback(reportsSchema, []),
+  messages: v.fallback(receiverReportsSchema, []),
 });
 
-interface Reported extends IdentifiedAnswer {
-  readonly reports: readonly Report[];
+interface MessagesResponse extends IdentifiedAnswer {
+  readonly reports: readonly ReceiverReport[];
 }
 
-export interface PeerReports {
+export interface PeerClient {
   /** Never rejects. A node that cannot be queried, or runs an older version, has no reports. */
-  readonly ask: (nodeId: number) => Promise<readonly Report[]>;
+  readonly ask: (nodeId: number) => Promise<readonly ReceiverReport[]>;
   /** Rejects with the reason if the node cannot be queried. */
   readonly askStatus: (nodeId: number) => Promise<StatusDocument>;
   /** The last valid client file. */
@@ -52,7 +52,7 @@ export interface PeerReports {
   readonly prepare: () => void;
 }
 
-interface PeerReportsDeps {
+interface PeerClientDeps {
   /** The status of this exporter. */
   readonly status: () => StatusDocument;
   readonly network: Network;
@@ -61,19 +61,19 @@ interface PeerReportsDeps {
   readonly readFile?: () => Promise<ClientFile>;
 }
 
-export function peerReports({
+export function createPeerClient({
   status,
   network,
   log,
   readFile = () => readClientFile(undefined),
-}: PeerReportsDeps): PeerReports {
+}: PeerClientDeps): PeerClient {
   /** The last failure that was logged, by node ID. */
   const failures = new Map<number, string>();
   /** The last valid client file. */
   let file: ClientFile | undefined;
   let whyNoFile = "the client file has not been read yet";
 
-  const reloadFile = withoutStalling(READ_WITHIN_MS, async () => {
+  const reloadFile = withBoundedWait(CLIENT_FILE_TIMEOUT_MS, async () => {
     try {
       file = await readFile();
     } catch (error) {
@@ -84,15 +84,15 @@ export function peerReports({
   async function readAsker(): Promise<QueryingExporter> {
     await reloadFile();
     if (file === undefined) throw new Error(whyNoFile);
-    return askerOf(status(), file, network);
+    return toQueryingExporter(status(), file, network);
   }
 
-  const askInRound = batchQuestions(() => {
+  const askInRound = batchPeerRequests(() => {
     const asker = readAsker();
-    return async (nodeId) => reportsOf(await asker, nodeId);
+    return async (nodeId) => fetchReportsOfNode(await asker, nodeId);
   });
 
-  async function askOrLog(nodeId: number): Promise<readonly Report[]> {
+  async function askOrLog(nodeId: number): Promise<readonly ReceiverReport[]> {
     try {
       const reports = await askInRound(nodeId);
       failures.delete(nodeId);
@@ -126,7 +126,7 @@ export function peerReports({
       const asker = await readAsker().catch(() => {
         throw new Error("this node cannot load its client file");
       });
-      return statusOf(asker, nodeId);
+      return fetchStatusOfNode(asker, nodeId);
     },
     clientFile: () => file,
     prepare() {
@@ -136,39 +136,45 @@ export function peerReports({
   };
 }
 
-async function reportsOf(
+async function fetchReportsOfNode(
   asker: QueryingExporter,
   nodeId: number,
-): Promise<readonly Report[]> {
+): Promise<readonly ReceiverReport[]> {
   const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
   if (node === undefined) return [];
-  const { value, failure } = await queryPeer(asker, node, askReports);
+  const { value, failure } = await queryPeer(
+    asker,
+    node,
+    fetchReportsFromTarget,
+  );
   if (failure) throw new Error(failure.reason);
   return value.reports;
 }
 
-async function statusOf(
+async function fetchStatusOfNode(
   asker: QueryingExporter,
   nodeId: number,
 ): Promise<StatusDocument> {
   const node = namedNodes(asker.status).find((each) => each.nodeId === nodeId);
   if (node === undefined) throw new Error("it is not in the node list");
-  const { value, failure } = await reachPeer(asker, node);
+  const { value, failure } = await fetchPeerStatus(asker, node);
   if (failure) throw new Error(failure.reason);
   return value.status;
 }
 
-async function askReports(target: ExporterTarget): Promise<Answer<Reported>> {
-  const answer = await ask(target, {
+async function fetchReportsFromTarget(
+  target: ExporterTarget,
+): Promise<QueryResult<MessagesResponse>> {
+  const answer = await queryExporter(target, {
     path: MESSAGES_PATH,
-    schema: answerSchema,
+    schema: messagesResponseSchema,
   });
   if (answer.failure) return answer;
   const { messages: reports, ...status } = answer.value;
   return { value: { target, status, reports } };
 }
 
-function askerOf(
+function toQueryingExporter(
   status: StatusDocument,
   file: ClientFile,
   network: Network,
@@ -181,7 +187,7 @@ function askerOf(
     access: {
       file,
       env: {},
-      send: createClient(file, network),
+      send: createHttpClient(file, network),
       urlLogin: undefined,
       usesTls: () => Promise.resolve(isPlain !== true),
     },

@@ -8,10 +8,10 @@ const BATCH_DELAY_MS = 25;
 
 /**
  * Returns a function that merges the calls for one node into one request if they come within a moment. A call never joins
- * a request in flight, because the lock in alerting/delivery/turns.ts needs an answer that is newer than the call.
+ * a request in flight, because the lock in alerting/delivery/send-lock.ts needs an answer that is newer than the call.
  * @param beginRound is called once per batch, and returns the function that queries a node
  */
-export function batchQuestions<Answer>(
+export function batchPeerRequests<Answer>(
   beginRound: () => (nodeId: number) => Promise<Answer>,
 ): (nodeId: number) => Promise<Answer> {
   /** The promised answers of the batch that is being collected, by node ID. */

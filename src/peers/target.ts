@@ -1,16 +1,20 @@
 // Where an exporter is, and which login it may be sent.
 import { isIPv6 } from "node:net";
 import type { ClientFile, PeerAddress } from "../config/client/client-file.ts";
-import { netrcLogin } from "../config/client/client-netrc.ts";
+import { netrcAuthHeader } from "../config/client/client-netrc.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { defaultClient } from "../config/client/http-client.ts";
 import {
-  createClient,
+  createHttpClient,
   type HttpRequest,
   type HttpResponse,
-  type Send,
+  type HttpSender,
 } from "../net/client.ts";
-import { type QueryFailure, type FailureCode, failureOf } from "./failure.ts";
+import {
+  type QueryFailure,
+  type FailureCode,
+  createQueryFailure,
+} from "./failure.ts";
 
 export type ExporterTarget = SocketTarget | PortTarget;
 
@@ -24,18 +28,18 @@ interface PortTarget {
   readonly kind: "port";
   /** For example https://node2:10064 */
   readonly name: string;
-  readonly address: Address;
+  readonly address: ExporterAddress;
   readonly access: PeerAccess;
 }
 
-export type Address = Required<PeerAddress>;
+export type ExporterAddress = Required<PeerAddress>;
 
 /** The client settings and logins that all requests of a command share. */
 export interface PeerAccess {
   readonly file: ClientFile;
   readonly env: Environment;
   /** Sends a request with the login and the headers of the file. */
-  readonly send: Send;
+  readonly send: HttpSender;
   /** The header `Authorization` from `--url`. */
   readonly urlLogin: string | undefined;
   /** Whether the cluster uses TLS, so that no password may be sent without it. */
@@ -50,23 +54,26 @@ export interface TargetResponse extends HttpResponse {
   readonly login: "none" | "sent" | "withheld";
 }
 
-export const LOCALHOST: Address = {
+export const DEFAULT_LOCAL_ADDRESS: ExporterAddress = {
   scheme: "http",
   host: "localhost",
   port: 10064,
   prefix: "",
 };
 
-const sendToSocket = createClient({
+const sendToSocket = createHttpClient({
   client: { ...defaultClient, timeoutMs: 3_000 },
 });
 
-export function portTarget(address: Address, access: PeerAccess): PortTarget {
+export function portTarget(
+  address: ExporterAddress,
+  access: PeerAccess,
+): PortTarget {
   return { kind: "port", name: originOf(address), address, access };
 }
 
 /** Rejects with a `RequestError`. */
-export async function sendTo(
+export async function sendToExporter(
   target: ExporterTarget,
   request: TargetRequest,
 ): Promise<TargetResponse> {
@@ -77,7 +84,7 @@ export async function sendTo(
 }
 
 /** @param reason instead of the usual one for the code */
-export function failureAt(
+export function failureForTarget(
   target: ExporterTarget,
   code: FailureCode,
   reason?: string,
@@ -88,10 +95,10 @@ export function failureAt(
       code === "no-permission"
         ? "Run this as root."
         : 'Check "systemctl status" of the service.';
-    return { ...failureOf(code, target.name, { reason }), fix };
+    return { ...createQueryFailure(code, target.name, { reason }), fix };
   }
   const { name, address, access } = target;
-  return failureOf(code, name, {
+  return createQueryFailure(code, name, {
     reason,
     port: address.port,
     clientFile: access.file.path,
@@ -106,15 +113,15 @@ async function sendToPort(
   // Use low priority, so that lookups of peers cannot delay the lookup of an alert receiver while DNS is down.
   const request = {
     ...what,
-    ...locate(address, what.path),
+    ...urlAndRoute(address, what.path),
     isLowPriority: true,
   };
   if (address.scheme === "https") return sendWithLogin(target, request);
   // Plain HTTP starts without any secret, because the port can turn out to expect TLS.
   const { client } = access.file;
-  const response = await createClient({ client: { ...client, headers: {} } })(
-    request,
-  );
+  const response = await createHttpClient({
+    client: { ...client, headers: {} },
+  })(request);
   // If a login or headers are configured, any status but 200 may mean that they are needed: a reverse proxy need not use
   // 401.
   const hasSecrets =
@@ -141,24 +148,26 @@ async function sendWithLogin(
     return { ...response, login: "sent" };
   }
   const authorization =
-    response.status === 401 ? await netrcLogin(address.host, env) : undefined;
+    response.status === 401
+      ? await netrcAuthHeader(address.host, env)
+      : undefined;
   if (authorization === undefined) return { ...response, login: "none" };
   return { ...(await send({ ...request, authorization })), login: "sent" };
 }
 
-function locate(
-  address: Address,
+function urlAndRoute(
+  address: ExporterAddress,
   path: string,
 ): Pick<HttpRequest, "url" | "route"> {
   const host = address.host.replace(/%.*/, "");
   // Bypass the proxy for localhost and for addresses with an interface (fe80::1%eth0), which it cannot reach.
-  const isDirect = host !== address.host || host === LOCALHOST.host;
+  const isDirect = host !== address.host || host === DEFAULT_LOCAL_ADDRESS.host;
   return {
     url: originOf({ ...address, host }) + address.prefix + path,
     route: isDirect ? { hostname: address.host } : undefined,
   };
 }
 
-function originOf({ scheme, host, port }: Address): string {
+function originOf({ scheme, host, port }: ExporterAddress): string {
   return `${scheme}://${isIPv6(host) ? `[${host}]` : host}:${port}`;
 }

@@ -1,15 +1,15 @@
 // Queries corosync-qnetd over the Unix socket that `corosync-qnetd-tool` uses.
 import { connect } from "node:net";
-import { codeOf, errorText } from "../text.ts";
+import { errorCodeOf, errorText } from "../text.ts";
 import type { Cluster } from "./cluster.ts";
-import { parseAnswers } from "./parse.ts";
+import { parseConnectedClusters } from "./parse.ts";
 
 /** This size is enough for 8,000 nodes. */
 const MAX_ANSWER_BYTES = 4 * 1024 * 1024;
 /** The replies to `list` and `status` disagree if a cluster connects or disconnects between them, so they are retried. */
 const MAX_ATTEMPTS = 3;
 
-const reasons: Readonly<Record<string, string>> = {
+const reasonByErrorCode: Readonly<Record<string, string>> = {
   ENOENT: "it is not running, or uses another socket (--qnetd.socket)",
   ECONNREFUSED: "it is not running",
   EACCES: "only root and its own user can connect",
@@ -19,18 +19,23 @@ const reasons: Readonly<Record<string, string>> = {
  * Resolves with the connected clusters, or rejects with a message for operators. There is no timeout, because each
  * abandoned connection would stay in the listen backlog of a frozen corosync-qnetd, which has room for only 10.
  */
-export async function askQnetd(path: string): Promise<readonly Cluster[]> {
+export async function queryConnectedClusters(
+  path: string,
+): Promise<readonly Cluster[]> {
   let list = "";
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt += 1) {
-    list = await ask("list verbose", path);
-    const clusters = parseAnswers(list, await ask("status verbose", path));
+    list = await sendQnetdCommand("list verbose", path);
+    const clusters = parseConnectedClusters(
+      list,
+      await sendQnetdCommand("status verbose", path),
+    );
     if (clusters !== undefined) return clusters;
   }
   throw new Error(`incomplete or unknown answer: ${list.slice(0, 60)}`);
 }
 
 /** Sends a command and returns the reply. Only these two are allowed, because the same socket also accepts `shutdown`. */
-async function ask(
+async function sendQnetdCommand(
   question: "list verbose" | "status verbose",
   path: string,
 ): Promise<string> {
@@ -46,7 +51,7 @@ async function ask(
     }
     return Buffer.concat(chunks).toString();
   } catch (error) {
-    const reason = reasons[codeOf(error)] ?? errorText(error);
+    const reason = reasonByErrorCode[errorCodeOf(error)] ?? errorText(error);
     throw new Error(reason, { cause: error });
   }
 }

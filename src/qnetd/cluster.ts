@@ -31,7 +31,7 @@ const MAX_SERIES_BYTES = 3 * 1024 * 1024;
 const BYTES_PER_SERIES = 64;
 const SERIES_PER_CLUSTER = 2;
 
-const savedCluster = v.object({
+const savedClusterSchema = v.object({
   name: v.string(),
   nodes: v.array(v.object({ nodeId: v.pipe(v.number(), v.integer()) })),
 });
@@ -45,7 +45,7 @@ export function parseSavedClusters(saved: unknown = []): SavedClusters {
   const clusters: Cluster[] = [];
   let totalBytes = 0;
   for (const entry of saved) {
-    if (!v.is(savedCluster, entry)) continue;
+    if (!v.is(savedClusterSchema, entry)) continue;
     const { name, nodes } = entry;
     const bytes =
       (SERIES_PER_CLUSTER + nodes.length) * (BYTES_PER_SERIES + name.length);

@@ -20,16 +20,24 @@ import { UsageError } from "../config/usage-error.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import { now } from "../runtime/clock.ts";
 import { loadAddon, type ProcessAddon } from "../corosync/addon.ts";
-import { type AddRoutes, METRICS_TYPE, sendText } from "../service/http/app.ts";
-import { addRunbooks } from "../service/http/runbooks.ts";
+import {
+  type AddRoutes,
+  METRICS_CONTENT_TYPE,
+  sendText,
+} from "../service/http/app.ts";
+import { addDocsAndAssetRoutes } from "../service/http/runbooks.ts";
 import { startServer } from "../service/http/server.ts";
 import { openJournal } from "../journal/journal.ts";
 import type { Log } from "../runtime/log.ts";
 import { runService, type Service } from "../service/lifecycle.ts";
-import { askQnetd } from "./ask.ts";
+import { queryConnectedClusters } from "./ask.ts";
 import { parseSavedClusters } from "./cluster.ts";
-import { createDevice, type Device, POLL_INTERVAL_MS } from "./device.ts";
-import { render } from "./metrics.ts";
+import {
+  createQnetdMonitor,
+  type QnetdMonitor,
+  POLL_INTERVAL_MS,
+} from "./device.ts";
+import { renderQnetdMetrics } from "./metrics.ts";
 
 interface Config extends ServerConfig {
   readonly qnetdSocket: string;
@@ -38,9 +46,9 @@ interface Config extends ServerConfig {
 }
 
 /** How long to wait for corosync-qnetd before listening, so that the first scrape does not find `corosync_qnetd_up 0`. */
-const FIRST_ANSWER_MS = 1_000;
+const FIRST_POLL_TIMEOUT_MS = 1_000;
 
-const forgetAnswer = v.object({ error: v.optional(v.string()) });
+const forgetResponseSchema = v.object({ error: v.optional(v.string()) });
 
 export const command: Command<"qnetd"> = {
   flags: flagTable.qnetd,
@@ -48,29 +56,30 @@ export const command: Command<"qnetd"> = {
   async run(line, deps) {
     const config = readFlags(line, deps);
     const [verb, name] = line.words;
-    if (verb === "forget" && name) return forget(name, config, deps);
+    if (verb === "forget" && name) return forgetCluster(name, config, deps);
     if (verb !== undefined) {
       throw new UsageError("Expected qnetd [FLAGS], or qnetd forget CLUSTER");
     }
     if (!config.isCheck) {
       const addon = loadAddon(deps.addonDirectory, "process");
       return runService(config, { ...deps, addon }, (log) =>
-        start(config, addon, log),
+        startQnetdExporter(config, addon, log),
       );
     }
     const isOnlyFlag = isDeepStrictEqual(
       line.flags,
       readCommandLine(["--config.check"], flagTable.qnetd).flags,
     );
-    if (isOnlyFlag) return checkService(deps);
+    if (isOnlyFlag) return checkServiceConfig(deps);
     await checkFiles(config, deps);
     return 0;
   },
 };
 
 /** Checks the flags and files that the service would load at its next start. Returns the exit code. */
-async function checkService(deps: CommandDeps): Promise<number> {
-  const { checkAsUnit } = await import("../service/as-unit.ts");
+async function checkServiceConfig(deps: CommandDeps): Promise<number> {
+  const { runCheckAsService: checkAsUnit } =
+    await import("../service/as-unit.ts");
   return checkAsUnit(qnetdUnit, deps.env, ({ argv, env, read }) => {
     const line = readCommandLine(["--config.check", ...argv], flagTable.qnetd);
     return checkFiles(readServerFlags(line, env), deps, { read });
@@ -105,16 +114,16 @@ function readFlags(
   };
 }
 
-async function start(
+async function startQnetdExporter(
   { qnetdSocket, journalPath: path, ...config }: Config,
   addon: ProcessAddon,
   log: Log,
 ): Promise<Service> {
   const lock = (fd: number) => addon.flock(fd);
   const journal = openJournal({ path }, { log, now, lock });
-  const device = createDevice({
+  const device = createQnetdMonitor({
     store: (clusters) => journal.refresh(clusters),
-    ask: () => askQnetd(qnetdSocket),
+    ask: () => queryConnectedClusters(qnetdSocket),
     log,
     nowMs: () => performance.now(),
   });
@@ -125,9 +134,9 @@ async function start(
     device.restore(clusters);
   });
   await journal.ready;
-  await Promise.race([device.poll(), delay(FIRST_ANSWER_MS)]);
+  await Promise.race([device.poll(), delay(FIRST_POLL_TIMEOUT_MS)]);
   const timer = setInterval(() => void device.poll(), POLL_INTERVAL_MS);
-  const addRoutes = routes(device, config.telemetryPath);
+  const addRoutes = createQnetdRoutes(device, config.telemetryPath);
   const server = await startServer(config, { addRoutes, log });
   return {
     summary: device.summary,
@@ -139,16 +148,19 @@ async function start(
   };
 }
 
-function routes(device: Device, telemetryPath: string): AddRoutes {
+function createQnetdRoutes(
+  device: QnetdMonitor,
+  telemetryPath: string,
+): AddRoutes {
   return (app, { isControl }) => {
     app.get(telemetryPath, async (_request, response) => {
-      const metrics = await render(device.clusters());
-      response.set("Content-Type", METRICS_TYPE).end(metrics);
+      const metrics = await renderQnetdMetrics(device.clusters());
+      response.set("Content-Type", METRICS_CONTENT_TYPE).end(metrics);
     });
     app.get("/", (_request, response) => {
       sendText(response, 200, `${device.summary()}. See ${telemetryPath}`);
     });
-    addRunbooks(app);
+    addDocsAndAssetRoutes(app);
     if (!isControl) return;
     app.get("/-/status", (_request, response) => {
       response.json({
@@ -163,18 +175,18 @@ function routes(device: Device, telemetryPath: string): AddRoutes {
 }
 
 /** Returns the exit code. */
-async function forget(
+async function forgetCluster(
   name: string,
   { controlSocket: socketPath }: Config,
   { print }: CommandDeps,
 ): Promise<number> {
   // Loaded on demand, because the service does not need an HTTP client.
-  const { ask, socketTarget } = await import("../peers/ask.ts");
+  const { queryExporter: ask, socketTarget } = await import("../peers/ask.ts");
   const path = `/-/forget/${encodeURIComponent(name)}`;
   const { value, failure } = await ask(socketTarget(socketPath), {
     method: "POST",
     path,
-    schema: forgetAnswer,
+    schema: forgetResponseSchema,
   });
   const error = failure
     ? `No exporter at ${socketPath}: ${failure.reason}`

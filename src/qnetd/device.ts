@@ -4,7 +4,7 @@ import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
 import { type Cluster, disconnectedNode } from "./cluster.ts";
 
-interface DeviceDeps {
+interface QnetdMonitorDeps {
   /** Saves the known clusters. It is called after each query, and when a cluster is forgotten. */
   readonly store: (clusters: readonly Cluster[]) => void;
   /** Asks corosync-qnetd for the connected clusters. Rejects with a message for operators. */
@@ -13,7 +13,7 @@ interface DeviceDeps {
   readonly nowMs: () => number;
 }
 
-export interface Device {
+export interface QnetdMonitor {
   /** Queries corosync-qnetd, unless a query is still pending. Call it every `POLL_INTERVAL_MS`. */
   readonly poll: () => Promise<void>;
   /** The known clusters, or undefined if corosync-qnetd did not answer within the last 10 s. */
@@ -26,11 +26,11 @@ export interface Device {
 }
 
 export const POLL_INTERVAL_MS = 5_000;
-const FRESH_FOR_MS = 2 * POLL_INTERVAL_MS;
+const MAX_REPLY_AGE_MS = 2 * POLL_INTERVAL_MS;
 /** How many disconnected clusters are remembered. */
-const MAX_DISCONNECTED = 1_000;
+const MAX_DISCONNECTED_CLUSTERS = 1_000;
 
-export function createDevice(deps: DeviceDeps): Device {
+export function createQnetdMonitor(deps: QnetdMonitorDeps): QnetdMonitor {
   const { store, ask, log, nowMs } = deps;
   let known: readonly Cluster[] = [];
   /** When the last answered query was sent. */
@@ -39,7 +39,7 @@ export function createDevice(deps: DeviceDeps): Device {
   let isAsking = false;
   let wasUp: boolean | undefined;
 
-  const isUp = () => nowMs() - askedMs <= FRESH_FOR_MS;
+  const isUp = () => nowMs() - askedMs <= MAX_REPLY_AGE_MS;
 
   async function update(): Promise<void> {
     const startMs = nowMs();
@@ -97,7 +97,7 @@ function disconnectedClusters(
   const connectedNames = new Set(connected.map(({ name }) => name));
   return known
     .filter(({ name }) => !connectedNames.has(name))
-    .slice(0, MAX_DISCONNECTED)
+    .slice(0, MAX_DISCONNECTED_CLUSTERS)
     .map(({ name, nodes }) => ({
       name,
       nodes: nodes.map(({ nodeId }) => disconnectedNode(nodeId)),

@@ -3,7 +3,7 @@ import { Gauge, Registry } from "prom-client";
 import type { Cluster } from "./cluster.ts";
 
 /** @param clusters undefined if corosync-qnetd does not answer */
-export function render(
+export function renderQnetdMetrics(
   clusters: readonly Cluster[] | undefined,
 ): Promise<string> {
   const registry = new Registry();

@@ -20,7 +20,7 @@ const CLIENT_BLOCK = /^ {4}Node ID (\d+):\n((?: {5}.*\n)*)/gm;
  * the later reply to `status` has the same number of clusters. Client counts cannot be compared, because `status`
  * includes port checks and refused nodes.
  */
-export function parseAnswers(
+export function parseConnectedClusters(
   list: string,
   status: string,
 ): readonly Cluster[] | undefined {
@@ -42,7 +42,7 @@ export function parseAnswers(
     );
   if (!isComplete) return undefined;
   return listed
-    .map(({ name, clients }) => ({ name, nodes: nodesOf(clients) }))
+    .map(({ name, clients }) => ({ name, nodes: nodesFromClients(clients) }))
     .filter(({ nodes }) => nodes.length > 0);
 }
 
@@ -50,20 +50,21 @@ function parseClients(cluster: string): readonly Client[] {
   return Array.from(
     cluster.matchAll(CLIENT_BLOCK),
     ([, nodeId, lines = ""]) => {
-      const configured = valueOf(lines, "Configured node list");
+      const configured = clientFieldValue(lines, "Configured node list");
       return {
         nodeId: Number(nodeId),
         // The number of a data center can follow each ID: "1 (2), 3 (2)".
         configuredIds:
           configured?.split(",").map((id) => parseInt(id, 10)) ?? [],
-        hasVote: parseVote(valueOf(lines, "Vote") ?? ""),
-        isTruncated: (configured ?? valueOf(lines, "Ring ID")) === undefined,
+        hasVote: parseVote(clientFieldValue(lines, "Vote") ?? ""),
+        isTruncated:
+          (configured ?? clientFieldValue(lines, "Ring ID")) === undefined,
       };
     },
   );
 }
 
-function valueOf(lines: string, name: string): string | undefined {
+function clientFieldValue(lines: string, name: string): string | undefined {
   return new RegExp(`^ {8}${name}:\\s*(.*)\n`, "m").exec(lines)?.[1];
 }
 
@@ -77,7 +78,7 @@ function parseVote(text: string): boolean | undefined {
   return undefined;
 }
 
-function nodesOf(clients: readonly Client[]): readonly ClusterNode[] {
+function nodesFromClients(clients: readonly Client[]): readonly ClusterNode[] {
   // A node counts as connected only once it has sent its configuration, because until then it takes no part in voting.
   const active = clients.filter((client) => client.configuredIds.length > 0);
   const nodeIds = new Set(

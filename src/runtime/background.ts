@@ -4,7 +4,7 @@ interface BackgroundTask {
 }
 
 /** Wraps a task so that it never runs twice at the same time. If it is started while it runs, it runs again afterwards. */
-export function inBackground(task: () => Promise<void>): BackgroundTask {
+export function createSerialTask(task: () => Promise<void>): BackgroundTask {
   let isDue = false;
   let running: Promise<void> | undefined;
   async function run(): Promise<void> {
@@ -28,7 +28,7 @@ export function inBackground(task: () => Promise<void>): BackgroundTask {
  * resolves when it has ended, but at most `limitMs` after it began. So while the task hangs, later calls neither start
  * another nor wait.
  */
-export function withoutStalling(
+export function withBoundedWait(
   limitMs: number,
   task: () => Promise<void>,
 ): () => Promise<void> {

@@ -3,7 +3,7 @@ import { pino } from "pino";
 import type { ServerConfig } from "../config/flags/server-flags.ts";
 import { type Change, logFormatByKind } from "../state/quorum/change.ts";
 import { printable } from "../text.ts";
-import { isSystemLog, priorityPrefix } from "./system-log.ts";
+import { isConnectedToJournald, priorityPrefix } from "./system-log.ts";
 
 /** As in pino: `log.info({ address }, "Listening")` */
 export type Log = Pick<pino.Logger, "debug" | "info" | "warn" | "error">;
@@ -19,7 +19,7 @@ interface LogFields extends Readonly<Record<string, unknown>> {
 }
 
 /** This much is buffered while standard error is blocked. Further lines are dropped and counted. */
-const MAX_WAITING_BYTES = 256 * 1024;
+const MAX_BUFFERED_BYTES = 256 * 1024;
 const FLUSH_TIMEOUT_MS = 200;
 
 export function createLog(
@@ -29,9 +29,9 @@ export function createLog(
   const output = pino.destination({
     fd,
     sync: false,
-    maxLength: MAX_WAITING_BYTES,
+    maxLength: MAX_BUFFERED_BYTES,
   });
-  const hasPriorities = isSystemLog(fd, process.env);
+  const hasPriorities = isConnectedToJournald(fd, process.env);
   let isWritten = true;
   let dropped = 0;
   output.on("drop", () => (dropped += 1));

@@ -13,7 +13,7 @@ export const priorityPrefix = {
  * Whether `fd` is connected to journald. Its device and inode must match JOURNAL_STREAM, because a process inherits that
  * variable even if its output is redirected.
  */
-export function isSystemLog(
+export function isConnectedToJournald(
   fd: number,
   { JOURNAL_STREAM }: Environment,
 ): boolean {

@@ -1,14 +1,21 @@
 // Runs `--config.check` under the conditions of the systemd service: with its flags, its user and its sandbox.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { readBytes, readFailure, type ReadFile } from "../config/files/read.ts";
-import { sandboxRules, whyHidden } from "../config/files/sandbox.ts";
+import {
+  readBytes,
+  readErrorText,
+  type ReadFile,
+} from "../config/files/read.ts";
+import {
+  sandboxRules,
+  explainHiddenBySandbox,
+} from "../config/files/sandbox.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import {
   parseEnvironmentFile,
-  SERVICE,
+  SERVICE_NAME,
   splitWords,
-  type Unit,
+  type SystemdUnit,
 } from "../config/flags/environment-file.ts";
 import { UsageError } from "../config/usage-error.ts";
 
@@ -19,7 +26,7 @@ import { UsageError } from "../config/usage-error.ts";
 const SANDBOX_VARIABLE = "VOTEQUORUM_EXPORTER_SANDBOX";
 const TOOL_TIMEOUT_MS = 5_000;
 
-interface UnitStart {
+interface UnitContext {
   /** The flags from ARGS. */
   readonly argv: readonly string[];
   readonly env: Environment;
@@ -28,10 +35,10 @@ interface UnitStart {
 }
 
 /** Returns the exit code, or rejects as `check` does. */
-export async function checkAsUnit(
-  unit: Unit,
+export async function runCheckAsService(
+  unit: SystemdUnit,
   env: Environment,
-  check: (start: UnitStart) => Promise<void>,
+  check: (start: UnitContext) => Promise<void>,
 ): Promise<number> {
   // The child process that runs as the service's user inherits the unit's variables, because it may be unable to read the
   // environment files itself.
@@ -43,11 +50,11 @@ export async function checkAsUnit(
   const ARGS = (hasVariables ? env : variables)["ARGS"] ?? "";
   const unitEnv = { ...env, ...variables, ARGS };
   if (files.length > 0 && canRunAsUnitUser(unit))
-    return runAgainAs(unit, unitEnv);
+    return rerunAsUnitUser(unit, unitEnv);
   await check({
     argv: splitWords(ARGS),
     env: unitEnv,
-    read: inSandbox(env[SANDBOX_VARIABLE] ?? ""),
+    read: createSandboxedReader(env[SANDBOX_VARIABLE] ?? ""),
   });
   return 0;
 }
@@ -56,31 +63,34 @@ function readEnvironmentFile(path: string): Readonly<Record<string, string>> {
   try {
     return parseEnvironmentFile(readFileSync(path, "utf8"));
   } catch (error) {
-    throw new UsageError(`Cannot read ${path}: ${readFailure(error)}`);
+    throw new UsageError(`Cannot read ${path}: ${readErrorText(error)}`);
   }
 }
 
 /** The unit's user may not exist on a host where the exporter was installed without the package. */
-function canRunAsUnitUser({ user }: Unit): boolean {
-  return process.geteuid?.() === 0 && outputOf("id", user) !== "";
+function canRunAsUnitUser({ user }: SystemdUnit): boolean {
+  return process.geteuid?.() === 0 && programOutput("id", user) !== "";
 }
 
 /**
  * Runs this command again as the service's user, because root can read files that the service cannot, and returns the
  * exit code. It needs a new process, because Node.js refuses setuid() where libuv may use io_uring, as on Debian 13.
  */
-function runAgainAs({ name, user }: Unit, env: Environment): number {
+function rerunAsUnitUser(
+  { name, user }: SystemdUnit,
+  env: Environment,
+): number {
   // Add the group votequorum-exporter to the user's own groups, because the node and qnetd services both run with it.
   const groups =
-    `${outputOf("id", "-G", user)} ${outputOf("id", "-g", SERVICE)}`
+    `${programOutput("id", "-G", user)} ${programOutput("id", "-g", SERVICE_NAME)}`
       .trim()
       .split(" ");
   const identity = [
     `--reuid=${user}`,
-    `--regid=${outputOf("id", "-g", user)}`,
+    `--regid=${programOutput("id", "-g", user)}`,
     `--groups=${groups.join()}`,
   ];
-  const sandbox = outputOf(
+  const sandbox = programOutput(
     "systemctl",
     "show",
     "--property=ProtectHome,PrivateTmp",
@@ -100,7 +110,7 @@ function runAgainAs({ name, user }: Unit, env: Environment): number {
 }
 
 /** Returns "" if the program fails. */
-function outputOf(program: string, ...args: readonly string[]): string {
+function programOutput(program: string, ...args: readonly string[]): string {
   const { status, stdout } = spawnSync(program, args, {
     encoding: "utf8",
     timeout: TOOL_TIMEOUT_MS,
@@ -108,12 +118,12 @@ function outputOf(program: string, ...args: readonly string[]): string {
   return status === 0 ? stdout.trim() : "";
 }
 
-function inSandbox(settings: string): ReadFile {
+function createSandboxedReader(settings: string): ReadFile {
   const rules = sandboxRules.filter(({ setting }) =>
     settings.split("\n").includes(setting),
   );
   return async (path, maxKib) => {
-    const hidden = await whyHidden(path, rules);
+    const hidden = await explainHiddenBySandbox(path, rules);
     if (hidden !== undefined) throw new Error(hidden);
     return readBytes(path, maxKib);
   };

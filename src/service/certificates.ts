@@ -4,7 +4,7 @@ import type { SecureContextOptions } from "node:tls";
 import type { Certificate } from "../state/health/exporter-findings.ts";
 
 type TlsFiles = Pick<SecureContextOptions, "cert" | "ca">;
-type Validity = Omit<Certificate, "name">;
+type ValidityPeriod = Omit<Certificate, "name">;
 
 interface TlsSettings {
   readonly server: TlsFiles | undefined;
@@ -19,14 +19,14 @@ interface TlsSettings {
 export function trackCertificates(
   settings: () => TlsSettings,
 ): () => readonly Certificate[] {
-  let parsed: ReadonlyMap<string, readonly Validity[]> = new Map();
+  let parsed: ReadonlyMap<string, readonly ValidityPeriod[]> = new Map();
 
   return () => {
-    const inUse = new Map<string, readonly Validity[]>();
+    const inUse = new Map<string, readonly ValidityPeriod[]>();
 
     function all(name: string, pem: TlsFiles["ca"]): readonly Certificate[] {
       if (typeof pem !== "string") return [];
-      const validities = parsed.get(pem) ?? validitiesOf(pem);
+      const validities = parsed.get(pem) ?? parseValidityPeriods(pem);
       inUse.set(pem, validities);
       return validities.map((each) => ({ name, ...each }));
     }
@@ -57,7 +57,7 @@ export function trackCertificates(
   };
 }
 
-function validitiesOf(pem: string): readonly Validity[] {
+function parseValidityPeriods(pem: string): readonly ValidityPeriod[] {
   const blocks = pem.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
   return blocks.flatMap((block) => {
     try {

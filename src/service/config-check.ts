@@ -2,30 +2,31 @@
 import {
   type Config,
   defaultConfigFile,
-  readExporterFlags,
+  readExporterConfig,
   receiverLines,
 } from "../config/config.ts";
 import type { ReadOptions } from "../config/files/yaml.ts";
 import { nodeUnit } from "../config/flags/environment-file.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import type { CommandDeps } from "../runtime/command.ts";
-import { checkAsUnit } from "./as-unit.ts";
+import { runCheckAsService } from "./as-unit.ts";
 
 /**
  * Checks the flags and files that the service would load at its next start. Returns the exit code, or rejects with a
  * `UsageError`.
  */
-export function checkService(deps: CommandDeps): Promise<number> {
+export function checkServiceConfig(deps: CommandDeps): Promise<number> {
   const { print } = deps;
-  return checkAsUnit(nodeUnit, deps.env, async ({ argv, env, read }) => {
-    const config = await readExporterFlags(
+  return runCheckAsService(nodeUnit, deps.env, async ({ argv, env, read }) => {
+    const config = await readExporterConfig(
       ["--config.check", ...argv],
       env,
       defaultConfigFile(env),
       { read },
     );
-    await report(config, print, { read });
-    if (pagesNobody(config)) print("Warning: this node will page nobody");
+    await printCheckResult(config, print, { read });
+    if (hasNoAlertReceivers(config))
+      print("Warning: this node will page nobody");
   });
 }
 
@@ -34,16 +35,16 @@ export async function checkFlags(
   config: Config,
   { print }: CommandDeps,
 ): Promise<void> {
-  await report(config, print);
+  await printCheckResult(config, print);
   // Do not warn about missing receivers if only the web config is checked: the service's other flags were not given.
   const isWebOnly =
     config.webConfigFile !== undefined && config.receiverFiles.length === 0;
-  if (!isWebOnly && pagesNobody(config))
+  if (!isWebOnly && hasNoAlertReceivers(config))
     print("Warning: with these flags alone, this node will page nobody");
 }
 
 /** Prints the result of the check. Only the web config is validated here: the receiver files were read with the flags. */
-async function report(
+async function printCheckResult(
   config: Config,
   print: CommandDeps["print"],
   options: ReadOptions = {},
@@ -60,6 +61,10 @@ async function report(
   print(`${config.webConfigFile} is valid`);
 }
 
-function pagesNobody({ alertmanagers, notifiers, webhooks }: Config): boolean {
+function hasNoAlertReceivers({
+  alertmanagers,
+  notifiers,
+  webhooks,
+}: Config): boolean {
   return [...alertmanagers, ...notifiers, ...webhooks].length === 0;
 }

@@ -5,8 +5,8 @@ import {
   type Config,
   defaultConfigFile,
   defaultJournalPath,
-  readExporterFlags,
-  readWithMainFile,
+  readExporterConfig,
+  readConfigWithReceivers,
 } from "../config/config.ts";
 import {
   type Environment,
@@ -18,7 +18,11 @@ import {
   type ReceiversFile,
 } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
-import { copyPathOf, readCopy, saveCopy } from "./last-valid-config.ts";
+import {
+  configCopyPath,
+  readConfigCopy,
+  saveConfigCopy,
+} from "./last-valid-config.ts";
 
 /**
  * If reading takes longer at startup, the last valid copy is used. The file may be on a cluster file system that hangs,
@@ -28,20 +32,20 @@ const READ_TIMEOUT_MS = 4_000;
 
 export interface ConfigSource {
   /** Reads the configuration at startup. Rejects with a `UsageError` if a flag, or a file that it names, is invalid. */
-  readonly start: () => Promise<StartConfig>;
+  readonly start: () => Promise<StartupConfig>;
   /** Reads the configuration for a reload. Rejects with a `UsageError` if any file is missing or invalid. */
   readonly read: () => Promise<Config>;
   /** Saves a copy of the valid `--config.file`, as a fallback for the next start. */
   readonly keep: (config: Config) => Promise<void>;
 }
 
-export interface StartConfig {
+export interface StartupConfig {
   readonly config: Config;
   /** Why `--config.file` could not be loaded, and which fallback is used. It is undefined if the file was loaded. */
-  readonly refusal?: ConfigRefusal | undefined;
+  readonly refusal?: ConfigLoadFailure | undefined;
 }
 
-export interface ConfigRefusal {
+export interface ConfigLoadFailure {
   readonly reason: string;
   readonly inForce: "last valid file" | "valid parts";
 }
@@ -53,14 +57,18 @@ export function createConfigSource(
   const { flags } = readCommandLine(argv, flagTable.exporter);
   const isDefault = flags["config.file"] === undefined;
   const path = flags["config.file"] ?? defaultConfigFile(env);
-  const copyPath = copyPathOf(flags["journal.path"] ?? defaultJournalPath(env));
-  const readFiles = () => readExporterFlags(argv, env, defaultConfigFile(env));
+  const copyPath = configCopyPath(
+    flags["journal.path"] ?? defaultJournalPath(env),
+  );
+  const readFiles = () => readExporterConfig(argv, env, defaultConfigFile(env));
   const missing = `--config.file: ${path} does not exist`;
 
-  async function start(): Promise<StartConfig> {
+  async function start(): Promise<StartupConfig> {
     const reading = readFiles();
     try {
-      const copy = (await isSlow(reading)) ? await lastValid() : undefined;
+      const copy = (await exceedsReadTimeout(reading))
+        ? await lastValid()
+        : undefined;
       if (copy !== undefined)
         return await fallBack(
           `Cannot read ${path} and the files that it names within ${READ_TIMEOUT_MS / 1_000} s`,
@@ -76,7 +84,7 @@ export function createConfigSource(
   }
 
   function lastValid(): Promise<ReceiversFile | undefined> {
-    return readCopy(copyPath, path, env).catch(() => undefined);
+    return readConfigCopy(copyPath, path, env).catch(() => undefined);
   }
 
   /**
@@ -85,14 +93,14 @@ export function createConfigSource(
   async function fallBack(
     reason: string,
     copy: ReceiversFile | undefined,
-  ): Promise<StartConfig> {
+  ): Promise<StartupConfig> {
     const main =
       copy ??
       (await readReceiversFile(path, env, { skipsMistakes: true }).catch(
         () => undefined,
       ));
     return {
-      config: await readWithMainFile(argv, env, main),
+      config: await readConfigWithReceivers(argv, env, main),
       refusal: { reason, inForce: copy ? "last valid file" : "valid parts" },
     };
   }
@@ -105,14 +113,14 @@ export function createConfigSource(
       return config;
     },
     keep: ({ receiverFiles }) =>
-      saveCopy(
+      saveConfigCopy(
         copyPath,
         receiverFiles.find((file) => file.path === path),
       ),
   };
 }
 
-function isSlow(reading: Promise<Config>): Promise<boolean> {
+function exceedsReadTimeout(reading: Promise<Config>): Promise<boolean> {
   return Promise.race([
     reading.then(() => false),
     sleep(READ_TIMEOUT_MS, true, { ref: false }),

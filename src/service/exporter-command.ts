@@ -5,12 +5,12 @@ import { dirname } from "node:path";
 import { now } from "../runtime/clock.ts";
 import { controlSocketPath } from "../config/control-socket.ts";
 import type { CommandDeps } from "../runtime/command.ts";
-import { readExporterFlags, settingsOf } from "../config/config.ts";
+import { readExporterConfig, loggableSettings } from "../config/config.ts";
 import { readCommandLine } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
 import { readWebConfig } from "../config/web/web-config.ts";
 import { loadAddon } from "../corosync/addon.ts";
-import { checkFlags, checkService } from "./config-check.ts";
+import { checkFlags, checkServiceConfig } from "./config-check.ts";
 import { createConfigSource } from "./config-source.ts";
 import { startExporter } from "./exporter.ts";
 import { openJournal } from "../journal/journal.ts";
@@ -23,8 +23,8 @@ export async function run(
 ): Promise<number> {
   const { flags } = readCommandLine(argv, flagTable.exporter);
   if (!flags["config.check"]) return runExporter(argv, deps);
-  if (argv.length === 1) return checkService(deps);
-  await checkFlags(await readExporterFlags(argv, deps.env), deps);
+  if (argv.length === 1) return checkServiceConfig(deps);
+  await checkFlags(await readExporterConfig(argv, deps.env), deps);
   return 0;
 }
 
@@ -37,7 +37,7 @@ async function runExporter(
   const { config, refusal: configRefusal } = await configSource.start();
   const addon = loadAddon(addonDirectory, "process");
   return runService(config, { env, addon, build }, async (log) => {
-    log.info(settingsOf(config), "Settings");
+    log.info(loggableSettings(config), "Settings");
     // Validate the web config first. systemd retries a failed start, so it must fail before alerts or events are written.
     if (config.webConfigFile !== undefined)
       await readWebConfig(config.webConfigFile);

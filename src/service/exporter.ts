@@ -4,35 +4,38 @@ import type { Config } from "../config/config.ts";
 import { watchCorosync } from "../corosync/watch.ts";
 import { addRoutes, type RouteDeps } from "./http/routes.ts";
 import { type Server, startServer } from "./http/server.ts";
-import { addTestAlert } from "./http/test-alert.ts";
-import { addReload } from "./http/reload.ts";
+import { addTestAlertRoute } from "./http/test-alert.ts";
+import { addReloadRoutes } from "./http/reload.ts";
 import { trackCertificates } from "./certificates.ts";
-import type { ConfigRefusal, ConfigSource } from "./config-source.ts";
+import type { ConfigLoadFailure, ConfigSource } from "./config-source.ts";
 import { startPersistence } from "./persistence.ts";
-import { startPreparation } from "./preparation.ts";
+import { startDeliveryPreloader } from "./preloader.ts";
 import { createReloader, type Reloader } from "./reload.ts";
-import { statusDocument, whyUnknown } from "./status-document.ts";
+import { statusDocument, explainUnknownQuorum } from "./status-document.ts";
 import type { Journal } from "../journal/journal.ts";
 import { type Log, logChange } from "../runtime/log.ts";
 import { createMetrics } from "../metrics/metrics.ts";
-import { createClient } from "../net/client.ts";
-import { isNoSuchName, systemLookup } from "../net/lookup.ts";
-import { rememberNames } from "../net/names.ts";
+import { createHttpClient } from "../net/client.ts";
+import { isNonexistentHostname, systemLookup } from "../net/lookup.ts";
+import { createDnsCache } from "../net/names.ts";
 import { createNetwork } from "../net/network.ts";
-import type { PeerReports } from "../peers/reports.ts";
-import type { AskPeer } from "../alerting/delivery/turns.ts";
+import type { PeerClient } from "../peers/reports.ts";
+import type { PeerReportsFetcher } from "../alerting/delivery/send-lock.ts";
 import { createPager, type Pager } from "../alerting/delivery/pager.ts";
 import type { Instant } from "../instant.ts";
-import { current } from "../state/quorum/current.ts";
+import { currentQuorumState } from "../state/quorum/current.ts";
 import {
   certificateFindings,
   configFindings,
 } from "../state/health/exporter-findings.ts";
-import { meaningOf, worstFirst } from "../state/health/table.ts";
-import { summary } from "../state/health/explain.ts";
+import {
+  findingDefinitionOf,
+  sortFindingsWorstFirst,
+} from "../state/health/table.ts";
+import { quorumSummaryText } from "../state/health/explain.ts";
 import { initialState, SAVE_INTERVAL_MS } from "../state/quorum/state.ts";
 import { createStore } from "../state/store.ts";
-import { explainMissing, explainReset } from "../why/own-journal.ts";
+import { explainMissingNodes, explainReset } from "../why/own-journal.ts";
 
 /** Logging a state change is delayed by this long, so that its alert is sent first. */
 const LOG_DELAY_MS = 10;
@@ -48,14 +51,14 @@ interface ExporterDeps {
   /** Reads the configuration for a reload. Without it, a reload keeps the current configuration. */
   readonly configSource?: Pick<ConfigSource, "read" | "keep">;
   /** Set if the configuration file could not be used as it is. */
-  readonly configRefusal?: ConfigRefusal | undefined;
+  readonly configRefusal?: ConfigLoadFailure | undefined;
   readonly journal: Journal;
   readonly log: Log;
   readonly now: () => Instant;
   /** The source of corosync's events. The demo plays a recording instead. */
   readonly watchCorosync?: typeof watchCorosync;
   /** Replaces the network requests to peers. The demo needs that, because the peers in its recording do not exist. */
-  readonly askPeer?: AskPeer;
+  readonly askPeer?: PeerReportsFetcher;
 }
 
 interface RunningExporter {
@@ -73,9 +76,14 @@ export async function startExporter(
 ): Promise<RunningExporter> {
   const { build, journal, log, now } = deps;
   const freshForMs = config.pollIntervalMs + config.timeoutMs;
-  const names = rememberNames({ lookup: systemLookup, isNoSuchName, log, now });
+  const names = createDnsCache({
+    lookup: systemLookup,
+    isNoSuchName: isNonexistentHostname,
+    log,
+    now,
+  });
   const network = createNetwork(names.lookup);
-  let peers: PeerReports | undefined;
+  let peers: PeerClient | undefined;
   await loadPeersFor(config);
   const store = createStore(
     initialState(now(), { freshForMs, bootId: deps.bootId }),
@@ -87,21 +95,21 @@ export async function startExporter(
     log,
     now,
     network,
-    createClient,
+    createClient: createHttpClient,
     generatorUrl: () =>
       config.externalUrl ??
       statusPageUrl(config, deps.hostname, server?.isTls()),
     onChange: () => persistence.save(),
     explainer: {
       whyMissing: (nodeIds, state) =>
-        explainMissing(nodeIds, state, journal.knownEvents()),
+        explainMissingNodes(nodeIds, state, journal.knownEvents()),
       whyReset: (state) => explainReset(state, journal.knownEvents()),
     },
     askPeer:
       deps.askPeer ?? ((nodeId) => peers?.ask(nodeId) ?? Promise.resolve([])),
     askStatus: (nodeId) =>
       peers?.askStatus(nodeId) ?? Promise.reject(new Error("no peers")),
-    whyUnreachable: (target) => preparation.whyUnreachable(target),
+    whyUnreachable: (target) => preloader.whyUnreachable(target),
     setupFindings: () => [
       ...configFindings([
         ...reloader.problems(),
@@ -125,7 +133,7 @@ export async function startExporter(
     now,
     isStopping: () => isStopping,
   });
-  const preparation = startPreparation({
+  const preloader = startDeliveryPreloader({
     network,
     reloadTargets: pager.reloadTargets,
     preparePeers: () => peers?.prepare(),
@@ -140,7 +148,7 @@ export async function startExporter(
         await loadPeersFor(next);
         if (isStopping) return;
         pager.reconfigure(next);
-        preparation.renew();
+        preloader.renew();
       },
       log,
     },
@@ -194,8 +202,8 @@ export async function startExporter(
     { ...config, controlSocket: deps.controlSocket },
     {
       addRoutes(app, options) {
-        addTestAlert(app, options, pager.test);
-        addReload(app, options, reloader);
+        addTestAlertRoute(app, options, pager.test);
+        addReloadRoutes(app, options, reloader);
         addRoutes(app, options, routeDeps);
       },
       log,
@@ -207,7 +215,8 @@ export async function startExporter(
   async function loadPeersFor({ notifiers, webhooks }: Config): Promise<void> {
     if (deps.askPeer !== undefined || notifiers.length + webhooks.length === 0)
       return;
-    const { peerReports } = await import("../peers/reports.ts");
+    const { createPeerClient: peerReports } =
+      await import("../peers/reports.ts");
     peers ??= peerReports({ status, network, log });
   }
   function status(): StatusDocument {
@@ -237,12 +246,14 @@ export async function startExporter(
   return {
     summary(): string {
       const state = store.state();
-      const quorum = current(state, now());
-      const headlines = worstFirst(pager.findings()).map(
-        (each) => meaningOf(each).headline,
+      const quorum = currentQuorumState(state, now());
+      const headlines = sortFindingsWorstFirst(pager.findings()).map(
+        (each) => findingDefinitionOf(each).headline,
       );
       return [
-        quorum === undefined ? whyUnknown(state) : summary(quorum),
+        quorum === undefined
+          ? explainUnknownQuorum(state)
+          : quorumSummaryText(quorum),
         ...new Set(headlines),
       ].join("; ");
     },
@@ -250,7 +261,7 @@ export async function startExporter(
     async close(): Promise<void> {
       isStopping = true;
       clearInterval(saveTimer);
-      preparation.close();
+      preloader.close();
       await corosync.close();
       await pager.close();
       persistence.save();

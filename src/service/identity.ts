@@ -1,11 +1,11 @@
 // The cluster and node identity for GET /api/v1/status?view=messages. All peers request it at once when an alert fires,
 // so it skips the analysis that the full status needs.
 import type { NodeIdentity } from "../api/identity.ts";
-import { identity } from "../state/quorum/names.ts";
+import { ownClusterAndNodeName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
 
 export function nodeIdentity(state: State): NodeIdentity {
-  const { clusterName, nodeName } = identity(state);
+  const { clusterName, nodeName } = ownClusterAndNodeName(state);
   const nodes = state.config?.nodes.map(({ addresses }) => ({ addresses }));
   return {
     clusterName: clusterName || null,

@@ -12,29 +12,30 @@ import {
 } from "../config/receivers/receivers-file.ts";
 
 /** This size allows for the largest configuration file plus several CA bundles, and still fits into the heap. */
-const MAX_KIB = 8 * 1_024;
+const MAX_CONFIG_COPY_KIB = 8 * 1_024;
 
 /** The content of each file in Base64, by path. */
-const copySchema = v.object({ files: v.record(v.string(), v.string()) });
+const configCopySchema = v.object({ files: v.record(v.string(), v.string()) });
 
-export function copyPathOf(journalPath: string): string {
+export function configCopyPath(journalPath: string): string {
   return join(dirname(journalPath), "last-valid-config.json");
 }
 
 /** Saves the copy, or removes it if the configuration file is missing or empty. */
-export async function saveCopy(
+export async function saveConfigCopy(
   copyPath: string,
   file: ReceiversFile | undefined,
 ): Promise<void> {
   const draftPath = `${copyPath}.new`;
   await rm(draftPath, { force: true });
-  if (file === undefined || isEmpty(file)) return rm(copyPath, { force: true });
+  if (file === undefined || hasNoSettings(file))
+    return rm(copyPath, { force: true });
   const files = [...file.files]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, bytes]) => [path, bytes.toString("base64")] as const);
   const text = JSON.stringify({ files: Object.fromEntries(files) });
-  if (text.length > MAX_KIB * 1_024)
-    throw new Error(`it would be larger than ${MAX_KIB} KiB`);
+  if (text.length > MAX_CONFIG_COPY_KIB * 1_024)
+    throw new Error(`it would be larger than ${MAX_CONFIG_COPY_KIB} KiB`);
   if (text === (await readOwnedFile(copyPath).catch(() => undefined))) return;
   await mkdir(dirname(copyPath), { recursive: true });
   const draft = await open(draftPath, "wx", 0o600);
@@ -48,13 +49,13 @@ export async function saveCopy(
 }
 
 /** Rejects unless there is an intact copy of the file at `path`. */
-export async function readCopy(
+export async function readConfigCopy(
   copyPath: string,
   path: string,
   env: Environment,
 ): Promise<ReceiversFile> {
   const { files } = v.parse(
-    copySchema,
+    configCopySchema,
     JSON.parse(await readOwnedFile(copyPath)),
   );
   let isLoaded = false;
@@ -74,7 +75,7 @@ export async function readCopy(
 }
 
 /** Whether a file configures nothing. Labels and relabel rules count, because they also apply to receivers from flags. */
-export function isEmpty(file: ReceiversFile): boolean {
+export function hasNoSettings(file: ReceiversFile): boolean {
   const { externalLabels, relabelRules = [] } = file;
   return [allReceivers(file), Object.keys(externalLabels), relabelRules].every(
     ({ length }) => length === 0,
@@ -85,5 +86,5 @@ export function isEmpty(file: ReceiversFile): boolean {
 async function readOwnedFile(path: string): Promise<string> {
   const { uid } = await stat(path);
   if (uid !== process.geteuid?.()) throw new Error("it has another owner");
-  return (await readBytes(path, MAX_KIB)).toString();
+  return (await readBytes(path, MAX_CONFIG_COPY_KIB)).toString();
 }

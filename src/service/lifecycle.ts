@@ -33,7 +33,7 @@ export async function runService(
   const { log, flush } = createLog(config);
   for (const warning of config.warnings) log.warn(warning);
   try {
-    await serve(log, deps, start);
+    await serveUntilSignal(log, deps, start);
     return 0;
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof ListenError)) {
@@ -46,7 +46,7 @@ export async function runService(
   }
 }
 
-async function serve(
+async function serveUntilSignal(
   log: Log,
   { env, addon, build }: ServiceDeps,
   start: (log: Log) => Promise<Service>,

@@ -6,17 +6,17 @@ import type { Journal } from "../journal/journal.ts";
 import {
   parseSavedState,
   type SavedParts,
-  savedParts,
+  parseSavedParts,
 } from "../journal/saved-state.ts";
-import type { Names, SavedNames } from "../net/names.ts";
-import { save } from "../state/quorum/state.ts";
+import type { DnsCache, SavedDnsCache } from "../net/names.ts";
+import { toSavedState } from "../state/quorum/state.ts";
 import type { Store } from "../state/store.ts";
 
 interface PersistenceDeps {
   readonly journal: Journal;
   readonly store: Store;
   readonly pager: Pick<Pager, "saved" | "restore">;
-  readonly names: Pick<Names, "saved" | "restore">;
+  readonly names: Pick<DnsCache, "saved" | "restore">;
   readonly now: () => Instant;
   readonly isStopping: () => boolean;
 }
@@ -41,8 +41,8 @@ export function startPersistence({
   now,
   isStopping,
 }: PersistenceDeps): Persistence {
-  const saved = (): SavedParts & SavedNames => ({
-    state: save(store.state(), now(), isStopping()),
+  const saved = (): SavedParts & SavedDnsCache => ({
+    state: toSavedState(store.state(), now(), isStopping()),
     alert: pager.saved(),
     ...names.saved(),
   });
@@ -52,7 +52,7 @@ export function startPersistence({
     else if (changes.length > 0) journal.write(changes, saved());
   });
   void journal.restored.then((restored) => {
-    const { alert, state } = savedParts(restored);
+    const { alert, state } = parseSavedParts(restored);
     const options = { isStale: journal.wasStale() };
     names.restore(restored);
     pager.restore(alert, options);

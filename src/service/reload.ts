@@ -2,22 +2,26 @@
 // succeeds.
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigReport } from "../api/config.ts";
-import { type Config, receiverLines, settingsOf } from "../config/config.ts";
+import {
+  type Config,
+  receiverLines,
+  loggableSettings,
+} from "../config/config.ts";
 import { allReceivers } from "../config/receivers/receivers-file.ts";
 import { UsageError } from "../config/usage-error.ts";
-import { inBackground, waitAtMost } from "../runtime/background.ts";
+import { createSerialTask, waitAtMost } from "../runtime/background.ts";
 import type { Log } from "../runtime/log.ts";
 import { errorText } from "../text.ts";
 import type {
-  ConfigRefusal,
+  ConfigLoadFailure,
   ConfigSource,
-  StartConfig,
+  StartupConfig,
 } from "./config-source.ts";
-import { isEmpty } from "./last-valid-config.ts";
+import { hasNoSettings } from "./last-valid-config.ts";
 
 const RETRY_MS = 15_000;
 /** Secrets are renewed without a reload, so the copy of the last valid configuration is refreshed this often. */
-const RENEW_COPY_MS = 3_600_000;
+const CONFIG_COPY_INTERVAL_MS = 3_600_000;
 const CLOSE_TIMEOUT_MS = 500;
 
 export interface Reloader {
@@ -43,16 +47,18 @@ interface ReloaderDeps extends Pick<ConfigSource, "read" | "keep"> {
   readonly log: Log;
 }
 
-const effects: Readonly<Record<ConfigRefusal["inForce"], string>> = {
+const fallbackDescriptions: Readonly<
+  Record<ConfigLoadFailure["inForce"], string>
+> = {
   "last valid file": "the last valid one is still used",
   "valid parts": "some or all of its receivers are not notified",
 };
 
-const ADVICE =
+const RUN_DOCTOR_ADVICE =
   'Run "votequorum-exporter doctor" as root on that node to see the mistake.';
 
 export function createReloader(
-  first: StartConfig,
+  first: StartupConfig,
   { read, keep, apply, log }: ReloaderDeps,
 ): Reloader {
   let { config, refusal } = first;
@@ -61,8 +67,8 @@ export function createReloader(
   let isClosed = false;
   // Run one read at a time, so that reads do not pile up on a stuck disk. The fallback copy is written by a separate
   // task, so that it cannot delay a reload.
-  const reading = inBackground(readAgain);
-  const copying = inBackground(() =>
+  const reading = createSerialTask(readAgain);
+  const copying = createSerialTask(() =>
     keep(config).catch((error: unknown) => {
       log.warn(
         { error: errorText(error) },
@@ -91,7 +97,7 @@ export function createReloader(
       config = next;
       refusal = undefined;
       for (const warning of config.warnings) log.warn(warning);
-      log.info(settingsOf(config), "Configuration reloaded");
+      log.info(loggableSettings(config), "Configuration reloaded");
       copying.start();
     } catch (error) {
       const reason = errorText(error);
@@ -103,19 +109,22 @@ export function createReloader(
 
   async function renewCopy(): Promise<void> {
     const next = await read().catch(() => config);
-    if (!isEdited(config, next)) config = next;
+    if (!hasConfigFileChanged(config, next)) config = next;
     copying.start();
   }
 
   function schedule(): void {
     clearTimeout(timer);
     if (!isClosed)
-      timer = setTimeout(reading.start, refusal ? RETRY_MS : RENEW_COPY_MS);
+      timer = setTimeout(
+        reading.start,
+        refusal ? RETRY_MS : CONFIG_COPY_INTERVAL_MS,
+      );
   }
 
-  function logRefusal({ reason, inForce }: ConfigRefusal): void {
+  function logRefusal({ reason, inForce }: ConfigLoadFailure): void {
     log.error(
-      `The configuration is invalid, so ${effects[inForce]}: ${reason}`,
+      `The configuration is invalid, so ${fallbackDescriptions[inForce]}: ${reason}`,
     );
   }
 
@@ -145,14 +154,17 @@ export function createReloader(
     },
     check: () =>
       read().then(
-        (next) => ({ ...report(), needsReload: isEdited(config, next) }),
+        (next) => ({
+          ...report(),
+          needsReload: hasConfigFileChanged(config, next),
+        }),
         (error: unknown) => ({ ...report(), error: errorText(error) }),
       ),
     isLoaded: () => refusal === undefined,
     problems: () =>
       refusal
         ? [
-            `The configuration is invalid, so ${effects[refusal.inForce]}. ${ADVICE}`,
+            `The configuration is invalid, so ${fallbackDescriptions[refusal.inForce]}. ${RUN_DOCTOR_ADVICE}`,
           ]
         : [],
     close() {
@@ -169,7 +181,9 @@ export function createReloader(
  */
 function assertNoFileEmptied(before: Config, after: Config): void {
   const filled = ({ receiverFiles }: Config) =>
-    receiverFiles.filter((file) => !isEmpty(file)).map(({ path }) => path);
+    receiverFiles
+      .filter((file) => !hasNoSettings(file))
+      .map(({ path }) => path);
   const emptied = filled(before).find((path) => !filled(after).includes(path));
   if (emptied !== undefined)
     throw new UsageError(
@@ -181,7 +195,7 @@ function assertNoFileEmptied(before: Config, after: Config): void {
  * Whether a configuration file has changed. The secrets that it names do not count, because they take effect without a
  * reload.
  */
-function isEdited(before: Config, after: Config): boolean {
+function hasConfigFileChanged(before: Config, after: Config): boolean {
   const contents = ({ receiverFiles }: Config) =>
     receiverFiles.map(({ path, files }) => files.get(path));
   return !isDeepStrictEqual(contents(before), contents(after));

@@ -1,10 +1,10 @@
 // The response of GET /api/v1/status, also shown by the status page and the command `status`. Times are RFC 3339 in
 // UTC.
-import { explainFailure } from "../corosync/errors.ts";
+import { explainConnectionFailure } from "../corosync/errors.ts";
 import { changeKinds, type KnownEvent } from "../state/quorum/change.ts";
 import {
   type CurrentQuorum,
-  current,
+  currentQuorumState,
   currentStats,
   isMember,
   type SeenNode,
@@ -16,28 +16,28 @@ import {
 import type { Instant } from "../instant.ts";
 import { DEAD, LEAVING } from "../state/quorum/corosync-event.ts";
 import {
-  findings,
-  missing,
-  missingIds,
-  summary,
+  detectAllFindings,
+  nonMemberNames,
+  nonMemberIds,
+  quorumSummaryText,
 } from "../state/health/explain.ts";
-import { judgeLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
+import { assessLinks, LOSS_WINDOW_MS } from "../state/ring/degradation.ts";
 import { type Finding, findingText } from "../state/health/finding.ts";
 import {
-  type Absence,
-  isStopped,
+  type MissingNodesReason,
+  wasNodeStoppedCleanly,
 } from "../state/health/redundancy-findings.ts";
 import type { Certificate } from "../state/health/exporter-findings.ts";
-import { worstFirst } from "../state/health/table.ts";
+import { sortFindingsWorstFirst } from "../state/health/table.ts";
 import { lossRatio } from "../state/ring/link-quality.ts";
 import {
   type VotequorumFlag,
   flagBits,
   hasFlag,
 } from "../state/quorum/flags.ts";
-import { identity, nodeName } from "../state/quorum/names.ts";
+import { ownClusterAndNodeName, nodeName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
-import { missingFaults } from "../why/own-journal.ts";
+import { faultsOfMissingNodes } from "../why/own-journal.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
@@ -71,11 +71,12 @@ export function statusDocument(
   now: Instant,
 ): StatusDocument {
   const { version, state, isRestored, alertmanagers, problems } = sources;
-  const quorum = current(state, now);
-  const { clusterName, nodeName: ownName } = identity(state);
-  const absences = quorum === undefined ? [] : absencesOf(sources, quorum);
+  const quorum = currentQuorumState(state, now);
+  const { clusterName, nodeName: ownName } = ownClusterAndNodeName(state);
+  const absences =
+    quorum === undefined ? [] : explainAbsentNodes(sources, quorum);
   const found =
-    quorum === undefined ? [] : findings(state, quorum, now, absences);
+    quorum === undefined ? [] : detectAllFindings(state, quorum, now, absences);
   return {
     version,
     time: new Date(now.realtimeMs).toISOString(),
@@ -83,7 +84,10 @@ export function statusDocument(
     clusterName: clusterName || null,
     nodeName: ownName || null,
     up: quorum !== undefined,
-    summary: quorum === undefined ? whyUnknown(state) : summary(quorum),
+    summary:
+      quorum === undefined
+        ? explainUnknownQuorum(state)
+        : quorumSummaryText(quorum),
     quorum:
       quorum === undefined
         ? null
@@ -93,7 +97,7 @@ export function statusDocument(
     counters: isRestored
       ? {
           quorumLost: state.counters.quorumLost,
-          lastQuorumLoss: moment(state.counters.lastQuorumLossMs),
+          lastQuorumLoss: isoTimeOrNull(state.counters.lastQuorumLossMs),
         }
       : null,
     alertmanagers,
@@ -102,7 +106,7 @@ export function statusDocument(
     hostname: sources.hostname,
     listeners: sources.listeners,
     eventKinds: changeKinds,
-    findings: worstFirst([...found, ...sources.exporterFindings]),
+    findings: sortFindingsWorstFirst([...found, ...sources.exporterFindings]),
     receivers: sources.receivers,
     certificates: sources.certificates.map(
       ({ name, notBeforeMs, notAfterMs }) => ({
@@ -116,7 +120,10 @@ export function statusDocument(
 }
 
 /** Explains why the current quorum state is unknown. */
-export function whyUnknown({ connection, isUndeclared }: State): string {
+export function explainUnknownQuorum({
+  connection,
+  isUndeclared,
+}: State): string {
   if (connection.kind === "answering" && isUndeclared) {
     return "corosync is forming a new membership";
   }
@@ -126,18 +133,21 @@ export function whyUnknown({ connection, isUndeclared }: State): string {
       return "corosync has not answered yet";
     case "answering":
     case "timeout":
-      return explainFailure({ call: "votequorum_getinfo", code: "TIMEOUT" });
+      return explainConnectionFailure({
+        call: "votequorum_getinfo",
+        code: "TIMEOUT",
+      });
     case "disconnected":
-      return explainFailure(connection);
+      return explainConnectionFailure(connection);
   }
 }
 
-function absencesOf(
+function explainAbsentNodes(
   { state, events }: StatusSources,
   quorum: CurrentQuorum,
-): readonly Absence[] {
-  const allIds = missingIds(quorum);
-  return missingFaults(allIds, state, events).map(
+): readonly MissingNodesReason[] {
+  const allIds = nonMemberIds(quorum);
+  return faultsOfMissingNodes(allIds, state, events).map(
     ({ cause, nodeIds, message }) => ({
       nodeIds: cause === "alone" ? allIds : nodeIds,
       message,
@@ -148,7 +158,7 @@ function absencesOf(
 
 function statusLinks(state: State, now: Instant): readonly StatusLink[] {
   if (currentStats(state, now) === undefined) return [];
-  return judgeLinks(state, LOSS_WINDOW_MS, now).map(
+  return assessLinks(state, LOSS_WINDOW_MS, now).map(
     ({ link, loss, recentLatencySeconds = null }) => ({
       nodeId: link.nodeId,
       nodeName: nodeName(state.config, link.nodeId),
@@ -166,7 +176,7 @@ function statusQuorum(
   state: State,
   quorum: CurrentQuorum,
   found: readonly Finding[],
-  absences: readonly Absence[],
+  absences: readonly MissingNodesReason[],
 ): StatusQuorum {
   const { qdevice, ringNodeId, flags } = quorum;
   const hasQdevice = qdevice.isRegistered || state.config?.hasQdevice === true;
@@ -176,7 +186,7 @@ function statusQuorum(
     totalVotes: quorum.totalVotes,
     quorumVotes: quorum.neededVotes,
     nodeFailuresTolerated: quorum.nodeFailuresTolerated,
-    missing: missing(quorum),
+    missing: nonMemberNames(quorum),
     causes: found.map(findingText),
     flags: (Object.keys(flagBits) as VotequorumFlag[]).filter((flag) =>
       hasFlag(flags, flag),
@@ -187,7 +197,7 @@ function statusQuorum(
     ringRepresentative:
       ringNodeId === undefined ? null : nodeName(state.config, ringNodeId),
     syncInProgress: quorum.isSyncing,
-    blockedSince: moment(quorum.blockedSince?.realtimeMs ?? 0),
+    blockedSince: isoTimeOrNull(quorum.blockedSince?.realtimeMs ?? 0),
     observedSeconds: Math.floor(quorum.observedSeconds),
     token: quorum.token ?? null,
     nodes: quorum.nodes.map((node) => ({
@@ -199,7 +209,7 @@ function statusQuorum(
       ...(hasQdevice &&
         isMember(node) && { qdeviceVoting: node.hasQdeviceVote }),
       ...(!isMember(node) &&
-        isStopped(absences, node.nodeId) && { stopped: true }),
+        wasNodeStoppedCleanly(absences, node.nodeId) && { stopped: true }),
     })),
     unknownVotes: quorum.unknownVotes,
   };
@@ -244,6 +254,6 @@ function statusConfig(config: ClusterConfig): StatusConfig {
   };
 }
 
-function moment(realtimeMs: number): string | null {
+function isoTimeOrNull(realtimeMs: number): string | null {
   return realtimeMs === 0 ? null : new Date(realtimeMs).toISOString();
 }

@@ -3,7 +3,7 @@ import type { Environment } from "../config/flags/command-line.ts";
 import type { ProcessAddon } from "../corosync/addon.ts";
 import type { Log } from "../runtime/log.ts";
 
-const INTERVAL_MS = 3_000;
+const MAX_NOTIFY_INTERVAL_MS = 3_000;
 
 /**
  * Sends READY, WATCHDOG and STATUS to systemd, now and periodically. A stuck event loop stops the timer, so
@@ -33,7 +33,7 @@ export function notifySystemd(
     send(`READY=1\nWATCHDOG=1\nSTATUS=${status}`);
   };
   sayAlive();
-  const timer = setInterval(sayAlive, intervalMs(env));
+  const timer = setInterval(sayAlive, notifyIntervalMs(env));
   return () => {
     clearInterval(timer);
     send("STOPPING=1");
@@ -41,7 +41,9 @@ export function notifySystemd(
 }
 
 /** systemd is notified at least three times per WatchdogSec=, so that one may be late. */
-function intervalMs({ WATCHDOG_USEC }: Environment): number {
+function notifyIntervalMs({ WATCHDOG_USEC }: Environment): number {
   const watchdogMs = Number(WATCHDOG_USEC ?? 0) / 1_000;
-  return watchdogMs > 0 ? Math.min(INTERVAL_MS, watchdogMs / 3) : INTERVAL_MS;
+  return watchdogMs > 0
+    ? Math.min(MAX_NOTIFY_INTERVAL_MS, watchdogMs / 3)
+    : MAX_NOTIFY_INTERVAL_MS;
 }

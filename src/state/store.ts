@@ -2,15 +2,15 @@
 //
 // What has changed depends on the last state of the previous process, so listeners wait until the journal has been read.
 // If they cannot wait, they get provisional changes, which are revised when the journal arrives.
-import { apply } from "./quorum/apply.ts";
+import { applyCorosyncEvent } from "./quorum/apply.ts";
 import type { Change } from "./quorum/change.ts";
 import type { CorosyncEvent } from "./quorum/corosync-event.ts";
-import { rebase } from "./quorum/counters.ts";
+import { rebaseCounters } from "./quorum/counters.ts";
 import {
-  resume,
+  resumeFromSavedState,
   type SavedState,
   type State,
-  type Transition,
+  type StateTransition,
 } from "./quorum/state.ts";
 
 export interface Store {
@@ -39,11 +39,11 @@ export type Listener = (
 ) => void;
 
 /** What has happened before the journal was read. */
-interface Backlog {
+interface PreRestoreBacklog {
   /** These events are applied again once the state has been restored. */
   readonly firstEvents: CorosyncEvent[];
   /** The result of applying `firstEvents` without the restored state. */
-  first: Transition;
+  first: StateTransition;
   laterChanges: readonly Change[];
 }
 
@@ -53,14 +53,14 @@ interface Backlog {
  */
 const MAX_REPLAYED_EVENTS = 500;
 /** Caps the changes that are buffered until the journal has been read. The journal could not hold more anyway. */
-const MAX_LATER_CHANGES = 10_000;
+const MAX_BACKLOG_CHANGES = 10_000;
 
 export function createStore(initial: State): Store {
   let state = initial;
   let isWaiting = true;
-  let backlog: Backlog | undefined = {
+  let backlog: PreRestoreBacklog | undefined = {
     firstEvents: [],
-    first: { state, changes: resume(initial).changes },
+    first: { state, changes: resumeFromSavedState(initial).changes },
     laterChanges: [],
   };
   const listeners: Listener[] = [];
@@ -83,7 +83,7 @@ export function createStore(initial: State): Store {
     apply(events) {
       const applied = applyAll({ state, changes: [] }, events);
       state = applied.state;
-      if (backlog !== undefined) remember(backlog, events, applied);
+      if (backlog !== undefined) addToBacklog(backlog, events, applied);
       if (!isWaiting) notify(applied.changes);
       else if (applied.changes.some(({ kind }) => kind === "quorum-lost"))
         stopWaiting();
@@ -91,7 +91,10 @@ export function createStore(initial: State): Store {
     restore(saved) {
       if (backlog === undefined) return;
       const { firstEvents, first, laterChanges } = backlog;
-      const replayed = applyAll(resume(initial, saved), firstEvents);
+      const replayed = applyAll(
+        resumeFromSavedState(initial, saved),
+        firstEvents,
+      );
       const all = [...replayed.changes, ...laterChanges];
       state =
         state === first.state
@@ -99,7 +102,7 @@ export function createStore(initial: State): Store {
           : {
               ...state,
               config: state.config ?? replayed.state.config,
-              counters: rebase(
+              counters: rebaseCounters(
                 state.counters,
                 first.state.counters,
                 replayed.state.counters,
@@ -120,30 +123,30 @@ export function createStore(initial: State): Store {
 }
 
 function applyAll(
-  from: Transition,
+  from: StateTransition,
   events: readonly CorosyncEvent[],
-): Transition {
+): StateTransition {
   let { state } = from;
   const changes = [...from.changes];
   for (const event of events) {
-    const applied = apply(state, event);
+    const applied = applyCorosyncEvent(state, event);
     state = applied.state;
     changes.push(...applied.changes);
   }
   return { state, changes };
 }
 
-function remember(
-  backlog: Backlog,
+function addToBacklog(
+  backlog: PreRestoreBacklog,
   events: readonly CorosyncEvent[],
-  { state, changes }: Transition,
+  { state, changes }: StateTransition,
 ): void {
   if (backlog.firstEvents.length < MAX_REPLAYED_EVENTS) {
     backlog.firstEvents.push(...events);
     backlog.first = { state, changes: [...backlog.first.changes, ...changes] };
   } else if (changes.length > 0) {
     backlog.laterChanges = [...backlog.laterChanges, ...changes].slice(
-      -MAX_LATER_CHANGES,
+      -MAX_BACKLOG_CHANGES,
     );
   }
 }

@@ -2,7 +2,7 @@
 // running, so a new kind could otherwise change the result.
 import type { ChangeKind, KnownEvent } from "../state/quorum/change.ts";
 
-const usedKinds = [
+const analyzedEventKinds = [
   "quorum-lost",
   "quorum-gained",
   "expected-votes-changed",
@@ -30,11 +30,11 @@ const usedKinds = [
   "ring-degraded",
 ] as const satisfies readonly ChangeKind[];
 
-export type UsedKind = (typeof usedKinds)[number];
-export type UsedEvent = KnownEvent & { readonly kind: UsedKind };
+export type AnalyzedEventKind = (typeof analyzedEventKinds)[number];
+export type AnalyzedEvent = KnownEvent & { readonly kind: AnalyzedEventKind };
 
-const used: ReadonlySet<string> = new Set(usedKinds);
+const analyzedKindSet: ReadonlySet<string> = new Set(analyzedEventKinds);
 
-export function isUsed(event: KnownEvent): event is UsedEvent {
-  return used.has(event.kind);
+export function isAnalyzedEvent(event: KnownEvent): event is AnalyzedEvent {
+  return analyzedKindSet.has(event.kind);
 }

@@ -1,7 +1,7 @@
 // A node that is added can get the ID of one that was removed: Proxmox VE takes the lowest free one. The former node gets
 // an ID of its own here, so that all stages treat it like any other node that is no longer configured.
 import type { KnownEvent } from "../state/quorum/change.ts";
-import { isUsed } from "./events.ts";
+import { isAnalyzedEvent } from "./events.ts";
 import type { ClusterRecords, NodeId, NodeJournal } from "./records.ts";
 
 /** corosync's node IDs have 32 bits, so adding this gives one that no node has. */
@@ -9,9 +9,9 @@ const FORMER_NODE_ID_OFFSET = 2 ** 32;
 
 type NodeAddition = Extract<KnownEvent, { kind: "node-added" }>;
 
-export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
+export function renumberReplacedNodes(cluster: ClusterRecords): ClusterRecords {
   const additions = [...cluster.records.values()].flatMap(({ journal }) =>
-    journal.filter(isAddition),
+    journal.filter(isNodeAddedEvent),
   );
   if (additions.length === 0) return cluster;
   const records = [...cluster.records].map(
@@ -20,7 +20,10 @@ export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
         by,
         {
           ...record,
-          journal: renumber(record.journal.filter(isUsed), additions),
+          journal: renumberInJournal(
+            record.journal.filter(isAnalyzedEvent),
+            additions,
+          ),
         },
       ] as const,
   );
@@ -28,11 +31,11 @@ export function separateFormerNodes(cluster: ClusterRecords): ClusterRecords {
 }
 
 /** Returns the real corosync node ID, without the offset that marks a removed node whose ID was reused. */
-export function corosyncId(node: NodeId): NodeId {
+export function originalNodeId(node: NodeId): NodeId {
   return node % FORMER_NODE_ID_OFFSET;
 }
 
-function isAddition(event: KnownEvent): event is NodeAddition {
+function isNodeAddedEvent(event: KnownEvent): event is NodeAddition {
   return event.kind === "node-added";
 }
 
@@ -41,13 +44,13 @@ function isAddition(event: KnownEvent): event is NodeAddition {
  * the node list again, so the old node's events end when that ID last left.
  * @param additions from all journals
  */
-function renumber(
+function renumberInJournal(
   journal: NodeJournal,
   additions: readonly NodeAddition[],
 ): NodeJournal {
   let result = journal;
   for (const nodeId of new Set(additions.map((each) => each.nodeId))) {
-    for (const position of positionsOf(nodeId, journal, additions)) {
+    for (const position of nodeAdditionIndexes(nodeId, journal, additions)) {
       const lastLoss = journal
         .slice(0, position)
         .findLastIndex(
@@ -58,7 +61,7 @@ function renumber(
       result = result.map((event, index) =>
         index <= lastLoss &&
         "nodeId" in event &&
-        corosyncId(event.nodeId) === nodeId
+        originalNodeId(event.nodeId) === nodeId
           ? { ...event, nodeId: event.nodeId + FORMER_NODE_ID_OFFSET }
           : event,
       );
@@ -71,13 +74,13 @@ function renumber(
  * Returns the journal indexes at which a node with this ID was added. Older versions do not record `node-added`, so their
  * journals are searched for the time at which another node recorded it.
  */
-function positionsOf(
+function nodeAdditionIndexes(
   nodeId: NodeId,
   journal: NodeJournal,
   additions: readonly NodeAddition[],
 ): readonly number[] {
   const own = journal.flatMap((event, index) =>
-    isAddition(event) && event.nodeId === nodeId ? index : [],
+    isNodeAddedEvent(event) && event.nodeId === nodeId ? index : [],
   );
   if (own.length > 0) return own;
   const addedAt = additions.find((each) => each.nodeId === nodeId)?.time ?? "";

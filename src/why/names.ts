@@ -1,8 +1,8 @@
 // The names of nodes, including those that are no longer configured.
 import { displayName } from "../state/quorum/names.ts";
-import { isUsed } from "./events.ts";
-import { corosyncId, separateFormerNodes } from "./former-nodes.ts";
-import type { ClusterRecords, NameOf, NodeId } from "./records.ts";
+import { isAnalyzedEvent } from "./events.ts";
+import { originalNodeId, renumberReplacedNodes } from "./former-nodes.ts";
+import type { ClusterRecords, NodeNameLookup, NodeId } from "./records.ts";
 
 interface NodeWithName {
   readonly nodeId: NodeId;
@@ -13,14 +13,14 @@ interface NodeWithName {
  * The labels of nodes, as in metrics and alerts. A node that is no longer configured keeps the label that it has in the
  * journals.
  */
-export function nodeLabels(
+export function createNodeLabelLookup(
   configured: readonly NodeWithName[],
   cluster: ClusterRecords,
-): NameOf {
+): NodeNameLookup {
   const labels = new Map<NodeId, string>();
-  for (const { journal } of separateFormerNodes(cluster).records.values()) {
+  for (const { journal } of renumberReplacedNodes(cluster).records.values()) {
     for (const event of journal) {
-      if ("nodeName" in event && isUsed(event))
+      if ("nodeName" in event && isAnalyzedEvent(event))
         labels.set(event.nodeId, event.nodeName);
     }
   }
@@ -31,14 +31,14 @@ export function nodeLabels(
 /**
  * Returns a lookup of node names for sentences. An unnamed node becomes "node 3", because a bare ID reads like a count.
  */
-export function nodeNames(
+export function createNodeNameLookup(
   configured: readonly NodeWithName[],
   cluster: ClusterRecords,
-): NameOf {
-  const labelOf = nodeLabels(configured, cluster);
+): NodeNameLookup {
+  const labelOf = createNodeLabelLookup(configured, cluster);
   return (nodeId) => {
     const label = labelOf(nodeId);
-    const id = corosyncId(nodeId);
+    const id = originalNodeId(nodeId);
     return label === String(id) ? displayName(undefined, id) : label;
   };
 }

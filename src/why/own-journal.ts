@@ -1,23 +1,23 @@
 // Runs the `why` analysis on the local journal alone, as if no other exporter answered. This runs inside the service, so
 // it reads only the newest events.
 import type { Cause } from "../api/incidents.ts";
-import { hasLostBeginning } from "../state/history/eviction.ts";
-import { ownEvents } from "../state/history/identity.ts";
+import { wereOldestEventsEvicted } from "../state/history/eviction.ts";
+import { eventsOfCurrentIdentity } from "../state/history/identity.ts";
 import { totemSettings } from "../state/cmap/cluster-config.ts";
 import { displayName } from "../state/quorum/names.ts";
 import type { State } from "../state/quorum/state.ts";
 import type { Fault } from "./causes/fault.ts";
 import { findFaults } from "./causes/faults.ts";
 import { findIncidents } from "./incidents/incidents.ts";
-import { isUsed } from "./events.ts";
-import { nodeNames } from "./names.ts";
+import { isAnalyzedEvent } from "./events.ts";
+import { createNodeNameLookup } from "./names.ts";
 import { sortByStart } from "./periods.ts";
 import {
   type ClusterRecords,
-  type CurrentView,
+  type CurrentNodeView,
   isTwoNode,
   type NodeJournal,
-  type NameOf,
+  type NodeNameLookup,
   type NodeId,
   syncTimeoutMs,
 } from "./records.ts";
@@ -29,17 +29,17 @@ import {
 import { buildTimeline } from "./timeline/build.ts";
 
 const MAX_EVENTS_FOR_ALERTS = 300;
-export const MAX_EVENTS_FOR_PAGE = 500;
+export const MAX_EVENTS_FOR_STATUS_PAGE = 500;
 
 /** From its own journal alone, a node can find only these causes for the absence of another. */
-const causesSeenFromOutside: readonly Cause[] = [
+const causesVisibleToPeers: readonly Cause[] = [
   "vanished",
   "seems-stopped",
   "seems-hung",
   "link",
 ];
 
-interface MissingFault {
+interface MissingNodeFault {
   readonly cause: Cause;
   /** The nodes that failed. With the cause `alone` it is this node, and the fault explains all missing nodes. */
   readonly nodeIds: readonly NodeId[];
@@ -47,25 +47,32 @@ interface MissingFault {
 }
 
 /** Why these nodes are missing, in words. */
-export function explainMissing(
+export function explainMissingNodes(
   missing: readonly NodeId[],
   state: State,
   events: NodeJournal,
 ): readonly string[] {
-  return missingFaults(missing, state, events).map(({ message }) => message);
+  return faultsOfMissingNodes(missing, state, events).map(
+    ({ message }) => message,
+  );
 }
 
 /** Returns the ongoing faults in the local journal that explain why these nodes are missing. */
-export function missingFaults(
+export function faultsOfMissingNodes(
   missing: readonly NodeId[],
   state: State,
   events: NodeJournal,
-): readonly MissingFault[] {
-  if (missing.length === 0 || !areLinksRead(state, events)) return [];
-  const { cluster, nameOf } = ownRecords(state, events, MAX_EVENTS_FOR_ALERTS);
+): readonly MissingNodeFault[] {
+  if (missing.length === 0 || !wereLinksReadSinceNodeLeft(state, events))
+    return [];
+  const { cluster, nameOf } = localAnalysisInput(
+    state,
+    events,
+    MAX_EVENTS_FOR_ALERTS,
+  );
   const isRelevant = ({ cause, nodes }: Fault) =>
     cause === "alone" ||
-    (causesSeenFromOutside.includes(cause) &&
+    (causesVisibleToPeers.includes(cause) &&
       nodes.some((node) => missing.includes(node)));
   return faultsIn(cluster)
     .filter(
@@ -86,7 +93,11 @@ export function explainReset(
   state: State,
   events: NodeJournal,
 ): readonly string[] {
-  const { cluster, nameOf } = ownRecords(state, events, MAX_EVENTS_FOR_ALERTS);
+  const { cluster, nameOf } = localAnalysisInput(
+    state,
+    events,
+    MAX_EVENTS_FOR_ALERTS,
+  );
   // A journal has only the resets of its own host.
   const fault = faultsIn(cluster).findLast(({ downtimes }) =>
     downtimes.some(({ kind }) => kind === "reset"),
@@ -95,11 +106,15 @@ export function explainReset(
 }
 
 /** Returns the incidents in the newest events of the local journal, oldest first. */
-export function ownIncidents(
+export function incidentsInLocalJournal(
   state: State,
   events: NodeJournal,
 ): readonly ExplainedIncident[] {
-  const { cluster, nameOf } = ownRecords(state, events, MAX_EVENTS_FOR_PAGE);
+  const { cluster, nameOf } = localAnalysisInput(
+    state,
+    events,
+    MAX_EVENTS_FOR_STATUS_PAGE,
+  );
   return findIncidents(cluster).map((incident) =>
     explainIncident(incident, nameOf),
   );
@@ -109,7 +124,10 @@ export function ownIncidents(
  * Whether the link states have been read since a node last left. That takes a moment, and an alert that fires sooner is
  * sent without a cause rather than delayed.
  */
-function areLinksRead({ statsAt }: State, events: NodeJournal): boolean {
+function wereLinksReadSinceNodeLeft(
+  { statsAt }: State,
+  events: NodeJournal,
+): boolean {
   const left = events.findLast(({ kind }) => kind === "node-left");
   return (
     left !== undefined &&
@@ -124,16 +142,16 @@ function faultsIn(cluster: ClusterRecords): readonly Fault[] {
   return sortByStart(findFaults(buildTimeline(cluster)));
 }
 
-interface OwnRecords {
+interface LocalAnalysisInput {
   readonly cluster: ClusterRecords;
-  readonly nameOf: NameOf;
+  readonly nameOf: NodeNameLookup;
 }
 
-function ownRecords(
+function localAnalysisInput(
   state: State,
   events: NodeJournal,
   limit: number,
-): OwnRecords {
+): LocalAnalysisInput {
   const { config, infos } = state;
   const nodes = config?.discoveredNodes ?? config?.nodes ?? [];
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId ?? 0;
@@ -142,10 +160,10 @@ function ownRecords(
     countedUntil.monotonicMs > connectedAt.monotonicMs
       ? countedUntil
       : connectedAt;
-  const used = ownEvents(events, ownId).filter(isUsed);
+  const used = eventsOfCurrentIdentity(events, ownId).filter(isAnalyzedEvent);
   const record = {
     journal: used.slice(-limit),
-    isTruncated: used.length >= limit || hasLostBeginning(used),
+    isTruncated: used.length >= limit || wereOldestEventsEvicted(used),
     clockOffsetMs: 0,
     monotonicZeroMs: now.realtimeMs - now.monotonicMs,
     view: currentView(state),
@@ -163,7 +181,7 @@ function ownRecords(
     nodeId,
     name: displayName(config, nodeId),
   }));
-  return { cluster, nameOf: nodeNames([self, ...named], cluster) };
+  return { cluster, nameOf: createNodeNameLookup([self, ...named], cluster) };
 }
 
 function currentView({
@@ -171,7 +189,7 @@ function currentView({
   known,
   config,
   stats,
-}: State): CurrentView | undefined {
+}: State): CurrentNodeView | undefined {
   if (connection.kind !== "answering") return undefined;
   return {
     isQuorate: known.quorate === true,

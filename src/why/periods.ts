@@ -9,13 +9,13 @@ export interface Period {
   readonly endMs: number;
 }
 
-type Dated = Pick<Period, "startMs">;
+type WithStartTime = Pick<Period, "startMs">;
 
 /** All results are sorted by their start. */
 export interface PeriodIndex<Item extends Period> {
   readonly all: readonly Item[];
   /** The periods that overlap a time. */
-  readonly during: Search<Item>;
+  readonly during: OverlapSearch<Item>;
   /** The periods of one node that overlap a time. */
   readonly of: (
     node: NodeId,
@@ -24,21 +24,22 @@ export interface PeriodIndex<Item extends Period> {
   ) => readonly Item[];
 }
 
-type Search<Item> = (fromMs: number, untilMs: number) => readonly Item[];
+type OverlapSearch<Item> = (fromMs: number, untilMs: number) => readonly Item[];
 
 export function indexPeriods<Item extends Period>(
   periods: readonly Item[],
 ): PeriodIndex<Item> {
   const all = sortByStart(periods);
-  const byNode = new Map<NodeId, Search<Item>>();
-  let ofAll: Search<Item> | undefined;
+  const byNode = new Map<NodeId, OverlapSearch<Item>>();
+  let ofAll: OverlapSearch<Item> | undefined;
   let lists: ReadonlyMap<NodeId, readonly Item[]> | undefined;
   return {
     all,
-    during: (fromMs, untilMs) => (ofAll ??= createSearch(all))(fromMs, untilMs),
+    during: (fromMs, untilMs) =>
+      (ofAll ??= createOverlapSearch(all))(fromMs, untilMs),
     of(node, fromMs, untilMs) {
       const search = getOrAdd(byNode, node, () =>
-        createSearch((lists ??= listByNode(all)).get(node) ?? []),
+        createOverlapSearch((lists ??= listByNode(all)).get(node) ?? []),
       );
       return search(fromMs, untilMs);
     },
@@ -56,20 +57,20 @@ function listByNode<Item extends Period>(
   return lists;
 }
 
-interface Chained<Item> {
+interface LinkedPeriod<Item> {
   readonly period: Item;
-  readonly previous: Chained<Item> | undefined;
+  readonly previous: LinkedPeriod<Item> | undefined;
   /**
    * The nearest earlier period that ends later than this one. If this one ends before the searched range, so do all in
    * between, and the search jumps here.
    */
-  readonly outlasting: Chained<Item> | undefined;
+  readonly outlasting: LinkedPeriod<Item> | undefined;
 }
 
-function createSearch<Item extends Period>(
+function createOverlapSearch<Item extends Period>(
   sorted: readonly Item[],
-): Search<Item> {
-  const chain: Chained<Item>[] = [];
+): OverlapSearch<Item> {
+  const chain: LinkedPeriod<Item>[] = [];
   for (const period of sorted) {
     const previous = chain.at(-1);
     let outlasting = previous;
@@ -80,7 +81,7 @@ function createSearch<Item extends Period>(
   }
   return (fromMs, untilMs) => {
     const found: Item[] = [];
-    let next = chain[countStarted(sorted, untilMs) - 1];
+    let next = chain[countStartedBy(sorted, untilMs) - 1];
     while (next) {
       const overlaps = next.period.endMs >= fromMs;
       if (overlaps) found.push(next.period);
@@ -91,7 +92,10 @@ function createSearch<Item extends Period>(
 }
 
 /** How many items have started by `atMs`. */
-export function countStarted(sorted: readonly Dated[], atMs: number): number {
+export function countStartedBy(
+  sorted: readonly WithStartTime[],
+  atMs: number,
+): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {
@@ -102,7 +106,7 @@ export function countStarted(sorted: readonly Dated[], atMs: number): number {
   return low;
 }
 
-export function sortByStart<Item extends Dated>(
+export function sortByStart<Item extends WithStartTime>(
   periods: readonly Item[],
 ): readonly Item[] {
   return [...periods].sort((a, b) => a.startMs - b.startMs);
@@ -112,7 +116,7 @@ export function sortByStart<Item extends Dated>(
  * Groups items that each start less than a gap after the previous one. A group spans at most three gaps, because a link
  * can flap for days.
  */
-export function groupByTime<Item extends Dated>(
+export function groupByTime<Item extends WithStartTime>(
   periods: readonly Item[],
   gapAt: (atMs: number) => number,
 ): readonly Group<Item>[] {
@@ -143,11 +147,11 @@ export function getOrAdd<Key, Value>(
   return value;
 }
 
-export function concerns(node: NodeId): (period: Period) => boolean {
+export function involvesNode(node: NodeId): (period: Period) => boolean {
   return ({ nodes }) => nodes.includes(node);
 }
 
-export function concernsAll(
+export function involvesAllNodes(
   all: readonly NodeId[],
 ): (period: Period) => boolean {
   return ({ nodes }) => all.every((node) => nodes.includes(node));
@@ -165,11 +169,11 @@ export function nodesOf(periods: readonly Period[]): readonly NodeId[] {
  */
 export function commonNodes(periods: readonly Period[]): readonly NodeId[] {
   const nodes = nodesOf(periods);
-  const common = nodes.filter((node) => periods.every(concerns(node)));
+  const common = nodes.filter((node) => periods.every(involvesNode(node)));
   return common.length > 0 ? common : nodes;
 }
 
-export function lengthOf({ startMs, endMs }: Period): number {
+export function periodLengthMs({ startMs, endMs }: Period): number {
   return endMs - startMs;
 }
 
@@ -189,11 +193,11 @@ export function maxOf<Item>(
   return items.reduce((max, item) => Math.max(max, valueOf(item)), -Infinity);
 }
 
-export function firstStart(periods: readonly Period[]): number {
+export function earliestStartMs(periods: readonly Period[]): number {
   return minOf(periods, ({ startMs }) => startMs);
 }
 
-export function lastEnd(periods: readonly Period[]): number {
+export function latestEndMs(periods: readonly Period[]): number {
   return maxOf(periods, ({ endMs }) => endMs);
 }
 

@@ -32,11 +32,11 @@ export interface NodeRecord {
   readonly clockOffsetMs: number;
   /** When its CLOCK_MONOTONIC was 0, by its own clock as it is set now. */
   readonly monotonicZeroMs?: number;
-  readonly view: CurrentView | undefined;
+  readonly view: CurrentNodeView | undefined;
 }
 
 /** What a node sees now. It fills in for changes that the journal missed while corosync or the exporter restarted. */
-export interface CurrentView {
+export interface CurrentNodeView {
   readonly isQuorate: boolean;
   /** False if there is no quorum device. */
   readonly lacksQdeviceVote: boolean;
@@ -50,7 +50,7 @@ interface CurrentLink {
   readonly connected: boolean;
 }
 
-export type NameOf = (nodeId: NodeId) => string;
+export type NodeNameLookup = (nodeId: NodeId) => string;
 
 /**
  * Whether two_node is in effect. This reads the runtime key, because corosync ignores the option with a third node or a

@@ -9,15 +9,15 @@ export const RECORDING_LAG_MS = 3_000;
 const PAST_CLOCK_ERROR_MS = 5_000;
 
 /** Times from the journals of different nodes that are closer than this can be the same moment. */
-export const SKEW_MS = RECORDING_LAG_MS + PAST_CLOCK_ERROR_MS;
+export const CROSS_NODE_SKEW_MS = RECORDING_LAG_MS + PAST_CLOCK_ERROR_MS;
 
 /**
  * How long after a node's last journal write its reset can appear in other journals: one save interval plus clock skew.
  */
-export const LAST_SIGN_MS = SKEW_MS + SAVE_INTERVAL_MS;
+export const RESET_TIME_TOLERANCE_MS = CROSS_NODE_SKEW_MS + SAVE_INTERVAL_MS;
 
 /** votequorum reports a change of quorum up to this long after the change of members or votes that causes it. */
 export const QUORUM_LAG_MS = 3_000;
 
 /** A fault that returns within this time is flapping, and is reported once. */
-export const FLAP_MS = 20_000;
+export const FAULT_REPEAT_WINDOW_MS = 20_000;

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
-import { sections } from "../../src/metrics/metrics.ts";
+import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
 import { chainsOf } from "./clauses.ts";
 import { assertRuleTests, WITH_PUSH_RULES } from "./promtool.ts";
@@ -174,7 +174,9 @@ test("the recorded series of earlier releases are still recorded", () => {
 });
 
 test("rules use existing metrics", () => {
-  const existing = sections.flatMap(({ metrics }) => Object.keys(metrics));
+  const existing = metricSections.flatMap(({ metrics }) =>
+    Object.keys(metrics),
+  );
   // Colons are in the names of recorded series.
   const asked = rules.flatMap(
     ({ expr }) =>

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
 import { groupBy } from "../../src/groups.ts";
-import { findings } from "../../src/state/health/explain.ts";
+import { detectAllFindings } from "../../src/state/health/explain.ts";
 import type { FindingCode } from "../../src/state/health/table.ts";
-import { apply } from "../../src/state/quorum/apply.ts";
-import { current } from "../../src/state/quorum/current.ts";
+import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
+import { currentQuorumState } from "../../src/state/quorum/current.ts";
 import type { State } from "../../src/state/quorum/state.ts";
 import { metricsOf } from "../metrics/metrics-of.ts";
 import { healthy } from "../state/quorum/events.ts";
@@ -90,7 +90,7 @@ for (const [name, { minute, expected }] of Object.entries(cases)) {
 function statesAtScrapes(phases: readonly Phase[]): readonly State[] {
   let state = healthy;
   return traceOf(phases).flatMap((event) => {
-    ({ state } = apply(state, event));
+    ({ state } = applyCorosyncEvent(state, event));
     const isScraped =
       event.kind === "cmap" &&
       event.at.monotonicMs % (1e3 * SCRAPE_SECONDS) === 0;
@@ -99,9 +99,11 @@ function statesAtScrapes(phases: readonly Phase[]): readonly State[] {
 }
 
 function codesIn(state: State): readonly FindingCode[] {
-  const quorum = current(state, state.countedUntil);
+  const quorum = currentQuorumState(state, state.countedUntil);
   assert.ok(quorum);
-  return findings(state, quorum, state.countedUntil).map(({ code }) => code);
+  return detectAllFindings(state, quorum, state.countedUntil).map(
+    ({ code }) => code,
+  );
 }
 
 async function seriesOf(

@@ -1,7 +1,7 @@
 // Examples of GET /api/v1/status.
-import { explainFailure } from "../../src/corosync/errors.ts";
+import { explainConnectionFailure } from "../../src/corosync/errors.ts";
 import type { StatusDocument, StatusQuorum } from "../../src/api/status.ts";
-import { noQuorum } from "../../src/state/health/outages.ts";
+import { noQuorumFinding } from "../../src/state/health/outages.ts";
 import { toFindings } from "../../src/state/health/table.ts";
 import type { KnownEvent } from "../../src/state/quorum/change.ts";
 
@@ -39,7 +39,7 @@ export const partition: StatusDocument = {
   ...quorate,
   summary: "no quorum, 2 of 5 votes, 3 needed",
   quorum: quorumOf(["pve1", "pve2"]),
-  findings: toFindings([noQuorum]),
+  findings: toFindings([noQuorumFinding]),
   links: linksTo(["pve1", "pve2"]),
   counters: { quorumLost: 3, lastQuorumLoss: "2026-02-03T02:10:31.000Z" },
   alertmanagers: [
@@ -65,7 +65,7 @@ export const partition: StatusDocument = {
 export const noCorosync: StatusDocument = {
   ...quorate,
   up: false,
-  summary: explainFailure(
+  summary: explainConnectionFailure(
     { call: "votequorum_initialize", code: "CS_ERR_ACCESS" },
     998,
   ),

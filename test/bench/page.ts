@@ -19,7 +19,7 @@ import type { NetworkName } from "../../lab/network.ts";
 import { createService } from "../../lab/service.ts";
 import { until } from "../../lab/until.ts";
 import type { StatusDocument } from "../../src/api/status.ts";
-import { MAX_EVENTS } from "../../src/journal/size.ts";
+import { MAX_JOURNAL_EVENTS } from "../../src/journal/size.ts";
 import { absence, recorded } from "../why/journals.ts";
 import { privateMiB, quantile, type Row, type Section } from "./measure.ts";
 import type { MockPeers } from "./mock-peers.ts";
@@ -266,7 +266,7 @@ async function startMockPeers(
 
 /** One node after the other was away for a minute. Each absence has four events. */
 function fullJournal(): string {
-  const absences = Array.from({ length: MAX_EVENTS / 4 }, (_, index) =>
+  const absences = Array.from({ length: MAX_JOURNAL_EVENTS / 4 }, (_, index) =>
     absence(180 * index, `node${2 + (index % (NODES - 1))}`),
   );
   const entries = recorded(absences.flat()).map((event) => ({

@@ -76,7 +76,9 @@ test("the judge rates an answer as right if it names the injected cause, and as 
 
 const lies: Record<string, Partial<IncidentDocument>> = {
   "a cause other than the injected one": withCut({ cause: "paused" }),
-  "a healthy node among the failed ones": withCut({ nodes: ["node2", "node3"] }),
+  "a healthy node among the failed ones": withCut({
+    nodes: ["node2", "node3"],
+  }),
   "two occurrences of a fault that happened once": withCut({ times: 2 }),
   "a start 30 s after the fault began": withCut({ startMs: 30_000 }),
   "an end 30 s before the fault ended": withCut({ endMs: 30_000 }),
@@ -88,14 +90,20 @@ const lies: Record<string, Partial<IncidentDocument>> = {
   "that no node left, although one did": withCut({ cause: "interrupted" }),
   "the same crash twice": { faults: [cut, crash, crash] },
   "no fault for a node that is still down": { faults: [cut] },
-  "a quorum loss on a node that kept quorum": { quorumLost: ["node1", "node3"] },
+  "a quorum loss on a node that kept quorum": {
+    quorumLost: ["node1", "node3"],
+  },
   "a quorum loss as shorter than it was": { lostMs: 0 },
-  "a quorum loss whose minimum and maximum duration are both too short": { lostMs: 0, maxLostMs: 30_000 },
+  "a quorum loss whose minimum and maximum duration are both too short": {
+    lostMs: 0,
+    maxLostMs: 30_000,
+  },
   "a split brain that never happened": { impact: "split-brain" },
   "that all nodes were down, although two kept running": { impact: "all-down" },
 };
 for (const [lie, changes] of Object.entries(lies)) {
-  test(`the judge rates an answer as wrong if it reports ${lie}`, () => assert.equal(verdictOf(changes), "wrong"));
+  test(`the judge rates an answer as wrong if it reports ${lie}`, () =>
+    assert.equal(verdictOf(changes), "wrong"));
 }
 
 test("the judge lets `why` date a power failure to an earlier pause only if the node has not run in between", () => {

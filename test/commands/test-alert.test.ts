@@ -5,7 +5,7 @@ import { test, type TestContext } from "node:test";
 import { command } from "../../src/commands/test-alert.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { startServer } from "../../src/service/http/server.ts";
-import { addTestAlert } from "../../src/service/http/test-alert.ts";
+import { addTestAlertRoute } from "../../src/service/http/test-alert.ts";
 import type { TestResult } from "../../src/api/test-alert.ts";
 import { assertExample } from "../docs/example.ts";
 import { folderOf } from "../service/http/serve.ts";
@@ -25,7 +25,7 @@ async function run(
     },
     {
       addRoutes: (app, options) =>
-        addTestAlert(app, options, (severity) =>
+        addTestAlertRoute(app, options, (severity) =>
           Promise.resolve(results(severity) as TestResult[]),
         ),
       log: realDeps.log,

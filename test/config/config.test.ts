@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Config, readExporterFlags } from "../../src/config/config.ts";
+import { type Config, readExporterConfig } from "../../src/config/config.ts";
 import { folderOf } from "../service/http/serve.ts";
 
 const SHIPPED = readFileSync("packaging/config.yml", "utf8");
 
 function read(folder: string, ...flags: readonly string[]): Promise<Config> {
-  return readExporterFlags(flags, {}, join(folder, "config.yml"));
+  return readExporterConfig(flags, {}, join(folder, "config.yml"));
 }
 
 function namesOf(config: Config): readonly string[] {
@@ -75,7 +75,7 @@ test("a file at the default path that another flag names is used only for that f
 
   const path = join(folderOf(t, { "config.yml": SHIPPED }), "config.yml");
   const flag = `--alertmanager.config.file=${path}`;
-  const { receiverFiles } = await readExporterFlags([flag], {}, path);
+  const { receiverFiles } = await readExporterConfig([flag], {}, path);
   assert.deepEqual(
     receiverFiles.map((file) => file.path),
     [path],

@@ -3,18 +3,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type ClusterConfig,
-  clusterConfig,
+  parseClusterConfig,
 } from "../../src/state/cmap/cluster-config.ts";
 import {
-  type AskCmap,
+  type CmapKeyReader,
   type ConfigReading,
-  readConfig,
+  readCmapConfig,
 } from "../../src/corosync/config-reading.ts";
 import {
-  readStats,
+  readCmapStats,
   type StatsReading,
 } from "../../src/corosync/stats-reading.ts";
-import { type Sync, syncAfterCount } from "../../src/corosync/sync.ts";
+import {
+  type SyncState,
+  syncStateAfterMembershipCount,
+} from "../../src/corosync/sync.ts";
 import { at } from "../state/quorum/events.ts";
 
 type Values = Record<string, string | number>;
@@ -40,7 +43,7 @@ function cmapOf(nodes: number, firstNodeId = 1): Values {
 }
 
 /** @param cmap called for each request */
-function asking(cmap: () => Values, ms = 0): AskCmap {
+function asking(cmap: () => Values, ms = 0): CmapKeyReader {
   return (_, names) => {
     const values: Values = {};
     for (const name of names) {
@@ -56,16 +59,16 @@ async function configOf(
   last?: ConfigReading,
   ms = 0,
 ): Promise<ConfigReading & ClusterConfig> {
-  const reading = await readConfig(asking(cmap, ms), last, true);
+  const reading = await readCmapConfig(asking(cmap, ms), last, true);
   assert.ok(reading);
-  return { ...reading, ...clusterConfig(reading.values) };
+  return { ...reading, ...parseClusterConfig(reading.values) };
 }
 
 async function statsOf(
   values: Values,
   last?: StatsReading,
 ): Promise<StatsReading> {
-  const reading = await readStats(
+  const reading = await readCmapStats(
     asking(() => values),
     values,
     last,
@@ -96,7 +99,7 @@ test("a reload at any point during a read of cmap gives the old or the new node 
 test("a configuration that changes during every read is not reported", async () => {
   let reloads = 0;
   const ask = asking(() => ({ [RELOADS]: reloads++ }));
-  assert.equal(await readConfig(ask, undefined, true), undefined);
+  assert.equal(await readCmapConfig(ask, undefined, true), undefined);
 });
 
 test("the configuration is read again only after a reload, or after ten minutes", async () => {
@@ -130,9 +133,9 @@ test("corosync 2 without node IDs in its file: the nodes are those that votequor
     [`${totem}.members.167772161.ip`]: "r(0) ip(10.0.0.1) ",
     [`${totem}.members.167772162.ip`]: "r(0) ip(10.0.0.2) r(1) ip(10.0.1.2) ",
   }));
-  const alone = await readConfig(ask, undefined, true, [167772161]);
-  const joined = await readConfig(ask, alone, true, [167772161, 167772162]);
-  assert.deepEqual(clusterConfig(joined?.values ?? {}).discoveredNodes, [
+  const alone = await readCmapConfig(ask, undefined, true, [167772161]);
+  const joined = await readCmapConfig(ask, alone, true, [167772161, 167772162]);
+  assert.deepEqual(parseClusterConfig(joined?.values ?? {}).discoveredNodes, [
     { nodeId: 167772161, addresses: ["10.0.0.1"] },
     { nodeId: 167772162, addresses: ["10.0.0.2", "10.0.1.2"] },
   ]);
@@ -207,9 +210,12 @@ test("knet's retries are not counted as pings", async () => {
 });
 
 test("a sync is detected only if totem's membership count rises above a count taken after the last quorum callback", () => {
-  const ended: Sync = { kind: "ended", endedMs: 1_000 };
-  const kindAfter = (sync: Sync, countedMs: number, memberships: number) =>
-    syncAfterCount(syncAfterCount(sync, 4, countedMs), memberships).kind;
+  const ended: SyncState = { kind: "ended", endedMs: 1_000 };
+  const kindAfter = (sync: SyncState, countedMs: number, memberships: number) =>
+    syncStateAfterMembershipCount(
+      syncStateAfterMembershipCount(sync, 4, countedMs),
+      memberships,
+    ).kind;
   assert.equal(kindAfter(ended, 1_001, 5), "running");
   assert.equal(kindAfter(ended, 999, 5), "ended");
   // The statistics were cleared.

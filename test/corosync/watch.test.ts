@@ -7,9 +7,9 @@ import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/runtime/clock.ts";
-import { knetLinks } from "../../src/state/cmap/cmap-stats.ts";
+import { parseKnetLinks } from "../../src/state/cmap/cmap-stats.ts";
 import { watchCorosync } from "../../src/corosync/watch.ts";
-import { apply } from "../../src/state/quorum/apply.ts";
+import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
 import { initialState } from "../../src/state/quorum/state.ts";
 import { folderOf } from "../service/http/serve.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
@@ -92,7 +92,7 @@ test("if the exporter hangs until its event queue overflows, it reconnects and c
   const events = corosync.all().filter((line) => line.kind !== "log");
   const stateAfter = (some: readonly CorosyncEvent[]) =>
     some.reduce(
-      (state, event) => apply(state, event).state,
+      (state, event) => applyCorosyncEvent(state, event).state,
       initialState(now(), { freshForMs: Infinity, bootId: "boot" }),
     );
   const before = stateAfter(
@@ -396,7 +396,7 @@ test("a link that is down has no latency", () => {
       [`${link}.connected`]: connected,
       [`${link}.latency_ave`]: 250,
     };
-    return knetLinks(config, stats)[0]?.latencySeconds;
+    return parseKnetLinks(config, stats)[0]?.latencySeconds;
   });
   assert.deepEqual(latencies, [0.00025, undefined]);
 });

@@ -7,7 +7,7 @@ import {
   lastLosses,
   THIS_CLUSTER,
 } from "../../dashboards/queries.ts";
-import { sections } from "../../src/metrics/metrics.ts";
+import { metricSections } from "../../src/metrics/metrics.ts";
 import { needs } from "../needs.ts";
 import { startPrometheusOfAnIncident } from "./prometheus.ts";
 import { cluster, fleet, queriesOf } from "./shipped.ts";
@@ -31,7 +31,9 @@ test("queries use existing metrics and recorded series", () => {
         /(?<=record: )\S+/g,
       ) ?? [],
   );
-  const exported = sections.flatMap(({ metrics }) => Object.keys(metrics));
+  const exported = metricSections.flatMap(({ metrics }) =>
+    Object.keys(metrics),
+  );
   const existing = [...exported, ...recorded, "ALERTS", "ALERTS_FOR_STATE"];
   const queries = [cluster, fleet].flatMap(queriesOf);
   const asked = seriesIn(queries);

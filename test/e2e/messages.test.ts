@@ -4,7 +4,7 @@ import * as v from "valibot";
 import { startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporters } from "../../lab/exporter.ts";
 import { until } from "../../lab/until.ts";
-import { reportsSchema } from "../../src/api/messages.ts";
+import { receiverReportsSchema } from "../../src/api/messages.ts";
 import { secure, SECURED_FLAG } from "../alerting/messages/secure.ts";
 import { startRecorder } from "../alerting/delivery/recorder.ts";
 
@@ -15,7 +15,7 @@ function untilAnnounced({ url, get }: Exporter): Promise<unknown> {
     const text = await (await get("/api/v1/status")).text();
     assert.ok(!text.includes(TOKEN));
     const { messages } = v.parse(
-      v.object({ messages: reportsSchema }),
+      v.object({ messages: receiverReportsSchema }),
       JSON.parse(text),
     );
     return messages[0]?.problems[0]?.wasAnnounced;

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Cluster, startCluster } from "../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../lab/exporter.ts";
 import { until } from "../../lab/until.ts";
-import { sections } from "../../src/metrics/metrics.ts";
+import { metricSections } from "../../src/metrics/metrics.ts";
 import { agree } from "./agree.ts";
 
 const POLL_MS = 200;
@@ -59,7 +59,7 @@ test("/metrics agrees with corosync-quorumtool when a node is isolated, healed, 
 });
 
 test("a healthy cluster exports every metric that needs no special setup or failure", async () => {
-  const names = sections.flatMap(({ metrics }) => Object.keys(metrics));
+  const names = metricSections.flatMap(({ metrics }) => Object.keys(metrics));
   // These need a receiver, a web configuration, a failure, corosync 2, or a setting in corosync.conf.
   const optional =
     /_(alerts_\w+|receiver_\w+|web_config_\w+|certificate_\w+|rrp_ring_faulty|connection_errors_total|config_version|wait_for_all_status)$/;

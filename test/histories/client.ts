@@ -1,6 +1,6 @@
 // The events that an exporter gets from a simulated corosync.
 import assert from "node:assert/strict";
-import { earlier, type Instant } from "../../src/instant.ts";
+import { subtractMs, type Instant } from "../../src/instant.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import { cmap, config } from "../state/quorum/events.ts";
 import {
@@ -41,7 +41,7 @@ export function simulateClient(layout: Layout, node: Corosync): Client {
     const hasArrived = node.tokenAwaySinceMs === undefined;
     const awayMs = hasArrived ? 0 : TOKEN_MS;
     const counters = { memberships, gathers: 1, timeouts: 0, lagMs: 0 };
-    const seenAt = earlier(at, awayMs);
+    const seenAt = subtractMs(at, awayMs);
     return {
       kind: "token",
       at,

@@ -53,11 +53,8 @@ const examples: Readonly<Record<string, History>> = {
       ["refuses", RECEIVERS, 40, 130],
       ["crash corosync", [3], 110, 200],
     ),
-  "a node that still has no quorum pages when the reporting nodes have recovered": historyOf(
-    7,
-    ["split", [5, 6], 10, 60],
-    ["split", [7], 10, 400],
-  ),
+  "a node that still has no quorum pages when the reporting nodes have recovered":
+    historyOf(7, ["split", [5, 6], 10, 60], ["split", [7], 10, 400]),
   "a node that flaps slowly opens at most three incidents": flapping,
   "an alert resolves if the clock is corrected just after quorum is back":
     historyOf(
@@ -117,20 +114,22 @@ const examples: Readonly<Record<string, History>> = {
     ["freeze corosync", [1, 2, 3], 10, 136],
     ["hang in sync", [2], 20, 220],
   ),
-  "a new quorum loss pages although a stale journal shows its alert as sent": historyOf(
-    3,
-    ["cut", [3], 10, 30],
-    ["disk full", [3], 25, 500],
-    ["kill exporter", [3], 120, 150],
-    ["cut", [3], 130, 400],
-  ),
-  "an unsent resolved message is delivered after a restart with a stale journal": historyOf(
-    3,
-    ["cut", [3], 10, 30],
-    ["refuses", RECEIVERS, 40, 200],
-    ["disk full", [3], 120, 300],
-    ["kill exporter", [3], 150, 160],
-  ),
+  "a new quorum loss pages although a stale journal shows its alert as sent":
+    historyOf(
+      3,
+      ["cut", [3], 10, 30],
+      ["disk full", [3], 25, 500],
+      ["kill exporter", [3], 120, 150],
+      ["cut", [3], 130, 400],
+    ),
+  "an unsent resolved message is delivered after a restart with a stale journal":
+    historyOf(
+      3,
+      ["cut", [3], 10, 30],
+      ["refuses", RECEIVERS, 40, 200],
+      ["disk full", [3], 120, 300],
+      ["kill exporter", [3], 150, 160],
+    ),
 };
 
 for (const [title, history] of Object.entries(examples))

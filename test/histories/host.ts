@@ -5,9 +5,9 @@ import {
   parseSavedState,
   type SavedParts,
 } from "../../src/journal/saved-state.ts";
-import type { Send } from "../../src/net/client.ts";
+import type { HttpSender } from "../../src/net/client.ts";
 import type { Pager, PagerDeps } from "../../src/alerting/delivery/pager.ts";
-import { initialState, save } from "../../src/state/quorum/state.ts";
+import { initialState, toSavedState } from "../../src/state/quorum/state.ts";
 import { createStore, type Store } from "../../src/state/store.ts";
 import { realDeps } from "../alerting/delivery/receivers.ts";
 import type { Client } from "./client.ts";
@@ -39,7 +39,7 @@ export interface Host {
 interface HostDeps {
   readonly clock: Clock;
   readonly connect: () => Client;
-  readonly send: Send;
+  readonly send: HttpSender;
   readonly config: ReceiversConfig;
   readonly createPager: (config: ReceiversConfig, deps: PagerDeps) => Pager;
 }
@@ -80,7 +80,7 @@ export function simulateHost({
     if (exporter === undefined) return;
     isStale = circumstances?.isDiskFull === true;
     if (isStale) return;
-    const state = save(exporter.store.state(), now(), isStopping);
+    const state = toSavedState(exporter.store.state(), now(), isStopping);
     journal = { state, alert: exporter.pager.saved() };
   }
 

@@ -1,7 +1,7 @@
 // Plays a history in simulated time. Then all is well for long enough to end every alert, and one more node is cut off.
 import assert from "node:assert/strict";
 import { alertmanagerFromUrl } from "../../src/config/receivers/receivers-file.ts";
-import { webhookUrl } from "../../src/config/receivers/webhook-config.ts";
+import { webhookUrlFormat } from "../../src/config/receivers/webhook-config.ts";
 import { startClock } from "./clock.ts";
 import type { History } from "./history.ts";
 import {
@@ -23,7 +23,7 @@ const REFORM_MS = 10_000;
 
 const config = {
   alertmanagers: [alertmanagerFromUrl("http://alertmanager") ?? assert.fail()],
-  webhooks: [webhookUrl.parse("http://webhook/") ?? assert.fail()],
+  webhooks: [webhookUrlFormat.parse("http://webhook/") ?? assert.fail()],
   heartbeats: [],
   notifiers: [],
   externalLabels: {},

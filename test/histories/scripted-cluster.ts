@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { Notification } from "../../lab/monitoring.ts";
 import type { Pager } from "../../src/alerting/delivery/pager.ts";
 import { alertmanagerFromUrl } from "../../src/config/receivers/receivers-file.ts";
-import { webhookUrl } from "../../src/config/receivers/webhook-config.ts";
+import { webhookUrlFormat } from "../../src/config/receivers/webhook-config.ts";
 import type { HttpRequest, HttpResponse } from "../../src/net/client.ts";
 import {
   lineOf,
@@ -81,8 +81,10 @@ const MAX_POLLS = 1_000;
 
 const config = {
   alertmanagers: [alertmanagerFromUrl("http://alertmanager") ?? assert.fail()],
-  webhooks: [webhookUrl.parse("http://webhook/secret") ?? assert.fail()],
-  heartbeats: [webhookUrl.parse("http://heartbeat/secret") ?? assert.fail()],
+  webhooks: [webhookUrlFormat.parse("http://webhook/secret") ?? assert.fail()],
+  heartbeats: [
+    webhookUrlFormat.parse("http://heartbeat/secret") ?? assert.fail(),
+  ],
   notifiers: [],
   externalLabels: {},
 };

@@ -4,7 +4,7 @@ import { now } from "../../src/runtime/clock.ts";
 import { openJournal } from "../../src/journal/journal.ts";
 import { parseSavedState } from "../../src/journal/saved-state.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
-import { initialState, save } from "../../src/state/quorum/state.ts";
+import { initialState, toSavedState } from "../../src/state/quorum/state.ts";
 import { createStore } from "../../src/state/store.ts";
 import { connected, FRESH_MS, membership } from "../state/quorum/events.ts";
 
@@ -14,7 +14,9 @@ const journal = openJournal({ path }, { log, now, lock: () => true });
 const store = createStore(
   initialState(now(), { freshForMs: FRESH_MS, bootId: "boot" }),
 );
-store.subscribe((changes, state) => journal.write(changes, save(state, now())));
+store.subscribe((changes, state) =>
+  journal.write(changes, toSavedState(state, now())),
+);
 const restored = journal.restored.then((saved) =>
   store.restore(parseSavedState(saved, { isStale: journal.wasStale() })),
 );

@@ -1,6 +1,6 @@
 // Compacts a journal, and kills itself just before the given operation on a file.
 import { open } from "node:fs/promises";
-import { readJournal, replaceJournal } from "../../src/journal/file.ts";
+import { readJournalFile, replaceJournal } from "../../src/journal/file.ts";
 
 type Operations = Record<
   "appendFile" | "sync",
@@ -8,7 +8,7 @@ type Operations = Record<
 >;
 
 const [path = "", fatalStep = ""] = process.argv.slice(2);
-const { events } = await readJournal(path, () => true);
+const { events } = await readJournalFile(path, () => true);
 const fileHandle = Object.getPrototypeOf(await open(path)) as Operations;
 let step = 0;
 for (const name of ["appendFile", "sync"] as const) {

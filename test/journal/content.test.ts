@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Readable } from "node:stream";
-import { parseContent } from "../../src/journal/content.ts";
+import { parseJournalContent } from "../../src/journal/content.ts";
 
 const time = "2030-01-01T00:00:00.000Z";
 
 function parse(lines: readonly string[]) {
-  return parseContent(Readable.from(lines.map((line) => `${line}\n`)));
+  return parseJournalContent(Readable.from(lines.map((line) => `${line}\n`)));
 }
 
 function linesOf(count: number, fields: object = {}): readonly string[] {

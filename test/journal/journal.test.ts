@@ -23,8 +23,8 @@ import { test, type TestContext } from "node:test";
 import { until } from "../../lab/until.ts";
 import { now } from "../../src/runtime/clock.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
-import { parseContent } from "../../src/journal/content.ts";
-import type { Lock } from "../../src/journal/file.ts";
+import { parseJournalContent } from "../../src/journal/content.ts";
+import type { FileLocker } from "../../src/journal/file.ts";
 import { type Journal, openJournal } from "../../src/journal/journal.ts";
 import type { Change } from "../../src/state/quorum/change.ts";
 
@@ -40,7 +40,7 @@ function folder(context: TestContext): string {
 /** A journal with a number or text as state, and its log. */
 function openAt(
   path: string,
-  lock: Lock = () => true,
+  lock: FileLocker = () => true,
 ): Journal & { readonly logged: readonly string[] } {
   const logged: string[] = [];
   const logAs = (level: string) => (_: unknown, message?: string) =>
@@ -246,7 +246,7 @@ test("a file that starts with zeroes is refused if it is as large as a disk imag
 test("a second exporter can neither read nor write a locked journal, even after the first has compacted it", async (context) => {
   const path = join(folder(context), "journal");
   const locked = new Set<number>();
-  const lock: Lock = (fd) => {
+  const lock: FileLocker = (fd) => {
     const { ino } = fstatSync(fd);
     if (locked.has(ino)) return false;
     locked.add(ino);
@@ -404,7 +404,7 @@ test("a refresh saves any state, also one that gains keys, loses them or changes
   for (const state of states) {
     journal.refresh(state);
     await journal.flushed();
-    const { saved } = await parseContent(createReadStream(path, "utf8"));
+    const { saved } = await parseJournalContent(createReadStream(path, "utf8"));
     assert.deepEqual(saved, state);
   }
   const { size } = statSync(path);

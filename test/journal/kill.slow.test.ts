@@ -10,7 +10,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { until } from "../../lab/until.ts";
-import { readJournal } from "../../src/journal/file.ts";
+import { readJournalFile } from "../../src/journal/file.ts";
 
 const child = fileURLToPath(new URL("child.ts", import.meta.url));
 
@@ -104,7 +104,7 @@ test("a kill at any step of a compaction leaves the old or the new journal", asy
       path,
       String(step),
     ]);
-    const found = await readJournal(path, () => true);
+    const found = await readJournalFile(path, () => true);
     await found.file?.close();
     assert.deepEqual(
       [found.events, found.damaged, found.isStale],

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseSavedState, savedParts } from "../../src/journal/saved-state.ts";
+import {
+  parseSavedState,
+  parseSavedParts,
+} from "../../src/journal/saved-state.ts";
 import {
   cmap,
   config,
@@ -18,7 +21,7 @@ test("everything that the exporter saves is read back", () => {
 });
 
 test("an oversized part of the saved state is dropped, and the other is kept", () => {
-  const { state, alert } = savedParts({
+  const { state, alert } = parseSavedParts({
     state: 1,
     alert: "x".repeat(10_000_000),
   });

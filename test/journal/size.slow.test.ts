@@ -12,7 +12,7 @@ import { launchCommand } from "../../lab/launcher.ts";
 import { parseSamples } from "../../lab/samples.ts";
 import { createService } from "../../lab/service.ts";
 import {
-  MAX_BYTES,
+  MAX_PARSED_BYTES,
   MAX_LINE_LENGTH,
   MAX_STATE_BYTES,
 } from "../../src/journal/size.ts";
@@ -29,8 +29,8 @@ const PATHS = [
 /** What is just accepted takes the most memory, and that size depends on the content. The last is never accepted. */
 const SIZES = [
   MAX_STATE_BYTES / 8,
-  MAX_BYTES / 4,
-  MAX_BYTES * 0.45,
+  MAX_PARSED_BYTES / 4,
+  MAX_PARSED_BYTES * 0.45,
   MAX_LINE_LENGTH * 2,
 ];
 

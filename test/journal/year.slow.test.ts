@@ -12,7 +12,7 @@ import {
   type Persistence,
   startPersistence,
 } from "../../src/service/persistence.ts";
-import { hasLostBeginning } from "../../src/state/history/eviction.ts";
+import { wereOldestEventsEvicted } from "../../src/state/history/eviction.ts";
 import {
   type CorosyncEvent,
   DEAD,
@@ -163,7 +163,7 @@ for (const { nodes, flapEveryMs } of [
           nodeId,
           {
             journal: journal.knownEvents(),
-            isTruncated: hasLostBeginning(journal.events()),
+            isTruncated: wereOldestEventsEvicted(journal.events()),
             clockOffsetMs: 0,
             view: undefined,
           },

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { createExposition } from "../../src/metrics/exposition.ts";
+import { createMetricsRenderer } from "../../src/metrics/exposition.ts";
 import type {
-  Metric,
+  MetricDefinition,
   MetricSample,
-  Scrape,
+  ScrapeSnapshot,
 } from "../../src/metrics/section.ts";
 
 const word = fc.constantFrom("a", "b");
@@ -22,20 +22,20 @@ const moment = fc.record({
 
 test("cached formatting gives the same text as a fresh renderer, even for concurrent scrapes", async () => {
   let current: readonly MetricSample[] = [];
-  const metric: Metric = {
+  const metric: MetricDefinition = {
     help: "Help.",
     labelNames: ["link"],
     read: () => current,
   };
   const create = () =>
-    createExposition(
+    createMetricsRenderer(
       new Map([
         ["gauge", metric],
         ["counter_total", metric],
       ]),
     );
   const used = create();
-  const scrape = {} as Scrape;
+  const scrape = {} as ScrapeSnapshot;
   const pairs = fc
     .sample(moment, { seed: 1, numRuns: 2000 })
     .map(({ origin, samples }) => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import fc from "fast-check";
-import { sections } from "../../src/metrics/metrics.ts";
+import { metricSections } from "../../src/metrics/metrics.ts";
 import type { MetricsSources } from "../../src/metrics/section.ts";
 import { CMAP_INTERVAL_MS } from "../../src/state/cmap/cmap-stats.ts";
 import { flagBits } from "../../src/state/quorum/flags.ts";
@@ -45,7 +45,7 @@ test("a scrape shows quorum, with the names of the cluster and the node", async 
 test("a scrape never shows quorum, votes or members while corosync is frozen or gone", async () => {
   const frozen = await scrape(named, 1000 + FRESH_MS + 1);
   const gone = await scrape(run([disconnected(1500)], named).state, 1600);
-  const current = Object.keys(sections[0]?.metrics ?? {});
+  const current = Object.keys(metricSections[0]?.metrics ?? {});
   for (const text of [frozen, gone]) {
     assert.match(text, /^votequorum_up\{cluster_name="prod".*\} 0$/m);
     const shown = current.filter((name) => text.includes(`\n${name}{`));
@@ -82,7 +82,7 @@ test("counters are absent until the journal was read, so they do not start at 0"
   const isUnread = { isRestored: () => false, missed: () => 0 };
   const text = await scrape(named, 1500, isUnread);
   for (const name of [
-    ...Object.keys(sections[2]?.metrics ?? {}),
+    ...Object.keys(metricSections[2]?.metrics ?? {}),
     "votequorum_node_leaves_total",
     "votequorum_alerts_missed_total",
   ]) {

@@ -84,28 +84,32 @@ const endings: readonly Ending[] = [
   },
 ];
 
-describe("a process that uses the votequorum addon exits without crashing or hanging", { concurrency: 2 }, () => {
-  for (const ending of endings) {
-    const { title, exitAfter, exitCode = 0 } = ending;
-    test(title, async () => {
-      for (let round = 0; round < ROUNDS; round++) {
-        await using standin = await startStandin();
-        Object.assign(standin.answers, ending.answers);
-        const onSignal = `process.on("SIGTERM", () => process.exit());`;
-        const child = standin.start([
-          "--input-type=module",
-          `--eval=${onSignal} ${watch} ${ending.code}`,
-        ]);
-        if (exitAfter !== undefined) {
-          // Valgrind needs minutes.
-          const timeoutMs = 600_000;
-          const isCalled = () => standin.calls.includes(exitAfter);
-          await until(exitAfter, isCalled, timeoutMs);
-          child.kill("SIGTERM");
+describe(
+  "a process that uses the votequorum addon exits without crashing or hanging",
+  { concurrency: 2 },
+  () => {
+    for (const ending of endings) {
+      const { title, exitAfter, exitCode = 0 } = ending;
+      test(title, async () => {
+        for (let round = 0; round < ROUNDS; round++) {
+          await using standin = await startStandin();
+          Object.assign(standin.answers, ending.answers);
+          const onSignal = `process.on("SIGTERM", () => process.exit());`;
+          const child = standin.start([
+            "--input-type=module",
+            `--eval=${onSignal} ${watch} ${ending.code}`,
+          ]);
+          if (exitAfter !== undefined) {
+            // Valgrind needs minutes.
+            const timeoutMs = 600_000;
+            const isCalled = () => standin.calls.includes(exitAfter);
+            await until(exitAfter, isCalled, timeoutMs);
+            child.kill("SIGTERM");
+          }
+          const { code, signal, stderr } = await child.exited;
+          assert.deepEqual([code, signal], [exitCode, null], stderr);
         }
-        const { code, signal, stderr } = await child.exited;
-        assert.deepEqual([code, signal], [exitCode, null], stderr);
-      }
-    });
-  }
-});
+      });
+    }
+  },
+);

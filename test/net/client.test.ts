@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
 import { defaultClient } from "../../src/config/client/http-client.ts";
-import { createClient, type HttpRequest } from "../../src/net/client.ts";
+import { createHttpClient, type HttpRequest } from "../../src/net/client.ts";
 import {
   RequestError,
   type RequestErrorCode,
@@ -22,7 +22,7 @@ async function request(
   t.after(() => server.close());
   const { port } = server.address() as AddressInfo;
   const url = `http://bob:s3cret%21@127.0.0.1:${port}/s3cret?key=s3cret`;
-  return createClient({ client: defaultClient })({
+  return createHttpClient({ client: defaultClient })({
     method: "GET",
     url,
     ...options,

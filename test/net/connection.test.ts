@@ -4,7 +4,7 @@ import { Socket } from "node:net";
 import { test, type TestContext } from "node:test";
 import { openConnection } from "../../src/net/connection.ts";
 import { withDeadline } from "../../src/net/deadline.ts";
-import type { Lookup } from "../../src/net/lookup.ts";
+import type { HostLookup } from "../../src/net/lookup.ts";
 import { errorText } from "../../src/text.ts";
 import { startClock } from "../histories/clock.ts";
 
@@ -15,7 +15,7 @@ type Path = number | "refused" | "black hole";
 async function connect(
   t: TestContext,
   paths: Readonly<Record<string, Path>>,
-  lookup: Lookup = () => Promise.resolve(Object.keys(paths)),
+  lookup: HostLookup = () => Promise.resolve(Object.keys(paths)),
 ) {
   using clock = startClock();
   const hosts = new Map<Socket, string>();

@@ -4,8 +4,8 @@ import dns from "node:dns";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { defaultClient } from "../../src/config/client/http-client.ts";
-import { createClient } from "../../src/net/client.ts";
-import { isNoSuchName } from "../../src/net/lookup.ts";
+import { createHttpClient } from "../../src/net/client.ts";
+import { isNonexistentHostname } from "../../src/net/lookup.ts";
 
 test("while DNS is down, retries share one lookup, and at most four lookups run for peers", async (t) => {
   const asked: string[] = [];
@@ -18,7 +18,7 @@ test("while DNS is down, retries share one lookup, and at most four lookups run 
       hanging.push(fail);
     },
   );
-  const send = createClient({ client: { ...defaultClient, timeoutMs: 1 } });
+  const send = createHttpClient({ client: { ...defaultClient, timeoutMs: 1 } });
   const giveUp = (name: string, isLowPriority: boolean) =>
     assert.rejects(
       send({ method: "GET", url: `http://${name}`, isLowPriority }),
@@ -47,6 +47,9 @@ for (const { system, nameServer, isBelieved } of [
     const fail = () => Promise.reject(errorOf(nameServer));
     t.mock.method(dns.promises.Resolver.prototype, "resolve4", fail);
     t.mock.method(dns.promises.Resolver.prototype, "resolve6", fail);
-    assert.equal(await isNoSuchName("phone.test", errorOf(system)), isBelieved);
+    assert.equal(
+      await isNonexistentHostname("phone.test", errorOf(system)),
+      isBelieved,
+    );
   });
 }

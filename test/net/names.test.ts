@@ -1,8 +1,8 @@
 // Which addresses a receiver's name has while the name servers fail, in simulated time.
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import type { Lookup } from "../../src/net/lookup.ts";
-import { rememberNames } from "../../src/net/names.ts";
+import type { HostLookup } from "../../src/net/lookup.ts";
+import { createDnsCache } from "../../src/net/names.ts";
 import { startClock } from "../histories/clock.ts";
 import { at } from "../state/quorum/events.ts";
 
@@ -12,12 +12,12 @@ const DAY_MS = 86_400_000;
 const noSuchName = new Error("no such name");
 
 const answers =
-  (addresses: readonly string[], afterMs = 1): Lookup =>
+  (addresses: readonly string[], afterMs = 1): HostLookup =>
   () =>
     new Promise((resolve) => setTimeout(resolve, afterMs, addresses));
-const fails: Lookup = () => Promise.reject(new Error("server failure"));
-const denies: Lookup = () => Promise.reject(noSuchName);
-const hangs: Lookup = () => new Promise(() => undefined);
+const fails: HostLookup = () => Promise.reject(new Error("server failure"));
+const denies: HostLookup = () => Promise.reject(noSuchName);
+const hangs: HostLookup = () => new Promise(() => undefined);
 
 function start(t: TestContext) {
   const clock = startClock();
@@ -25,7 +25,7 @@ function start(t: TestContext) {
   const levels: string[] = [];
   const logs = (level: string) => () => void levels.push(level);
   let nameServer = hangs;
-  const names = rememberNames({
+  const names = createDnsCache({
     lookup: (hostname) => nameServer(hostname),
     isNoSuchName: (_, error) => Promise.resolve(error === noSuchName),
     now: () => at(clock.nowMs()),
@@ -39,7 +39,7 @@ function start(t: TestContext) {
   const wait = (ms: number) => clock.runUntil(clock.nowMs() + ms);
 
   /** What a request has after this time. */
-  async function lookUp(server: Lookup, ms = 200, hostname = "phone.test") {
+  async function lookUp(server: HostLookup, ms = 200, hostname = "phone.test") {
     nameServer = server;
     let result: readonly string[] | "failed" | "waiting" = "waiting";
     names.lookup(hostname).then(

@@ -7,9 +7,9 @@ import { test, type TestContext } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { createAuthority } from "../../lab/certificates.ts";
 import { defaultClient } from "../../src/config/client/http-client.ts";
-import { createClient, type HttpRequest } from "../../src/net/client.ts";
+import { createHttpClient, type HttpRequest } from "../../src/net/client.ts";
 import { prepareConnection } from "../../src/net/network.ts";
-import { cacheSecureContexts } from "../../src/net/secure-context.ts";
+import { createSecureContextCache } from "../../src/net/secure-context.ts";
 import { needs } from "../needs.ts";
 
 type Read = () => Promise<Buffer[] | undefined>;
@@ -29,10 +29,10 @@ function networkOf(t: TestContext, firstRead: Read) {
       resolved.push(hostname);
       return Promise.resolve(["127.0.0.1"]);
     },
-    secureContexts: cacheSecureContexts(read),
+    secureContexts: createSecureContextCache(read),
   };
   const get = (url: string, options: Partial<HttpRequest> = {}) =>
-    createClient(
+    createHttpClient(
       { client: defaultClient },
       network,
     )({ method: "GET", url, ...options });

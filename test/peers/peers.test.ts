@@ -7,10 +7,13 @@ import https from "node:https";
 import net, { type AddressInfo, type Server } from "node:net";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findNodes } from "../../src/api/node-names.ts";
+import { findNodesByName } from "../../src/api/node-names.ts";
 import { explainFailures } from "../../src/peers/failure.ts";
 import { findExporter } from "../../src/peers/find-exporter.ts";
-import { askNodes, type NodeAnswer } from "../../src/peers/peers.ts";
+import {
+  fetchAllNodeStatuses,
+  type NodeStatusResult,
+} from "../../src/peers/peers.ts";
 import { readCommandLine } from "../../src/config/flags/command-line.ts";
 import { flagTable } from "../../src/config/flags/flag-table.ts";
 import { folderOf, makeCertificate } from "../service/http/serve.ts";
@@ -77,9 +80,9 @@ async function find(t: TestContext, host: Host) {
 async function askAll(
   t: TestContext,
   host: Host,
-): Promise<readonly NodeAnswer[]> {
+): Promise<readonly NodeStatusResult[]> {
   const { exporter } = await find(t, host);
-  return askNodes(exporter ?? assert.fail("no exporter answers"));
+  return fetchAllNodeStatuses(exporter ?? assert.fail("no exporter answers"));
 }
 
 /** The answer of node 2, which is `server`. */
@@ -87,7 +90,7 @@ async function askPeer(
   t: TestContext,
   server: Server,
   host: Host = {},
-): Promise<NodeAnswer> {
+): Promise<NodeStatusResult> {
   const peers = { 2: `127.0.0.2:${await listen(t, server)}` };
   const [, peer] = await askAll(t, {
     ...host,
@@ -332,7 +335,7 @@ test("a node without a name is shown and can be selected by its host name, while
     assert.deepEqual([peer.name, peer.label], ["lb2.example", "2"]);
     const words = ["2", "lb2.example", "LB2", address];
     const accepted = [...words, "lb", "127", ""].filter(
-      (word) => findNodes([peer], word).length > 0,
+      (word) => findNodesByName([peer], word).length > 0,
     );
     assert.deepEqual(accepted, words);
   }

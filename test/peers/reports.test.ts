@@ -9,7 +9,7 @@ import {
   type ClientFile,
 } from "../../src/config/client/client-file.ts";
 import { defaultClient } from "../../src/config/client/http-client.ts";
-import { peerReports } from "../../src/peers/reports.ts";
+import { createPeerClient } from "../../src/peers/reports.ts";
 import { realDeps } from "../alerting/delivery/receivers.ts";
 import { startRecorder } from "../alerting/delivery/recorder.ts";
 import { statusOf } from "../commands/cluster/statuses.ts";
@@ -45,7 +45,7 @@ async function start(
   const readFile = t.mock.fn(() => Promise.resolve(file));
   const status = () => statusOf(1, { size: 3 });
   return {
-    ...peerReports({ ...realDeps, status, readFile }),
+    ...createPeerClient({ ...realDeps, status, readFile }),
     requests,
     readFile,
   };

@@ -7,10 +7,10 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { parseSamples } from "../../lab/samples.ts";
 import { until } from "../../lab/until.ts";
-import { askQnetd } from "../../src/qnetd/ask.ts";
+import { queryConnectedClusters } from "../../src/qnetd/ask.ts";
 import { parseSavedClusters } from "../../src/qnetd/cluster.ts";
-import { createDevice } from "../../src/qnetd/device.ts";
-import { render } from "../../src/qnetd/metrics.ts";
+import { createQnetdMonitor } from "../../src/qnetd/device.ts";
+import { renderQnetdMetrics } from "../../src/qnetd/metrics.ts";
 import { folderOf } from "../service/http/serve.ts";
 import { type Clusters, list, status } from "./answers.ts";
 
@@ -197,14 +197,15 @@ async function startQnetd(t: TestContext) {
         log.push(JSON.stringify(args));
       const clock = { ms: 0 };
       const logger = { debug: write, info: write, warn: write, error: write };
-      const device = createDevice({
+      const device = createQnetdMonitor({
         store: (known) => (qnetd.stored = JSON.stringify(known)),
-        ask: () => askQnetd(path),
+        ask: () => queryConnectedClusters(path),
         log: logger,
         nowMs: () => clock.ms,
       });
       device.restore(parseSavedClusters(JSON.parse(qnetd.stored)).clusters);
-      const scrape = async () => parseSamples(await render(device.clusters()));
+      const scrape = async () =>
+        parseSamples(await renderQnetdMetrics(device.clusters()));
       return { device, scrape, log, clock };
     },
   };

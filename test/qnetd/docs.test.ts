@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { render } from "../../src/qnetd/metrics.ts";
+import { renderQnetdMetrics } from "../../src/qnetd/metrics.ts";
 
 test("docs/qnetd.md explains each metric with the words of its help text", async () => {
   const page = readFileSync("docs/qnetd.md", "utf8");
-  const helps = (await render(undefined)).matchAll(/^# HELP (\w+) (.*)\.$/gm);
+  const helps = (await renderQnetdMetrics(undefined)).matchAll(
+    /^# HELP (\w+) (.*)\.$/gm,
+  );
   const rows = page.matchAll(
     /^\| `(corosync_qnetd_\w+)` +\|[^|]*\| (.*?) +\|$/gm,
   );

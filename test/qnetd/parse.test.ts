@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import fc from "fast-check";
-import { parseAnswers } from "../../src/qnetd/parse.ts";
+import { parseConnectedClusters } from "../../src/qnetd/parse.ts";
 import { type Clusters, list, status } from "./answers.ts";
 
 const south = { nodeId: 3, configured: "3 (2), 4294967295 (1)" };
@@ -17,7 +17,7 @@ const voting = { isConnected: true, hasVote: true };
 const missing = { isConnected: false, hasVote: false };
 
 test("clusters and their configured nodes are parsed, even with data center IDs or a quote in the cluster name", () => {
-  assert.deepEqual(parseAnswers(list(clusters), status(clusters)), [
+  assert.deepEqual(parseConnectedClusters(list(clusters), status(clusters)), [
     {
       name: "north",
       nodes: [
@@ -33,7 +33,7 @@ test("clusters and their configured nodes are parsed, even with data center IDs 
       ],
     },
   ]);
-  assert.deepEqual(parseAnswers(list({}), status({})), []);
+  assert.deepEqual(parseConnectedClusters(list({}), status({})), []);
 });
 
 test("a node has the vote only if qnetd lists it as ACK or No change (ACK)", () => {
@@ -51,7 +51,7 @@ test("a node has the vote only if qnetd lists it as ACK or No change (ACK)", () 
   };
   for (const [vote, hasVote] of Object.entries(votes)) {
     const one = { north: [{ nodeId: 1, vote }] };
-    const found = parseAnswers(list(one), status(one));
+    const found = parseConnectedClusters(list(one), status(one));
     assert.equal(found?.[0]?.nodes[0]?.hasVote, hasVote, vote);
   }
 });
@@ -59,21 +59,21 @@ test("a node has the vote only if qnetd lists it as ACK or No change (ACK)", () 
 test("an answer that is truncated at any point is refused, or leaves only the last vote unknown", () => {
   const whole = { list: list(clusters), status: status(clusters) };
   const withoutVote = { ...clusters, 'so"uth': [{ ...south, vote: "" }] };
-  const partial = parseAnswers(list(withoutVote), whole.status);
+  const partial = parseConnectedClusters(list(withoutVote), whole.status);
   for (let end = 0; end < whole.list.length; end += 1) {
     const cut = whole.list.slice(0, end);
-    const found = parseAnswers(cut, whole.status);
+    const found = parseConnectedClusters(cut, whole.status);
     if (found !== undefined) assert.deepEqual(found, partial, cut);
   }
   for (let end = 0; end < whole.status.indexOf("Maximum"); end += 1) {
     const cut = whole.status.slice(0, end);
-    assert.equal(parseAnswers(whole.list, cut), undefined, cut);
+    assert.equal(parseConnectedClusters(whole.list, cut), undefined, cut);
   }
 });
 
 test("unknown lines and their indented details change no value, wherever they are", () => {
   const lines = list(clusters).trimEnd().split("\n");
-  const expected = parseAnswers(list(clusters), status(clusters));
+  const expected = parseConnectedClusters(list(clusters), status(clusters));
   const place = fc.nat({ max: lines.length - 1 });
   const depth = fc.constantFrom(0, 4, 8, 12);
   const text = fc.constantFrom(
@@ -91,7 +91,7 @@ test("unknown lines and their indented details change no value, wherever they ar
         `${" ".repeat(spaces + 4)}Vote:\tNACK (NACK)`,
       ];
       const more = lines.toSpliced(index + 1, 0, ...added).join("\n");
-      const found = parseAnswers(`${more}\n`, status(clusters));
+      const found = parseConnectedClusters(`${more}\n`, status(clusters));
       assert.deepEqual(found, expected, more);
     }),
     { seed: 1 },
@@ -99,9 +99,12 @@ test("unknown lines and their indented details change no value, wherever they ar
 });
 
 test("an idle connection to qnetd, such as a port check, does not change the parsed clusters even while a node is missing", () => {
-  const expected = parseAnswers(list(clusters), status(clusters));
+  const expected = parseConnectedClusters(list(clusters), status(clusters));
   assert.equal(expected?.length, 2);
-  assert.deepEqual(parseAnswers(list(clusters), status(clusters, 1)), expected);
+  assert.deepEqual(
+    parseConnectedClusters(list(clusters), status(clusters, 1)),
+    expected,
+  );
 });
 
 test("a node that has not sent its configuration yet is not connected, and hides no other cluster", () => {
@@ -111,7 +114,7 @@ test("a node that has not sent its configuration yet is not connected, and hides
     { nodeId: 1, ...voting },
     { nodeId: 2, ...missing },
   ];
-  assert.deepEqual(parseAnswers(list(both), status(both)), [
+  assert.deepEqual(parseConnectedClusters(list(both), status(both)), [
     { name: "north", nodes },
   ]);
 });
@@ -131,7 +134,7 @@ test("a parsed cluster does not keep qnetd's whole reply in memory", () => {
   const before = heapBytes();
   const remembered = Array.from(
     { length: 50 },
-    (_, index) => parseAnswers(list(many), status(many))?.[index],
+    (_, index) => parseConnectedClusters(list(many), status(many))?.[index],
   );
   const keptAnswers = (heapBytes() - before) / list(many).length;
   assert.ok(keptAnswers < 5, `as much memory as ${keptAnswers} answers`);

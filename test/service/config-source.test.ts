@@ -14,7 +14,7 @@ import { allReceivers } from "../../src/config/receivers/receivers-file.ts";
 import { UsageError } from "../../src/config/usage-error.ts";
 import {
   createConfigSource,
-  type StartConfig,
+  type StartupConfig,
 } from "../../src/service/config-source.ts";
 import { folderOf } from "./http/serve.ts";
 
@@ -27,7 +27,7 @@ function hostWith(t: TestContext, text: string) {
   const env = { CONFIGURATION_DIRECTORY: folder, STATE_DIRECTORY: folder };
   return {
     path: (name = "config.yml") => join(folder, name),
-    async start(...argv: readonly string[]): Promise<StartConfig> {
+    async start(...argv: readonly string[]): Promise<StartupConfig> {
       const source = createConfigSource(argv, env);
       const started = await source.start();
       if (started.refusal === undefined) await source.keep(started.config);
@@ -36,7 +36,7 @@ function hostWith(t: TestContext, text: string) {
   };
 }
 
-function urlsOf({ config }: StartConfig): readonly string[] {
+function urlsOf({ config }: StartupConfig): readonly string[] {
   return allReceivers(config).map(({ url }) => url);
 }
 

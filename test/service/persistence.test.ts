@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { until } from "../../lab/until.ts";
 import { createPager } from "../../src/alerting/delivery/pager.ts";
-import { readExporterFlags } from "../../src/config/config.ts";
+import { readExporterConfig } from "../../src/config/config.ts";
 import { openJournal } from "../../src/journal/journal.ts";
 import { startPersistence } from "../../src/service/persistence.ts";
 import { createStore } from "../../src/state/store.ts";
@@ -45,7 +45,7 @@ async function bootWithJournalOf(ownNodeId: number, t: TestContext) {
     path,
     `{"journal":"votequorum-exporter"}\n${JSON.stringify({ saved: { state: saved(state, 3_000) } })}`,
   );
-  const receivers = await readExporterFlags(
+  const receivers = await readExporterConfig(
     [
       "--webhook.url=http://hook.test/",
       "--notify.url=ntfy+http://phone.test/topic",

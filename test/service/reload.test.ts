@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { type Config, readExporterFlags } from "../../src/config/config.ts";
+import { type Config, readExporterConfig } from "../../src/config/config.ts";
 import { createReloader } from "../../src/service/reload.ts";
 import { startClock } from "../histories/clock.ts";
 import { folderOf } from "./http/serve.ts";
@@ -12,7 +12,8 @@ const hook = (host: string) => `webhooks: [{ url: "http://${host}" }]`;
 
 async function start(t: TestContext, text: string) {
   const folder = folderOf(t, { "config.yml": text, secret: "http://old" });
-  const readFiles = () => readExporterFlags([], {}, join(folder, "config.yml"));
+  const readFiles = () =>
+    readExporterConfig([], {}, join(folder, "config.yml"));
   let onDisk = readFiles();
   const config = await onDisk;
   const clock = startClock();

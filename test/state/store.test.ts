@@ -5,7 +5,7 @@ import fc from "fast-check";
 import type { Change } from "../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../src/state/quorum/corosync-event.ts";
 import {
-  resume,
+  resumeFromSavedState,
   SAVE_INTERVAL_MS,
   type SavedState,
 } from "../../src/state/quorum/state.ts";
@@ -66,7 +66,7 @@ for (const polls of [1, 2_000]) {
       ...membership(endMs, [1]),
       poll(endMs + 1_000, [1]),
     ];
-    const resumed = resume(started(8_000, "next boot"), before);
+    const resumed = resumeFromSavedState(started(8_000, "next boot"), before);
     const atOnce = run(events, resumed.state);
 
     const store = createStore(started(8_000, "next boot"));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import { mainIncident } from "../../src/why/incidents/selection.ts";
-import { headline } from "../../src/why/text/headline.ts";
+import { incidentHeadline } from "../../src/why/text/headline.ts";
 import {
   absence,
   before,
@@ -684,7 +684,7 @@ test("if all nodes are cut off one after another, the headline says that they lo
   });
   assert.equal(incident.isKept, true);
   assert.match(
-    headline(incident, shortName),
+    incidentHeadline(incident, shortName),
     /^n1, n2 and n3 lost quorum in turn for up to 5 s; other nodes kept it/,
   );
 });

@@ -106,7 +106,12 @@ const cases: readonly (readonly [
     left,
     "vanished: n3",
   ],
-  ["a node that dropped its peers as they dropped it is reported as cut off", lostAll, left, "isolated: n3"],
+  [
+    "a node that dropped its peers as they dropped it is reported as cut off",
+    lostAll,
+    left,
+    "isolated: n3",
+  ],
   [
     "a node that loses contact just as its peers' expected votes fall is reported as removed from corosync.conf",
     lostAll,
@@ -129,7 +134,12 @@ const cases: readonly (readonly [
     left,
     "isolated: n3, reset: n3",
   ],
-  ["a node without a readable journal whose links failed before it left is reported as vanished", null, left, "vanished: n3"],
+  [
+    "a node without a readable journal whose links failed before it left is reported as vanished",
+    null,
+    left,
+    "vanished: n3",
+  ],
   [
     "a node without a readable journal whose links failed only after it left is reported as probably stopped",
     null,

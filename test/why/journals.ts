@@ -6,12 +6,12 @@ import {
   type ChangeKind,
   isKnownEvent,
 } from "../../src/state/quorum/change.ts";
-import { bootedAfter } from "../../src/why/causes/fault.ts";
+import { nodesBootedAfterFault } from "../../src/why/causes/fault.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
 import type {
   ClusterRecords,
   NodeJournal,
-  NameOf,
+  NodeNameLookup,
   NodeRecord,
 } from "../../src/why/records.ts";
 
@@ -91,7 +91,7 @@ export function clusterOf(
   };
 }
 
-export const shortName: NameOf = (nodeId) => `n${nodeId}`;
+export const shortName: NodeNameLookup = (nodeId) => `n${nodeId}`;
 
 /** "cause: nodes" of all faults, with repetitions and resets. */
 export function faultLines(incidents: readonly Incident[]): readonly string[] {
@@ -99,7 +99,7 @@ export function faultLines(incidents: readonly Incident[]): readonly string[] {
     .flatMap(({ faults }) => faults)
     .map((fault) => {
       const { cause, nodes, times } = fault;
-      const reset = bootedAfter(fault, "reset");
+      const reset = nodesBootedAfterFault(fault, "reset");
       const repeated = times > 1 ? ` ${times}x` : "";
       const then =
         reset.length > 0 ? `, reset: ${reset.map(shortName).join(" ")}` : "";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { causes } from "../../src/api/incidents.ts";
+import { causeCodes } from "../../src/api/incidents.ts";
 import { readRecording } from "../chains/recording.ts";
 import { replay } from "../chains/replay.ts";
 import { assertExample } from "../docs/example.ts";
@@ -15,7 +15,8 @@ const manual = readFileSync(
 );
 
 test("the manual explains each cause", () => {
-  for (const cause of causes) assert.ok(manual.includes(`\`${cause}\``), cause);
+  for (const cause of causeCodes)
+    assert.ok(manual.includes(`\`${cause}\``), cause);
 });
 
 test("the documented example of a cut-off node matches the output of why", async () => {

@@ -1,12 +1,15 @@
 // What one node says alone: no more than its own journal decides.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apply } from "../../src/state/quorum/apply.ts";
-import { explainMissing, explainReset } from "../../src/why/own-journal.ts";
+import { applyCorosyncEvent } from "../../src/state/quorum/apply.ts";
+import {
+  explainMissingNodes,
+  explainReset,
+} from "../../src/why/own-journal.ts";
 import { cmap, healthy } from "../state/quorum/events.ts";
 import { absence, type Lines, recorded, timeOf } from "./journals.ts";
 
-const { state: read } = apply(healthy, cmap(2000));
+const { state: read } = applyCorosyncEvent(healthy, cmap(2000));
 const { config = assert.fail() } = read;
 const nodes = config.nodes.map((node) => ({ ...node, addresses: ["ring0"] }));
 const state = { ...read, config: { ...config, nodes } };
@@ -18,31 +21,31 @@ const gone = (...nodes: readonly string[]): Lines =>
 test("a node that lost all peers reports that either its own network or all the others may have failed", () => {
   const lines = recorded(gone("node2", "node3"));
   assert.match(
-    explainMissing([2, 3], state, lines).join(),
+    explainMissingNodes([2, 3], state, lines).join(),
     /^node1 lost contact with all other nodes\. Either its network failed, all other nodes went down, or their corosync\.conf no longer lists its node ID\.$/,
   );
   const back = recorded([[105, "node-joined", { nodeName: "node2" }]]);
-  const isBack = explainMissing([3], state, [...lines, ...back]);
+  const isBack = explainMissingNodes([3], state, [...lines, ...back]);
   assert.doesNotMatch(isBack.join(), /lost contact with all other/);
 });
 
 test("from the local journal, a peer that left is reported as lost contact if its links were down, and as stopped if they were up", () => {
-  const cut = explainMissing([3], state, recorded(gone("node3")));
+  const cut = explainMissingNodes([3], state, recorded(gone("node3")));
   assert.match(cut.join(), /^Contact with node3 was lost: network failure, po/);
   const stopped = recorded(absence(100, "node3", "up").slice(0, 2));
-  const found = explainMissing([3], state, stopped);
+  const found = explainMissingNodes([3], state, stopped);
   assert.match(found.join(), /^node3 left as if corosync had been stopped/);
 });
 
 test("a link that failed long before a departure is reported separately, not as its cause", () => {
   const first = { nodeName: "node3", link: 1 };
   const lines = recorded([[10, "link-down", first], ...gone("node3")]);
-  const found = explainMissing([3], state, lines);
+  const found = explainMissingNodes([3], state, lines);
   assert.match(
     found.join(" "),
     /^node1 and node3 lost link 1; no node left because of that\. Contact with node3 was lost/,
   );
-  assert.deepEqual(explainMissing([2], state, lines), []);
+  assert.deepEqual(explainMissingNodes([2], state, lines), []);
 });
 
 test("a single node does not conclude that another was removed from corosync.conf", () => {
@@ -51,11 +54,11 @@ test("a single node does not conclude that another was removed from corosync.con
     ...gone("node3"),
     [100, "expected-votes-changed", fewer],
   ]);
-  assert.deepEqual(explainMissing([3], state, lines), []);
+  assert.deepEqual(explainMissingNodes([3], state, lines), []);
 });
 
 test("no explanation is given for a node that is no longer missing, even if the journal lacks its return", () => {
-  assert.deepEqual(explainMissing([], state, recorded(gone("node3"))), []);
+  assert.deepEqual(explainMissingNodes([], state, recorded(gone("node3"))), []);
 });
 
 test("a reset after losing all peers is explained as probable fencing, and a reset of a healthy node with a list of possible causes", () => {

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { parse } from "yaml";
 import type { FaultDocument } from "../../src/api/incidents.ts";
 import type { TotemSettings } from "../../src/state/cmap/cluster-config.ts";
-import { evict } from "../../src/state/history/eviction.ts";
+import { evictExcessEvents } from "../../src/state/history/eviction.ts";
 import type { RecordedEvent } from "../../src/state/quorum/change.ts";
 import { incidentDocument } from "../../src/why/text/document.ts";
 import { findIncidents } from "../../src/why/incidents/incidents.ts";
@@ -77,7 +77,10 @@ for (const file of readdirSync(new URL("chains/", folder))) {
 function withoutLinks(
   events: readonly RecordedEvent[],
 ): readonly RecordedEvent[] {
-  const fewer = evict(events, { maxEvents: events.length - 1, newestKept: 0 });
+  const fewer = evictExcessEvents(events, {
+    maxEvents: events.length - 1,
+    newestKept: 0,
+  });
   return fewer.length > 1 && fewer[0] === events[0]
     ? withoutLinks(fewer)
     : events;

@@ -1,11 +1,11 @@
 // Each sentence once. The other tests compare codes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Cause, causes } from "../../src/api/incidents.ts";
-import { conclude } from "../../src/why/causes/decide.ts";
-import { extentOf } from "../../src/why/causes/extent.ts";
+import { type Cause, causeCodes } from "../../src/api/incidents.ts";
+import { createFaultWithCause } from "../../src/why/causes/decide.ts";
+import { faultExtentOf } from "../../src/why/causes/extent.ts";
 import type { Fault } from "../../src/why/causes/fault.ts";
-import { headline } from "../../src/why/text/headline.ts";
+import { incidentHeadline } from "../../src/why/text/headline.ts";
 import type { Impact } from "../../src/why/incidents/impact.ts";
 import type { Incident } from "../../src/why/incidents/incidents.ts";
 import type { Downtime } from "../../src/why/timeline/timeline.ts";
@@ -14,7 +14,7 @@ import { shortName } from "./journals.ts";
 
 const period = { nodes: [3], startMs: 0, endMs: 1 };
 const faultOf = (cause: Cause) =>
-  conclude({ name: "", cause }, extentOf([period]));
+  createFaultWithCause({ name: "", cause }, faultExtentOf([period]));
 const message = (cause: Cause, more: Partial<Fault> = {}) =>
   explainFault({ ...faultOf(cause), links: [1], ...more }, shortName).message;
 
@@ -51,7 +51,8 @@ const sentences: Readonly<Record<Cause, RegExp>> = {
 };
 
 test("the message for each cause states what is known and lists the remaining possibilities", () => {
-  for (const cause of causes) assert.match(message(cause), sentences[cause]);
+  for (const cause of causeCodes)
+    assert.match(message(cause), sentences[cause]);
 });
 
 test("the text of an uncertain fault says what is uncertain", () => {
@@ -141,7 +142,7 @@ test("retransmits over multicast are not blamed on congestion alone", () => {
 
 test("the headline describes each kind of impact, omits a duration of zero, and says 'up to' for an inexact one", () => {
   const said = (impact: Impact, more: Partial<Incident> = {}) =>
-    headline(
+    incidentHeadline(
       {
         startMs: 0,
         endMs: 1,

@@ -5,7 +5,7 @@ import { findIncidents } from "../../src/why/incidents/incidents.ts";
 import {
   type ExplainedFault,
   explainIncident,
-  type LogFact,
+  type SystemLogFact,
 } from "../../src/why/text/text.ts";
 import type { ClusterManager } from "../../src/why/text/wording.ts";
 import {
@@ -30,7 +30,10 @@ function headlines(nodes: Nodes, isTwoNode = false): readonly string[] {
 }
 
 /** What n3 recorded while n1 and n2 lost it. */
-function faultOf(n3: Lines, ...facts: readonly LogFact[]): ExplainedFault {
+function faultOf(
+  n3: Lines,
+  ...facts: readonly SystemLogFact[]
+): ExplainedFault {
   const left = absence(100, "n3");
   const [incident = assert.fail()] = findIncidents(
     clusterOf({ n1: left, n2: left, n3 }, totemOf(3)),
@@ -159,7 +162,7 @@ test("a network fault's message points to congestion or a wrong MTU only if sign
 const reset = (since: number): Lines => [
   [150, "host-booted", { since, wasStopped: false }],
 ];
-const fenced: LogFact = {
+const fenced: SystemLogFact = {
   kind: "fenced",
   nodeId: 3,
   timeMs: START_MS + 105_000,

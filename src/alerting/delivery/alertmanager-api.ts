@@ -4,8 +4,8 @@ import type { RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels, Notification } from "../rules/alert.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { printable } from "../../text.ts";
-import { Rejection, statusRemedy } from "./answer.ts";
-import type { Endpoint } from "./endpoint.ts";
+import { RejectedError, httpStatusAdvice } from "./answer.ts";
+import type { ReceiverEndpoint } from "./endpoint.ts";
 import type { ReceiverDeps } from "./receiver.ts";
 import { createRelabelling, type Relabelling } from "./relabelling.ts";
 
@@ -13,11 +13,11 @@ import { createRelabelling, type Relabelling } from "./relabelling.ts";
  * Alertmanager resolves an alert at its `endsAt`. A fenced node cannot renew its alerts, so `endsAt` is set this far
  * ahead.
  */
-const FIRES_FOR_MS = 4 * 3_600_000;
+const ALERT_EXPIRY_MS = 4 * 3_600_000;
 const MAX_CLOCK_SKEW_MS = 60_000;
 const CHECK_URL_ADVICE =
   "check the port, and that the path in the URL is Alertmanager's --web.route-prefix, without /api/v2/alerts";
-const DROPPED_BY_RULES =
+const DROPPED_BY_RELABEL_ERROR =
   "not sent, because alert_relabel_configs drops it: check the rules that keep or drop alerts, and note that a node's alerts have neither job nor instance";
 
 export interface AlertmanagerApi extends Pick<
@@ -38,8 +38,8 @@ export interface AlertmanagerApi extends Pick<
   readonly clockSkewSeconds: () => number | null;
 }
 
-export function connectAlertmanager(
-  endpoint: Endpoint,
+export function createAlertmanagerApi(
+  endpoint: ReceiverEndpoint,
   { log, now, generatorUrl }: ReceiverDeps,
   rules: () => readonly RelabelRule[] = () => [],
 ): AlertmanagerApi {
@@ -90,8 +90,9 @@ export function connectAlertmanager(
     drops: (own) => relabelling.labelsOf(own) === undefined,
     async post({ labels: own, annotations, startsAtMs, endsAtMs }) {
       const labels = relabelling.labelsOf(own);
-      if (labels === undefined) throw new Rejection(DROPPED_BY_RULES);
-      const untilMs = endsAtMs ?? now().realtimeMs + FIRES_FOR_MS;
+      if (labels === undefined)
+        throw new RejectedError(DROPPED_BY_RELABEL_ERROR);
+      const untilMs = endsAtMs ?? now().realtimeMs + ALERT_EXPIRY_MS;
       const alert = {
         labels,
         annotations,
@@ -135,10 +136,10 @@ function explainRefusal(response: HttpResponse): string | undefined {
   const excerpt = isPage
     ? ""
     : printable(text.replace(/\s+/g, " ").trim().slice(0, 200));
-  return `answered ${status}${excerpt && ` (${excerpt})`}: ${remedyFor(response)}`;
+  return `answered ${status}${excerpt && ` (${excerpt})`}: ${alertmanagerErrorAdvice(response)}`;
 }
 
-function remedyFor(response: HttpResponse): string {
+function alertmanagerErrorAdvice(response: HttpResponse): string {
   const { status, text } = response;
   if (status === 404 || status === 405) return CHECK_URL_ADVICE;
   // Unlike the URLs of other receivers, that of an Alertmanager cannot hold a login.
@@ -146,5 +147,5 @@ function remedyFor(response: HttpResponse): string {
     return "set basic_auth or authorization in its entry of the configuration file, or correct them";
   if (text.includes("invalid label set"))
     return "check the names that alert_relabel_configs gives to labels";
-  return statusRemedy(response);
+  return httpStatusAdvice(response);
 }

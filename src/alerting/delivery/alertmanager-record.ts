@@ -1,8 +1,8 @@
 // Tracks which alerts one Alertmanager has accepted, and which are due to be sent, in pure functions. Alertmanager
 // deduplicates alerts but forgets them in a restart, so each alert is resent at intervals.
 import { isDeepStrictEqual } from "node:util";
-import { type Alert, keyOf, type Notification } from "../rules/alert.ts";
-import { routeOf, type AlertRoutes } from "../rules/routes.ts";
+import { type Alert, alertKey, type Notification } from "../rules/alert.ts";
+import { routeOfAlert, type AlertRoutes } from "../rules/routes.ts";
 import type { DueRequest } from "./dispatcher.ts";
 
 const RESEND_INTERVAL_MS = 60_000;
@@ -37,24 +37,24 @@ interface RecordedAlert {
 }
 
 /**
- * The delivery state of each alert, by its key from `keyOf`. An entry outlives its alert, because "resolved" may still be
+ * The delivery state of each alert, by its key from `alertKey`. An entry outlives its alert, because "resolved" may still be
  * unsent when the next incident begins.
  */
 export type AlertmanagerRecord = ReadonlyMap<string, RecordedAlert>;
 
 export type DueAlert = DueRequest & RecordedAlert;
 
-export function followAlerts(
+export function updateAlertmanagerRecord(
   before: AlertmanagerRecord,
   alerts: readonly Alert[],
   routes: AlertRoutes,
 ): AlertmanagerRecord {
   const recorded = new Map(before);
   for (const alert of alerts) {
-    const key = keyOf(alert);
+    const key = alertKey(alert);
     const known = before.get(key);
-    const latest = routeOf(alert, routes).toAlertmanagers
-      ? versionOf(alert)
+    const latest = routeOfAlert(alert, routes).toAlertmanagers
+      ? toAlertVersion(alert)
       : undefined;
     const isNew =
       latest !== undefined && !isDeepStrictEqual(latest, known?.version);
@@ -66,7 +66,7 @@ export function followAlerts(
       hasRelapsed:
         version.endsAtMs !== undefined &&
         (alert.condition ?? "gone") !== "gone",
-      accepted: stillAccepted(known, version),
+      accepted: carryOverAcceptedState(known, version),
       upToDateAtMs: isNew ? undefined : known?.upToDateAtMs,
       error: known?.error,
     });
@@ -78,7 +78,7 @@ export function followAlerts(
  * Forgets that "resolved" was accepted if a clock correction has moved `endsAt` back, so that it is sent again. The old
  * `endsAt` may be in Alertmanager's future, which keeps the alert firing.
  */
-function stillAccepted(
+function carryOverAcceptedState(
   known: RecordedAlert | undefined,
   { endsAtMs = Infinity }: AlertVersion,
 ): AcceptedState {
@@ -98,7 +98,7 @@ export function dueAlerts(
   // Skip queries while a page is undelivered. DNS lookups share a few threads, so a query could delay its next attempt.
   const hasPage = alerts.some(isUndeliveredPage);
   return alerts
-    .filter((alert) => !hasPage || !needsQuery(alert))
+    .filter((alert) => !hasPage || !needsQueryBeforeSend(alert))
     .map((alert) => ({
       ...alert,
       isFiring: alert.version.isFiring,
@@ -107,7 +107,7 @@ export function dueAlerts(
     }));
 }
 
-interface Attempt {
+interface SendAttempt {
   /** undefined if Alertmanager has accepted nothing in this attempt. */
   readonly accepted: AcceptedState | undefined;
   readonly error: string | undefined;
@@ -117,7 +117,7 @@ interface Attempt {
 export function recordAttempt(
   recorded: AlertmanagerRecord,
   { key, version }: DueAlert,
-  { accepted, error, endedAtMs }: Attempt,
+  { accepted, error, endedAtMs }: SendAttempt,
 ): AlertmanagerRecord {
   const known = recorded.get(key);
   if (known === undefined) return recorded;
@@ -137,11 +137,14 @@ export function recordAttempt(
 }
 
 /** Whether the alert may be sent only after asking if Alertmanager has it. */
-export function needsQuery({ version, accepted }: RecordedAlert): boolean {
+export function needsQueryBeforeSend({
+  version,
+  accepted,
+}: RecordedAlert): boolean {
   return !version.isFiring && accepted.kind !== "open";
 }
 
-export function isPending(recorded: AlertmanagerRecord): boolean {
+export function hasPendingAlerts(recorded: AlertmanagerRecord): boolean {
   return sendableAlerts(recorded).some(
     ({ upToDateAtMs }) => upToDateAtMs === undefined,
   );
@@ -162,7 +165,7 @@ function sendableAlerts(
   return [...recorded.values()].filter(({ hasRelapsed }) => !hasRelapsed);
 }
 
-function versionOf({
+function toAlertVersion({
   text,
   phase,
   beganAt,

@@ -6,32 +6,32 @@ import type { AlertmanagerConfig } from "../../config/receivers/receivers-file.t
 import { errorText } from "../../text.ts";
 import {
   type AlertmanagerApi,
-  connectAlertmanager,
+  createAlertmanagerApi,
 } from "./alertmanager-api.ts";
 import {
   type AcceptedState,
   type AlertVersion,
   type DueAlert,
   dueAlerts,
-  followAlerts,
-  isPending,
-  needsQuery,
+  updateAlertmanagerRecord,
+  hasPendingAlerts,
+  needsQueryBeforeSend,
   recordAttempt,
   type AlertmanagerRecord,
   worstError,
 } from "./alertmanager-record.ts";
 import { startDispatcher } from "./dispatcher.ts";
-import { connectEndpoint, type DeliveryOutcome } from "./endpoint.ts";
+import { createReceiverEndpoint, type DeliveryOutcome } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
 
 /** Alertmanager has no rate limit, and a repeated alert notifies nobody, so every failure is retried soon. */
-const LONGEST_RETRY_MS = 5_000;
+const MAX_RETRY_DELAY_MS = 5_000;
 /** For how long a resolved alert is resent to an Alertmanager that was restarted. */
 const RESEND_RESOLVED_FOR_MS = 600_000;
 /** A test alert lasts longer than the usual `group_wait` of tickets and of pages, so that a notification is sent. */
-const TEST_TICKET_MS = 300_000;
-const TEST_PAGE_MS = 60_000;
-const DROPPED_ERROR =
+const WARNING_TEST_DURATION_MS = 300_000;
+const CRITICAL_TEST_DURATION_MS = 60_000;
+const ALERT_DROPPED_ERROR =
   "accepted the alert but dropped it: check its flag --alerts.per-alertname-limit, and do not use a load balancer";
 
 export interface Alertmanager
@@ -55,16 +55,16 @@ export function startAlertmanager(
   deps: AlertmanagerDeps,
 ): Alertmanager {
   const { now, onAccepted } = deps;
-  const endpoint = connectEndpoint("alertmanager", config, deps);
+  const endpoint = createReceiverEndpoint("alertmanager", config, deps);
   let { relabelRules = [] } = config;
-  const api = connectAlertmanager(endpoint, deps, () => relabelRules);
+  const api = createAlertmanagerApi(endpoint, deps, () => relabelRules);
   let recorded: AlertmanagerRecord = new Map();
   const dispatcher = startDispatcher(
     {
       due: () => dueAlerts(undropped(), now().realtimeMs),
       send,
       record,
-      longestRetryMs: LONGEST_RETRY_MS,
+      longestRetryMs: MAX_RETRY_DELAY_MS,
     },
     endpoint,
     () => now().monotonicMs,
@@ -78,7 +78,7 @@ export function startAlertmanager(
 
   async function send(alert: DueAlert): Promise<AlertOutcome> {
     try {
-      if (needsQuery(alert)) {
+      if (needsQueryBeforeSend(alert)) {
         const isNeeded = (await mayHaveNotified(alert)) && isStillTrue(alert);
         if (!isNeeded) return { kind: "accepted" };
       }
@@ -129,7 +129,7 @@ export function startAlertmanager(
   async function assertNotDropped({ labels }: Notification): Promise<void> {
     // Alertmanager has confirmed the POST, so a query that fails is no reason to doubt it.
     const isKept = await api.hasAlert(labels).catch(() => true);
-    if (!isKept) throw new Error(DROPPED_ERROR);
+    if (!isKept) throw new Error(ALERT_DROPPED_ERROR);
   }
 
   function record(alert: DueAlert, { accepted, reason }: AlertOutcome): void {
@@ -143,7 +143,7 @@ export function startAlertmanager(
     if (accepted?.kind === "open") onAccepted(alert.key, alert.version.labels);
   }
 
-  const pending = () => (isPending(undropped()) ? 1 : 0);
+  const pending = () => (hasPendingAlerts(undropped()) ? 1 : 0);
 
   return {
     target: endpoint.target,
@@ -158,13 +158,14 @@ export function startAlertmanager(
     saved: api.saved,
     restore: api.restore,
     update(alerts, routes) {
-      recorded = followAlerts(recorded, alerts, routes);
+      recorded = updateAlertmanagerRecord(recorded, alerts, routes);
       dispatcher.wake();
     },
     test(notification) {
       const isPage = notification.labels["severity"] === "critical";
       const endsAtMs =
-        notification.startsAtMs + (isPage ? TEST_PAGE_MS : TEST_TICKET_MS);
+        notification.startsAtMs +
+        (isPage ? CRITICAL_TEST_DURATION_MS : WARNING_TEST_DURATION_MS);
       const posted = api.post({ ...notification, endsAtMs });
       return endpoint.count(posted.then(() => assertNotDropped(notification)));
     },

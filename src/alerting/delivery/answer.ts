@@ -8,31 +8,31 @@ import {
 } from "../../net/request-error.ts";
 
 /** The receiver has refused the request, and will do so again until its settings or the exporter's are changed. */
-export class Rejection extends Error {}
+export class RejectedError extends Error {}
 
 /** The receiver may have stored the message but has not confirmed it, so a retry can be a duplicate. */
-export class Unconfirmed extends Error {}
+export class UnconfirmedError extends Error {}
 
 /** Returns an error text with advice that is specific to the receiver, or undefined to let the HTTP status decide. */
-export type ExplainRefusal = (response: HttpResponse) => string | undefined;
+export type RefusalExplainer = (response: HttpResponse) => string | undefined;
 
 /**
- * Throws unless the receiver accepted the request: a `Rejection`, an `Unconfirmed`, or a plain error for a temporary
+ * Throws unless the receiver accepted the request: a `RejectedError`, an `UnconfirmedError`, or a plain error for a temporary
  * failure.
  */
 export function assertAccepted(
   response: HttpResponse,
-  explainRefusal: ExplainRefusal,
+  explainRefusal: RefusalExplainer,
 ): void {
   const specific = explainRefusal(response);
   if (specific === undefined && isSuccess(response)) return;
   const reason =
-    specific ?? `${statusText(response)}: ${statusRemedy(response)}`;
+    specific ?? `${statusText(response)}: ${httpStatusAdvice(response)}`;
   const { status } = response;
   // After a gateway timeout (504, or Cloudflare's 524), the request was passed on and may have arrived.
-  if (status === 504 || status === 524) throw new Unconfirmed(reason);
+  if (status === 504 || status === 524) throw new UnconfirmedError(reason);
   const isTemporary = status === 408 || status === 429 || status >= 500;
-  throw isTemporary ? new Error(reason) : new Rejection(reason);
+  throw isTemporary ? new Error(reason) : new RejectedError(reason);
 }
 
 export function statusText({ status }: HttpResponse): string {
@@ -40,7 +40,7 @@ export function statusText({ status }: HttpResponse): string {
 }
 
 /** Advice for a response that is no success, from any kind of receiver. */
-export function statusRemedy({ status, text }: HttpResponse): string {
+export function httpStatusAdvice({ status, text }: HttpResponse): string {
   // Go, nginx and Apache each word the error about plain HTTP on a TLS port differently.
   if (
     /HTTP request (?:was sent )?to (?:an )?HTTPS|speaking plain HTTP/.test(text)
@@ -74,21 +74,21 @@ export function statusRemedy({ status, text }: HttpResponse): string {
   }
 }
 
-const CHECK_ADDRESS = "check the host and the port in the URL";
-const CHECK_NETWORK = `${CHECK_ADDRESS}, and this node's routes and firewall`;
+const CHECK_ADDRESS_ADVICE = "check the host and the port in the URL";
+const CHECK_NETWORK_ADVICE = `${CHECK_ADDRESS_ADVICE}, and this node's routes and firewall`;
 
 /** Advice for each reason why no response came, or undefined where nothing is known that would help. */
-export const networkRemedies: Readonly<
+export const adviceByNetworkError: Readonly<
   Record<RequestErrorCode, string | undefined>
 > = {
   "unknown-host": "check the host in the URL, and this node's name servers",
-  refused: `${CHECK_ADDRESS}, and that the receiver is running`,
-  unreachable: CHECK_NETWORK,
-  timeout: CHECK_NETWORK,
+  refused: `${CHECK_ADDRESS_ADVICE}, and that the receiver is running`,
+  unreachable: CHECK_NETWORK_ADVICE,
+  timeout: CHECK_NETWORK_ADVICE,
   "no-permission": "check this node's firewall and SELinux or AppArmor policy",
   closed:
     "see the receiver's log; its port may need https:// or a client certificate",
-  "not-http": `${CHECK_ADDRESS}, and whether that port needs https://`,
+  "not-http": `${CHECK_ADDRESS_ADVICE}, and whether that port needs https://`,
   "not-tls": "this port does not use TLS, so use another port or http://",
   "unknown-ca":
     "set tls_config.ca_file in the receiver's entry to the certificate of its CA, or to its own if that is self-signed",
@@ -99,7 +99,7 @@ export const networkRemedies: Readonly<
   proxy:
     "check the login in proxy_url, and that the proxy allows this host and port",
   redirect: "correct the redirect, or use the URL of the receiver itself",
-  "too-large": CHECK_ADDRESS,
+  "too-large": CHECK_ADDRESS_ADVICE,
   "no-socket": undefined,
   aborted: undefined,
   other: undefined,
@@ -111,11 +111,11 @@ export function noResponseError(error: unknown, wasSent: boolean): Error {
   const remedy =
     wasSent && code === "timeout"
       ? "the request was sent, so check the receiver's load and its log"
-      : networkRemedies[code];
-  const reason = withRemedy(message, remedy);
-  return wasSent ? new Unconfirmed(reason) : new Error(reason);
+      : adviceByNetworkError[code];
+  const reason = appendAdvice(message, remedy);
+  return wasSent ? new UnconfirmedError(reason) : new Error(reason);
 }
 
-export function withRemedy(what: string, remedy: string | undefined): string {
+export function appendAdvice(what: string, remedy: string | undefined): string {
   return remedy === undefined ? what : `${what}: ${remedy}`;
 }

@@ -2,16 +2,16 @@
 // Nothing is queued. What is due is derived anew from the alerts and the receiver's record, so a retry never reports what
 // is no longer true, and what the record shows as delivered is not sent again.
 import { isDeepStrictEqual } from "node:util";
-import type { Endpoint, DeliveryOutcome } from "./endpoint.ts";
+import type { ReceiverEndpoint, DeliveryOutcome } from "./endpoint.ts";
 
-const FIRST_RETRY_MS = 250;
+const FIRST_RETRY_DELAY_MS = 250;
 /** The longest pause between retries is long enough to stay below the rate limits of public services. */
-const LONGEST_RETRY_MS = 30_000;
+const MAX_RETRY_DELAY_MS = 30_000;
 /**
  * Even a rejected request is retried, because a proxy can answer 404 or 401 for a moment. ntfy allows one failed login a
  * minute.
  */
-const RETRY_REJECTED_MS = 60_000;
+const REJECTED_RETRY_DELAY_MS = 60_000;
 
 export interface DueRequest {
   /** Requests with the same key keep their order. Those with different keys do not wait for each other. */
@@ -27,7 +27,10 @@ export interface DueRequest {
 }
 
 /** The functions that each kind of receiver gives to the dispatcher. */
-interface Integration<Item extends DueRequest, Result extends DeliveryOutcome> {
+interface ReceiverCallbacks<
+  Item extends DueRequest,
+  Result extends DeliveryOutcome,
+> {
   readonly due: () => readonly Item[];
   /** Makes one attempt, and never rejects. */
   readonly send: (item: Item) => Promise<Result>;
@@ -51,7 +54,7 @@ interface Dispatcher {
 }
 
 /** The retry state for one request key. It is kept for as long as a request with that key is due. */
-interface Delivery {
+interface RetryState {
   readonly version: unknown;
   readonly isFiring: boolean;
   readonly failures: number;
@@ -62,14 +65,14 @@ export function startDispatcher<
   Item extends DueRequest,
   Result extends DeliveryOutcome,
 >(
-  integration: Integration<Item, Result>,
-  endpoint: Pick<Endpoint, "waitMs" | "forgetError" | "target">,
+  integration: ReceiverCallbacks<Item, Result>,
+  endpoint: Pick<ReceiverEndpoint, "waitMs" | "forgetError" | "target">,
   nowMs: () => number,
 ): Dispatcher {
-  const { isWorking = () => true, longestRetryMs = LONGEST_RETRY_MS } =
+  const { isWorking = () => true, longestRetryMs = MAX_RETRY_DELAY_MS } =
     integration;
   const inFlight = new Map<Promise<void>, Item>();
-  let deliveries = new Map<string, Delivery>();
+  let deliveries = new Map<string, RetryState>();
   let timer: NodeJS.Timeout | undefined;
   let hasFailedInOutage = false;
   let isClosed = false;
@@ -102,7 +105,7 @@ export function startDispatcher<
     return { version, url, client };
   }
 
-  function deliveryOf(item: Item): Delivery {
+  function deliveryOf(item: Item): RetryState {
     const { key, groupWaitMs = 0, isFiring = false } = item;
     const version = versionOf(item);
     const known = deliveries.get(key);
@@ -136,7 +139,7 @@ export function startDispatcher<
     const request = integration.send(item).then((result) => {
       inFlight.delete(request);
       if (result.reason !== undefined)
-        hasFailedInOutage = !wasWorking && isTransient(result);
+        hasFailedInOutage = !wasWorking && isTransientFailure(result);
       integration.record(item, result);
       backOff({ key: item.key, version }, result);
       wake();
@@ -157,8 +160,11 @@ export function startDispatcher<
     }
     const delayMs =
       kind === "rejected"
-        ? RETRY_REJECTED_MS
-        : Math.min(FIRST_RETRY_MS * 2 ** delivery.failures, longestRetryMs);
+        ? REJECTED_RETRY_DELAY_MS
+        : Math.min(
+            FIRST_RETRY_DELAY_MS * 2 ** delivery.failures,
+            longestRetryMs,
+          );
     const failures = delivery.failures + 1;
     deliveries.set(key, {
       ...delivery,
@@ -186,6 +192,6 @@ export function startDispatcher<
 }
 
 /** Whether the outcome is a failure that can end without anybody changing the settings. */
-function isTransient({ kind }: DeliveryOutcome): boolean {
+function isTransientFailure({ kind }: DeliveryOutcome): boolean {
   return kind === "failed" || kind === "unconfirmed";
 }

@@ -11,14 +11,14 @@ import {
   type HttpResponse,
   isSuccess,
 } from "../../net/client.ts";
-import { withoutStalling } from "../../runtime/background.ts";
+import { withBoundedWait } from "../../runtime/background.ts";
 import { errorText } from "../../text.ts";
 import {
   assertAccepted,
-  type ExplainRefusal,
-  Rejection,
+  type RefusalExplainer,
+  RejectedError,
   noResponseError,
-  Unconfirmed,
+  UnconfirmedError,
 } from "./answer.ts";
 import { createReceiverLog } from "./receiver-log.ts";
 import type { ReceiverDeps, ReceiverKind } from "./receiver.ts";
@@ -34,17 +34,17 @@ const LONGEST_RETRY_AFTER_MS: Readonly<Record<ReceiverKind, number>> = {
 const RELOAD_TIMEOUT_MS = 250;
 
 /** A problem with a message that was accepted nonetheless, such as a mail that was refused for some recipients. */
-export type Caveat = string | undefined;
+export type DeliveryWarning = string | undefined;
 
 export type DeliveryOutcome =
-  | { readonly kind: "accepted"; readonly reason?: Caveat }
-  /** The kind is "rejected" if the attempt threw a `Rejection`, and "unconfirmed" if it threw an `Unconfirmed`. */
+  | { readonly kind: "accepted"; readonly reason?: DeliveryWarning }
+  /** The kind is "rejected" if the attempt threw a `RejectedError`, and "unconfirmed" if it threw an `UnconfirmedError`. */
   | {
       readonly kind: "failed" | "rejected" | "unconfirmed";
       readonly reason: string;
     };
 
-export interface Endpoint<To extends ReceiverTarget = ReceiverTarget> {
+export interface ReceiverEndpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Identifies the current URL without revealing it. The same on every node. */
   readonly id: () => string;
   /** Returns the ID under which this receiver was saved, given all receiver IDs in the journal. */
@@ -58,7 +58,7 @@ export interface Endpoint<To extends ReceiverTarget = ReceiverTarget> {
   /** Sends a request, and rejects unless the receiver accepts it. */
   readonly request: (
     request: HttpRequest,
-    objection: ExplainRefusal,
+    objection: RefusalExplainer,
   ) => Promise<HttpResponse>;
   /** Counts an attempt to deliver as sent or failed. */
   readonly count: <Result>(attempt: Promise<Result>) => Promise<Result>;
@@ -68,18 +68,18 @@ export interface Endpoint<To extends ReceiverTarget = ReceiverTarget> {
   readonly forgetError: () => void;
   /** One whole attempt: reloads, sends, counts and reports. Never rejects. */
   readonly deliver: (
-    send: (target: To) => Promise<Caveat>,
+    send: (target: To) => Promise<DeliveryWarning>,
   ) => Promise<DeliveryOutcome>;
   /** How much longer `Retry-After` applies. */
   readonly waitMs: () => number;
   readonly status: () => Omit<ReceiverStatus, "pending">;
 }
 
-export function connectEndpoint<To extends ReceiverTarget>(
+export function createReceiverEndpoint<To extends ReceiverTarget>(
   kind: ReceiverKind,
   firstConfig: EndpointConfig<To>,
   { log, now, network, createClient }: ReceiverDeps,
-): Endpoint<To> {
+): ReceiverEndpoint<To> {
   const receiverLog = createReceiverLog(log, kind);
   let config = firstConfig;
   let target: To = config;
@@ -90,7 +90,7 @@ export function connectEndpoint<To extends ReceiverTarget>(
   let sent = 0;
   let failed = 0;
 
-  const readFiles = withoutStalling(RELOAD_TIMEOUT_MS, async () => {
+  const readFiles = withBoundedWait(RELOAD_TIMEOUT_MS, async () => {
     const read = config.reload;
     // The last valid settings stay in use.
     const next = await read?.().catch(() => undefined);
@@ -108,8 +108,8 @@ export function connectEndpoint<To extends ReceiverTarget>(
   function id(): string {
     const { url, client } = target;
     return config.copy === undefined
-      ? idOf(url)
-      : `${idOf(url)} ${digestOf(JSON.stringify(client.headers))}`;
+      ? receiverIdOfUrl(url)
+      : `${receiverIdOfUrl(url)} ${shortDigest(JSON.stringify(client.headers))}`;
   }
 
   async function reload(): Promise<To> {
@@ -144,7 +144,7 @@ export function connectEndpoint<To extends ReceiverTarget>(
     savedId(ids) {
       // Versions before 0.5.0 numbered the receivers that share a URL, from the second on.
       const { copy = 1 } = config;
-      const first = idOf(target.url);
+      const first = receiverIdOfUrl(target.url);
       if (ids.includes(id()) || !ids.includes(`${first} 2`)) return id();
       return copy === 1 ? first : `${first} ${copy}`;
     },
@@ -182,7 +182,7 @@ export function connectEndpoint<To extends ReceiverTarget>(
       } catch (failure) {
         const reason = errorText(failure);
         report(reason);
-        return { kind: kindOf(failure), reason };
+        return { kind: failureKind(failure), reason };
       }
     },
     waitMs: () => Math.max(0, notBeforeMs - now().monotonicMs),
@@ -190,22 +190,24 @@ export function connectEndpoint<To extends ReceiverTarget>(
   };
 }
 
-function kindOf(failure: unknown): "failed" | "rejected" | "unconfirmed" {
-  if (failure instanceof Rejection) return "rejected";
-  return failure instanceof Unconfirmed ? "unconfirmed" : "failed";
+function failureKind(failure: unknown): "failed" | "rejected" | "unconfirmed" {
+  if (failure instanceof RejectedError) return "rejected";
+  return failure instanceof UnconfirmedError ? "unconfirmed" : "failed";
 }
 
 /** Throws unless the message was accepted without a caveat, as `test-alert` requires. */
-export function assertAcceptedWithoutCaveat({ reason }: DeliveryOutcome): void {
+export function assertAcceptedWithoutWarning({
+  reason,
+}: DeliveryOutcome): void {
   if (reason !== undefined) throw new Error(reason);
 }
 
-function idOf(url: string): string {
+function receiverIdOfUrl(url: string): string {
   const { protocol, host } = new URL(url);
-  return `${protocol}//${host} ${digestOf(url)}`;
+  return `${protocol}//${host} ${shortDigest(url)}`;
 }
 
 /** The digest is too short to reveal the secret. */
-function digestOf(secret: string): string {
+function shortDigest(secret: string): string {
   return createHash("sha256").update(secret).digest("hex").slice(0, 4);
 }

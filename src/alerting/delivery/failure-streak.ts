@@ -1,12 +1,12 @@
 // Decides whether a delivery error is outdated. When a receiver comes back, one node delivers the pending messages, and
 // the others still show their last error. That error has to stay only if this node alone cannot reach the receiver.
-import type { Sent } from "../../api/messages.ts";
+import type { SentMessage } from "../../api/messages.ts";
 import type { DeliveryOutcome } from "./endpoint.ts";
 
 /** If only this node cannot reach the receiver, a peer delivers the message within this time. */
-const TAKEOVER_MS = 15_000;
+const PEER_TAKEOVER_MS = 15_000;
 /** Two attempts to send one message are never further apart than this. */
-const LONGEST_PAUSE_MS = 90_000;
+const MAX_ATTEMPT_GAP_MS = 90_000;
 
 /** Consecutive failed attempts to send. The times are when the first and the last one started, on the monotonic clock. */
 export interface FailureStreak {
@@ -15,13 +15,13 @@ export interface FailureStreak {
   readonly hasReachedReceiver: boolean;
 }
 
-export function addFailure(
+export function extendFailureStreak(
   before: FailureStreak | undefined,
   { kind }: DeliveryOutcome,
   startedMs: number,
 ): FailureStreak {
   const isContinued =
-    before !== undefined && startedMs - before.lastMs <= LONGEST_PAUSE_MS;
+    before !== undefined && startedMs - before.lastMs <= MAX_ATTEMPT_GAP_MS;
   return {
     firstMs: isContinued ? before.firstMs : startedMs,
     lastMs: startedMs,
@@ -32,12 +32,12 @@ export function addFailure(
 /** Whether the fault lay with the receiver, and a peer has delivered something since. */
 export function hasReceiverRecovered(
   { firstMs, lastMs, hasReachedReceiver }: FailureStreak,
-  sentByPeers: readonly Sent[],
+  sentByPeers: readonly SentMessage[],
 ): boolean {
   const since = sentByPeers.filter(({ atMs }) => atMs > lastMs);
   return (
     since.length > 0 &&
     (hasReachedReceiver ||
-      since.every(({ atMs }) => atMs - firstMs >= TAKEOVER_MS))
+      since.every(({ atMs }) => atMs - firstMs >= PEER_TAKEOVER_MS))
   );
 }

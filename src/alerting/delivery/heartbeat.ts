@@ -1,13 +1,13 @@
 // A dead man's switch: requests a URL once a minute, as long as the cluster works on this node and the node can page.
 import type { EndpointConfig } from "../../config/receivers/endpoint-config.ts";
-import { outages } from "../../state/health/outages.ts";
-import { meaningOf } from "../../state/health/table.ts";
+import { outageFindings } from "../../state/health/outages.ts";
+import { findingDefinitionOf } from "../../state/health/table.ts";
 import type { HttpResponse } from "../../net/client.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import { startDispatcher } from "./dispatcher.ts";
 import {
-  assertAcceptedWithoutCaveat,
-  connectEndpoint,
+  assertAcceptedWithoutWarning,
+  createReceiverEndpoint,
   type DeliveryOutcome,
 } from "./endpoint.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
@@ -30,7 +30,7 @@ export function startHeartbeat(
   config: EndpointConfig,
   deps: HeartbeatDeps,
 ): Heartbeat {
-  const endpoint = connectEndpoint("heartbeat", config, deps);
+  const endpoint = createReceiverEndpoint("heartbeat", config, deps);
   const nowMs = () => deps.now().monotonicMs;
   let nextMs = -Infinity;
   let hasFailed = false;
@@ -39,7 +39,8 @@ export function startHeartbeat(
       due() {
         // Always schedule the next heartbeat, so that its timer runs without another update. Whether the cluster works is
         // checked only once the heartbeat is due.
-        const isDue = nowMs() < nextMs || reasonForSilence(deps) === undefined;
+        const isDue =
+          nowMs() < nextMs || reasonToSkipHeartbeat(deps) === undefined;
         return isDue
           ? [{ key: "heartbeat", notBeforeMs: nextMs, atMs: nowMs() }]
           : [];
@@ -73,9 +74,9 @@ export function startHeartbeat(
     status: () => ({ ...endpoint.status(), pending: hasFailed ? 1 : 0 }),
     async test() {
       // Even a test must not claim that the cluster works.
-      const reason = reasonForSilence(deps);
+      const reason = reasonToSkipHeartbeat(deps);
       if (reason !== undefined) throw new Error(`not sent, because ${reason}`);
-      assertAcceptedWithoutCaveat(await ping());
+      assertAcceptedWithoutWarning(await ping());
     },
     close: dispatcher.close,
   };
@@ -93,13 +94,13 @@ function explainRefusal({ text }: HttpResponse): string | undefined {
   }
 }
 
-function reasonForSilence(deps: HeartbeatDeps): string | undefined {
+function reasonToSkipHeartbeat(deps: HeartbeatDeps): string | undefined {
   if (deps.isMute()) return "all other receivers keep failing";
   const quorum = deps.quorum();
   if (quorum === undefined) return "corosync does not answer";
-  const [outage] = outages(quorum);
+  const [outage] = outageFindings(quorum);
   if (outage !== undefined)
-    return `the cluster does not work here: ${meaningOf(outage).headline}`;
+    return `the cluster does not work here: ${findingDefinitionOf(outage).headline}`;
   // A membership change is no outage yet, but it may turn out to cost quorum.
   return quorum.isSyncing ? "membership is changing" : undefined;
 }

@@ -6,31 +6,31 @@ import type {
 } from "../../config/receivers/notify-config.ts";
 import type { WebService } from "../../config/receivers/services.ts";
 import { loadOnce } from "../../config/files/load-once.ts";
-import { discord, discordRemedy } from "../formats/discord.ts";
-import { gotify, gotifyRemedy } from "../formats/gotify.ts";
-import { mail } from "../formats/mail.ts";
-import type { Message } from "../messages/message.ts";
-import { ntfy, ntfyRemedy } from "../formats/ntfy.ts";
-import type { Post, Refusal } from "../formats/post.ts";
-import { slack, slackRemedy } from "../formats/slack.ts";
-import { telegram, telegramRemedy } from "../formats/telegram.ts";
+import { discordRequest, discordErrorAdvice } from "../formats/discord.ts";
+import { gotifyRequest, gotifyErrorAdvice } from "../formats/gotify.ts";
+import { formatMail } from "../formats/mail.ts";
+import type { NotifyMessage } from "../messages/message.ts";
+import { ntfyRequest, ntfyErrorAdvice } from "../formats/ntfy.ts";
+import type { PostRequest, ErrorResponse } from "../formats/post.ts";
+import { slackRequest, slackErrorAdvice } from "../formats/slack.ts";
+import { telegramRequest, telegramErrorAdvice } from "../formats/telegram.ts";
 import { type HttpResponse, isSuccess } from "../../net/client.ts";
 import { statusText } from "./answer.ts";
 import {
-  assertAcceptedWithoutCaveat,
-  type Caveat,
-  connectEndpoint,
-  type Endpoint,
+  assertAcceptedWithoutWarning,
+  type DeliveryWarning,
+  createReceiverEndpoint,
+  type ReceiverEndpoint,
   type DeliveryOutcome,
 } from "./endpoint.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import type { MailOptions } from "./smtp.ts";
 
 interface NotifyTransport extends Pick<Receiver, "test"> {
-  readonly endpoint: Endpoint<NotifyTarget>;
+  readonly endpoint: ReceiverEndpoint<NotifyTarget>;
   /** Makes one attempt, and never rejects. For mail, it can take minutes. */
   readonly send: (
-    message: Message,
+    message: NotifyMessage,
     options?: SendOptions,
   ) => Promise<SendOutcome>;
 }
@@ -47,63 +47,65 @@ export type SendOutcome = DeliveryOutcome & {
   readonly deferred?: readonly string[];
 };
 
-interface WebFormat {
-  readonly post: (message: Message, url: string) => Post;
+interface WebServiceFormat {
+  readonly post: (message: NotifyMessage, url: string) => PostRequest;
   /** Returns advice for a refused request, or undefined if the response says no more than its HTTP status. */
-  readonly remedy: (refusal: Refusal) => string | undefined;
+  readonly remedy: (refusal: ErrorResponse) => string | undefined;
 }
 
-const formats: Readonly<Record<WebService, WebFormat>> = {
-  ntfy: { post: ntfy, remedy: ntfyRemedy },
-  gotify: { post: gotify, remedy: gotifyRemedy },
-  slack: { post: slack, remedy: slackRemedy },
-  discord: { post: discord, remedy: discordRemedy },
-  telegram: { post: telegram, remedy: telegramRemedy },
+const formatsByService: Readonly<Record<WebService, WebServiceFormat>> = {
+  ntfy: { post: ntfyRequest, remedy: ntfyErrorAdvice },
+  gotify: { post: gotifyRequest, remedy: gotifyErrorAdvice },
+  slack: { post: slackRequest, remedy: slackErrorAdvice },
+  discord: { post: discordRequest, remedy: discordErrorAdvice },
+  telegram: { post: telegramRequest, remedy: telegramErrorAdvice },
 };
 
 /** A mail may take minutes, but `test-alert` waits only 30 s for the result. */
-const TEST_MAIL_MS = 25_000;
+const TEST_MAIL_TIMEOUT_MS = 25_000;
 
 const loadSmtp = loadOnce(() => import("./smtp.ts"));
 
-export function connectTransport(
+export function createNotifyTransport(
   config: NotifierConfig,
   deps: ReceiverDeps,
 ): NotifyTransport {
-  const endpoint = connectEndpoint<NotifyTarget>("notify", config, deps);
+  const endpoint = createReceiverEndpoint<NotifyTarget>("notify", config, deps);
   // The disk can be stuck during an incident, so the module is loaded now. A failure shows with the first mail.
   if (config.service === "mail") loadSmtp().catch(() => undefined);
 
   async function send(
-    message: Message,
+    message: NotifyMessage,
     options: MailOptions = {},
   ): Promise<SendOutcome> {
     let deferred: readonly string[] = [];
-    const outcome = await endpoint.deliver(async (target): Promise<Caveat> => {
-      if (target.service === "mail") {
-        const { sendMail } = await loadSmtp();
-        const receipt = await sendMail(
-          target,
-          mail(message),
-          deps.network,
-          options,
+    const outcome = await endpoint.deliver(
+      async (target): Promise<DeliveryWarning> => {
+        if (target.service === "mail") {
+          const { sendMail } = await loadSmtp();
+          const receipt = await sendMail(
+            target,
+            formatMail(message),
+            deps.network,
+            options,
+          );
+          deferred = receipt.deferred;
+          return receipt.caveat;
+        }
+        const format = formatsByService[target.service];
+        const post = format.post(message, target.url);
+        await endpoint.request(
+          {
+            ...post,
+            method: "POST",
+            onSent: options.onSent,
+            isBodyOptional: true,
+          },
+          (response) => explainRefusal(response, format),
         );
-        deferred = receipt.deferred;
-        return receipt.caveat;
-      }
-      const format = formats[target.service];
-      const post = format.post(message, target.url);
-      await endpoint.request(
-        {
-          ...post,
-          method: "POST",
-          onSent: options.onSent,
-          isBodyOptional: true,
-        },
-        (response) => explainRefusal(response, format),
-      );
-      return undefined;
-    });
+        return undefined;
+      },
+    );
     return deferred.length > 0 ? { ...outcome, deferred } : outcome;
   }
 
@@ -112,8 +114,8 @@ export function connectTransport(
     send,
     async test(notification) {
       const message = testMessage(notification, deps.generatorUrl());
-      assertAcceptedWithoutCaveat(
-        await send(message, { timeoutMs: TEST_MAIL_MS }),
+      assertAcceptedWithoutWarning(
+        await send(message, { timeoutMs: TEST_MAIL_TIMEOUT_MS }),
       );
     },
   };
@@ -121,7 +123,7 @@ export function connectTransport(
 
 function explainRefusal(
   response: HttpResponse,
-  format: WebFormat,
+  format: WebServiceFormat,
 ): string | undefined {
   if (!isSuccess(response)) {
     const remedy = format.remedy(response);
@@ -136,7 +138,7 @@ function explainRefusal(
 function testMessage(
   { labels, annotations }: Notification,
   link: string,
-): Message {
+): NotifyMessage {
   const { cluster_name, node_name, severity } = labels;
   return {
     title: [cluster_name, `test from ${node_name}`].filter(Boolean).join(": "),

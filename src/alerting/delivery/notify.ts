@@ -1,43 +1,58 @@
 // Delivers to one `--notify.url` the messages that messages/due.ts finds due, unless another node does.
 import {
-  type Problem,
-  type Report,
-  type Topic,
-  topics,
+  type TrackedProblem,
+  type ReceiverReport,
+  type MessageTopic,
+  messageTopics,
 } from "../../api/messages.ts";
 import type { NotifierConfig } from "../../config/receivers/notify-config.ts";
-import { type DueMessage, dueMessage, isStillTrue } from "../messages/due.ts";
 import {
-  addRestored,
-  emptyLog,
-  exportLog,
-  mergeLog,
+  type DueMessage,
+  dueMessage,
+  isMessageStillAccurate,
+} from "../messages/due.ts";
+import {
+  mergeRestoredLog,
+  emptyMessageLog,
+  exportMessageLog,
+  mergeMessageLog,
   recordDelivered,
   recordUnconfirmed,
-  shiftLog,
-  updateLog,
+  shiftLogTimes,
+  updateMessageLog,
 } from "../messages/log.ts";
-import { followOnsets, noOnsets } from "../messages/onsets.ts";
-import { restoreLog, type SavedLog, saveLog } from "../messages/saved.ts";
+import {
+  updateFailureStartTimes,
+  noFailureStartTimes,
+} from "../messages/onsets.ts";
+import {
+  restoreMessageLog,
+  type SavedMessageLog,
+  saveMessageLog,
+} from "../messages/saved.ts";
 import type { ClusterView } from "../messages/view.ts";
 import type { Warning } from "../messages/warnings.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
-import type { Endpoint } from "./endpoint.ts";
+import type { ReceiverEndpoint } from "./endpoint.ts";
 import {
-  addFailure,
+  extendFailureStreak,
   type FailureStreak,
   hasReceiverRecovered,
 } from "./failure-streak.ts";
 import {
-  connectTransport,
+  createNotifyTransport,
   type SendOptions,
   type SendOutcome,
 } from "./notify-transport.ts";
 import type { ConfiguredReceiver, ReceiverDeps } from "./receiver.ts";
-import { type AskPeer, createTurns, waitInLineMs } from "./turns.ts";
+import {
+  type PeerReportsFetcher,
+  createSendLock,
+  staggeredSendDelayMs,
+} from "./send-lock.ts";
 
 /** A peer's answer is used for this long. If it has held back a message, that message is then tried again. */
-const ANSWER_VALID_MS = 10_000;
+const PEER_ANSWER_TTL_MS = 10_000;
 /** How often to retry a recipient that the mail server has deferred. With greylisting, that lasts for some minutes. */
 const RETRY_DEFERRED_MS = 60_000;
 const MAX_DEFERRALS = 240;
@@ -45,39 +60,39 @@ const MAX_DEFERRALS = 240;
 export interface NotifyReceiver extends ConfiguredReceiver<NotifierConfig> {
   /** Identifies the receiver in the journal and to peers. */
   readonly id: () => string;
-  readonly savedId: Endpoint["savedId"];
+  readonly savedId: ReceiverEndpoint["savedId"];
   /** Call after each evaluation of the rules. */
   readonly update: (view: ClusterView, warnings: readonly Warning[]) => void;
-  readonly report: () => Report;
-  readonly saved: () => SavedLog;
+  readonly report: () => ReceiverReport;
+  readonly saved: () => SavedMessageLog;
   /** Merges the message log from the journal into what this process has recorded since its start. */
-  readonly restore: (saved: SavedLog | undefined) => void;
+  readonly restore: (saved: SavedMessageLog | undefined) => void;
 }
 
 export interface NotifyDeps extends ReceiverDeps {
   /** Called when a delivery has changed `saved()`. */
   readonly onChange: () => void;
   /** Asks a peer what it has sent. If this is missing, the node sends every message itself. */
-  readonly askPeer?: AskPeer | undefined;
+  readonly askPeer?: PeerReportsFetcher | undefined;
 }
 
 interface PeerAnswer {
   readonly askedAtMs: number;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly TrackedProblem[];
   readonly sending: readonly string[];
 }
 
 /** A mail that the server has accepted for some of its recipients only. */
-interface Deferral {
+interface DeferredMail {
   readonly message: DueMessage;
   readonly recipients: readonly string[];
   readonly count: number;
 }
 
-interface DueTopic extends DueRequest {
-  readonly topic: Topic;
+interface DueTopicRequest extends DueRequest {
+  readonly topic: MessageTopic;
   readonly view: ClusterView;
-  readonly deferral?: Deferral;
+  readonly deferral?: DeferredMail;
 }
 
 export function startNotifyReceiver(
@@ -86,19 +101,19 @@ export function startNotifyReceiver(
 ): NotifyReceiver {
   const { now, askPeer, generatorUrl, onChange } = deps;
   const nowMs = () => now().monotonicMs;
-  const transport = connectTransport(config, deps);
+  const transport = createNotifyTransport(config, deps);
   const { endpoint } = transport;
   /** The latest answer of each peer, by node ID. */
   const answers = new Map<number, PeerAnswer>();
-  const deferrals = new Map<Topic, Deferral>();
-  let log = emptyLog;
-  let onsets = noOnsets;
+  const deferrals = new Map<MessageTopic, DeferredMail>();
+  let log = emptyMessageLog;
+  let onsets = noFailureStartTimes;
   let view: ClusterView | undefined;
   let warnings: readonly Warning[] = [];
   let streak: FailureStreak | undefined;
   let isClosed = false;
 
-  const turns = createTurns({
+  const sendLock = createSendLock({
     ask,
     isDue: (topic) => dueNow(topic) !== undefined,
     nowMs,
@@ -114,13 +129,13 @@ export function startNotifyReceiver(
     nowMs,
   );
 
-  function messageOf(topic: Topic): DueMessage | undefined {
+  function messageOf(topic: MessageTopic): DueMessage | undefined {
     // A shutdown leaves no time to agree with the peers on who sends. Messages that are not urgent are left to them, or
     // to the next process.
     if (view === undefined || (isClosed && topic !== "outage"))
       return undefined;
     const recent = [...answers.values()].filter(
-      ({ askedAtMs }) => nowMs() - askedAtMs < ANSWER_VALID_MS,
+      ({ askedAtMs }) => nowMs() - askedAtMs < PEER_ANSWER_TTL_MS,
     );
     return dueMessage(topic, {
       view,
@@ -128,26 +143,26 @@ export function startNotifyReceiver(
       log,
       peerProblems: recent.flatMap(({ problems }) => problems),
       sending: [
-        ...turns.sending(),
+        ...sendLock.sending(),
         ...recent.flatMap(({ sending }) => sending),
       ],
       nowMs: nowMs(),
     });
   }
 
-  function dueNow(topic: Topic): DueMessage | undefined {
+  function dueNow(topic: MessageTopic): DueMessage | undefined {
     const message = messageOf(topic);
     return message && message.notBeforeMs <= nowMs() ? message : undefined;
   }
 
-  function due(): readonly DueTopic[] {
-    return topics.flatMap((topic): DueTopic[] => {
+  function due(): readonly DueTopicRequest[] {
+    return messageTopics.flatMap((topic): DueTopicRequest[] => {
       if (view === undefined) return [];
       const message = messageOf(topic);
       const deferral = deferrals.get(topic);
-      const items: DueTopic[] = [];
+      const items: DueTopicRequest[] = [];
       if (message !== undefined) {
-        const groupWaitMs = waitInLineMs(topic, view);
+        const groupWaitMs = staggeredSendDelayMs(topic, view);
         const { notBeforeMs } = message;
         items.push({ key: topic, topic, view, groupWaitMs, notBeforeMs });
       }
@@ -169,11 +184,11 @@ export function startNotifyReceiver(
     topic,
     view,
     deferral,
-  }: DueTopic): Promise<SendOutcome> {
+  }: DueTopicRequest): Promise<SendOutcome> {
     if (deferral !== undefined) return sendDeferred(topic, deferral);
     // Peers know a receiver by its URL, so a renewed `url_file` has to be read before they are asked.
     await endpoint.reload();
-    return turns.take(topic, view, (onSent) => sendDue(topic, onSent));
+    return sendLock.take(topic, view, (onSent) => sendDue(topic, onSent));
   }
 
   async function ask(nodeId: number): Promise<readonly string[]> {
@@ -182,10 +197,10 @@ export function startNotifyReceiver(
     const askedAtMs = nowMs();
     const reports = await askPeer?.(nodeId);
     const report = reports?.find(({ receiver }) => receiver === endpoint.id());
-    const theirs = shiftLog(report ?? emptyLog, askedAtMs);
+    const theirs = shiftLogTimes(report ?? emptyMessageLog, askedAtMs);
     const sending = report?.sending ?? [];
     answers.set(nodeId, { askedAtMs, problems: theirs.problems, sending });
-    log = mergeLog(log, theirs, nowMs());
+    log = mergeMessageLog(log, theirs, nowMs());
     if (streak !== undefined && hasReceiverRecovered(streak, theirs.sent)) {
       streak = undefined;
       endpoint.forgetError();
@@ -198,7 +213,7 @@ export function startNotifyReceiver(
    * either that this node is sending or that it has sent.
    */
   async function sendDue(
-    topic: Topic,
+    topic: MessageTopic,
     onSent: () => void,
   ): Promise<SendOutcome> {
     const message = dueNow(topic);
@@ -208,7 +223,7 @@ export function startNotifyReceiver(
     streak =
       outcome.kind === "accepted"
         ? undefined
-        : addFailure(streak, outcome, startedMs);
+        : extendFailureStreak(streak, outcome, startedMs);
     switch (outcome.kind) {
       case "accepted":
         log = recordDelivered(log, message.entries, nowMs());
@@ -225,8 +240,8 @@ export function startNotifyReceiver(
   }
 
   async function sendDeferred(
-    topic: Topic,
-    deferral: Deferral,
+    topic: MessageTopic,
+    deferral: DeferredMail,
   ): Promise<SendOutcome> {
     const { message, recipients, count } = deferral;
     const outcome = await post(message, { recipients });
@@ -237,7 +252,7 @@ export function startNotifyReceiver(
     return { kind: "accepted" };
   }
 
-  function defer(topic: Topic, deferral: Deferral): void {
+  function defer(topic: MessageTopic, deferral: DeferredMail): void {
     const isGivenUp = topic !== "outage" && deferral.count > MAX_DEFERRALS;
     if (deferral.recipients.length > 0 && !isGivenUp)
       deferrals.set(topic, deferral);
@@ -266,23 +281,23 @@ export function startNotifyReceiver(
       const problemsBefore = log.problems.length;
       view = latestView;
       warnings = latestWarnings;
-      onsets = followOnsets(onsets, view, nowMs());
-      log = updateLog(log, view, onsets, nowMs());
+      onsets = updateFailureStartTimes(onsets, view, nowMs());
+      log = updateMessageLog(log, view, onsets, nowMs());
       // Read `url_file` again at each new problem, even if this node never sends: peers look up its log by the current
       // URL.
       if (log.problems.length > problemsBefore) void endpoint.reload();
       for (const [topic, { message }] of deferrals)
-        if (!isStillTrue(message, log)) deferrals.delete(topic);
+        if (!isMessageStillAccurate(message, log)) deferrals.delete(topic);
       dispatcher.wake();
     },
     report: () => ({
       receiver: endpoint.id(),
-      sending: turns.sending(),
-      ...exportLog(log, nowMs()),
+      sending: sendLock.sending(),
+      ...exportMessageLog(log, nowMs()),
     }),
-    saved: () => saveLog(log, now()),
+    saved: () => saveMessageLog(log, now()),
     restore(saved) {
-      log = addRestored(log, restoreLog(saved, now()));
+      log = mergeRestoredLog(log, restoreMessageLog(saved, now()));
     },
     reload: endpoint.reload,
     status: () => ({ ...endpoint.status(), pending: due().length }),

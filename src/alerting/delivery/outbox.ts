@@ -3,34 +3,34 @@
 import * as v from "valibot";
 import {
   type Alert,
-  awaitedPeers,
+  peersStillAway,
   isOpen,
   shouldBeAnnounced,
-  keyOf,
+  alertKey,
   type Notification,
 } from "../rules/alert.ts";
-import { routeOf, type AlertRoutes } from "../rules/routes.ts";
-import { labelsSchema, timeSchema } from "../rules/saved.ts";
+import { routeOfAlert, type AlertRoutes } from "../rules/routes.ts";
+import { labelsSchema, epochMsSchema } from "../rules/saved.ts";
 import type { Parsed } from "../../api/schema.ts";
 import type { Instant } from "../../instant.ts";
 
 /** If more resolved messages than this are waiting, the oldest are dropped. The manual states the number. */
-const MAX_RESOLVED = 32;
+const MAX_RESOLVED_MESSAGES = 32;
 const LATE_DELIVERY_NOTE =
   "This incident is already over. It could not be reported while it lasted.";
 
-const announcedSchema = v.object({
+const announcedAlertSchema = v.object({
   key: v.string(),
-  startsAtMs: timeSchema,
+  startsAtMs: epochMsSchema,
   /** Receivers match the resolved message by these labels, even if cluster or node are renamed. */
   labels: labelsSchema,
   /** Set if a "resolved" message may have arrived after this "firing" message, so that "firing" has to be sent again. */
   isInDoubt: v.optional(v.boolean()),
 });
 
-const resolvedSchema = v.object({
-  ...announcedSchema.entries,
-  endsAtMs: timeSchema,
+const resolvedMessageSchema = v.object({
+  ...announcedAlertSchema.entries,
+  endsAtMs: epochMsSchema,
   annotations: v.object({
     summary: v.string(),
     description: v.string(),
@@ -42,21 +42,21 @@ const resolvedSchema = v.object({
 /** A damaged list is read as empty. That can repeat or lose a message, but never sends a false one. */
 export const outboxSchema = v.object({
   /** Open alerts that have been sent. */
-  announced: v.fallback(v.array(announcedSchema), []),
+  announced: v.fallback(v.array(announcedAlertSchema), []),
   /** The keys of open alerts that may have arrived, although no response has confirmed it. */
   attempted: v.fallback(v.array(v.string()), []),
   /** Resolved messages that are still to be sent, oldest first. */
   resolved: v.fallback(
-    v.pipe(v.array(resolvedSchema), v.maxLength(MAX_RESOLVED)),
+    v.pipe(v.array(resolvedMessageSchema), v.maxLength(MAX_RESOLVED_MESSAGES)),
     [],
   ),
 });
 
 export type Outbox = Parsed<typeof outboxSchema>;
-export type ResolvedMessage = Parsed<typeof resolvedSchema>;
+export type ResolvedMessage = Parsed<typeof resolvedMessageSchema>;
 
 export interface WebhookMessage extends Notification {
-  /** The key of its alert, from `keyOf`. */
+  /** The key of its alert, from `alertKey`. */
   readonly key: string;
 }
 
@@ -79,7 +79,7 @@ export function mergeOutboxes(present: Outbox, saved: Outbox): Outbox {
     announced: [...saved.announced.filter(isOther), ...present.announced],
     attempted: [...new Set([...saved.attempted, ...present.attempted])],
     resolved: [...saved.resolved.filter(isOther), ...present.resolved].slice(
-      -MAX_RESOLVED,
+      -MAX_RESOLVED_MESSAGES,
     ),
   };
 }
@@ -93,47 +93,49 @@ export function dueMessages(
 ): readonly WebhookMessage[] {
   const firing = alerts.flatMap((alert) => {
     const { text, openedAtMs: startsAtMs } = alert;
-    const announcement = announcementOf(alert, outbox);
+    const announcement = findAnnouncedAlert(alert, outbox);
     const isDue =
-      routeOf(alert, routes).toWebhooks &&
+      routeOfAlert(alert, routes).toWebhooks &&
       shouldBeAnnounced(alert.phase, now) &&
       (announcement === undefined || announcement.isInDoubt === true);
     if (!isDue || text === undefined) return [];
-    return [{ ...text, key: keyOf(alert), startsAtMs, endsAtMs: undefined }];
+    return [{ ...text, key: alertKey(alert), startsAtMs, endsAtMs: undefined }];
   });
-  const ends = outbox.resolved.filter(({ key }) => isStillOver(key, alerts));
+  const ends = outbox.resolved.filter(({ key }) =>
+    isStillResolved(key, alerts),
+  );
   return [...firing, ...ends];
 }
 
 /** A delayed "resolved" message must not be sent if the alert is back, its peers are away again, or this node is down. */
-function isStillOver(key: string, alerts: readonly Alert[]): boolean {
+function isStillResolved(key: string, alerts: readonly Alert[]): boolean {
   const [name, ...peerIds] = key.split("/");
   if (name === "test") return true;
   const active = alerts.filter(
     (alert) => isOpen(alert) || alert.phase.kind === "pending",
   );
-  const awayIds = active.flatMap(awaitedPeers).map(({ nodeId }) => nodeId);
+  const awayIds = active.flatMap(peersStillAway).map(({ nodeId }) => nodeId);
   const hasFailedAgain =
-    active.some((alert) => keyOf(alert) === key) ||
+    active.some((alert) => alertKey(alert) === key) ||
     (peerIds.length > 0 && peerIds.every((id) => awayIds.includes(Number(id))));
-  return isWorking(alerts) && !hasFailedAgain;
+  return isClusterWorking(alerts) && !hasFailedAgain;
 }
 
 /** The condition of CorosyncQuorumLost is gone only while the cluster works on this node. */
-export function isWorking(alerts: readonly Alert[]): boolean {
+export function isClusterWorking(alerts: readonly Alert[]): boolean {
   return alerts.every(
     ({ name, condition }) =>
       name !== "CorosyncQuorumLost" || condition === "gone",
   );
 }
 
-export function announcementOf(
+export function findAnnouncedAlert(
   alert: Alert,
   { announced }: Outbox,
 ): Outbox["announced"][number] | undefined {
   return announced.find(
     ({ key, startsAtMs }) =>
-      key === keyOf(alert) && startsAtMs === alert.openedAtMs,
+      key === alertKey(alert) && startsAtMs === alert.openedAtMs,
   );
 }
 
@@ -150,7 +152,7 @@ export function isAwaitingAnswer(key: string, outbox: Outbox): boolean {
 }
 
 /** Records that a message needs no further attempt. */
-export function markDone(
+export function markMessageDone(
   { announced, attempted, resolved }: Outbox,
   message: WebhookMessage,
 ): Outbox {
@@ -180,19 +182,19 @@ export function resolvedMessage(
   routes: AlertRoutes,
 ): ResolvedMessage | undefined {
   const { text, phase } = alert;
-  const { toWebhooks, coveredBy } = routeOf(alert, routes);
+  const { toWebhooks, coveredBy } = routeOfAlert(alert, routes);
   if (text === undefined || phase.kind !== "resolved") return undefined;
   const { labels, annotations } = text;
   const { endsAtMs } = phase;
-  const announcement = announcementOf(alert, outbox);
+  const announcement = findAnnouncedAlert(alert, outbox);
   if (announcement !== undefined)
     return { ...announcement, annotations, endsAtMs };
   const isCovered =
-    coveredBy !== undefined && !outbox.attempted.includes(keyOf(alert));
+    coveredBy !== undefined && !outbox.attempted.includes(alertKey(alert));
   if (!toWebhooks || isCovered) return undefined;
   const description = `${LATE_DELIVERY_NOTE} ${annotations.description}`;
   return {
-    key: keyOf(alert),
+    key: alertKey(alert),
     labels,
     annotations: { ...annotations, description },
     startsAtMs: alert.openedAtMs,
@@ -201,14 +203,20 @@ export function resolvedMessage(
 }
 
 /** Replaces an earlier message about the same alert, so that a long outage does not end in a flood. */
-export function enqueue(outbox: Outbox, message: ResolvedMessage): Outbox {
+export function enqueueResolvedMessage(
+  outbox: Outbox,
+  message: ResolvedMessage,
+): Outbox {
   const resolved = [...withoutKey(message.key, outbox.resolved), message];
-  return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED) };
+  return { ...outbox, resolved: resolved.slice(-MAX_RESOLVED_MESSAGES) };
 }
 
 /** Forgets that alerts were sent once they are no longer open. */
-export function prune(outbox: Outbox, alerts: readonly Alert[]): Outbox {
-  const openKeys = alerts.filter(isOpen).map(keyOf);
+export function pruneClosedAlerts(
+  outbox: Outbox,
+  alerts: readonly Alert[],
+): Outbox {
+  const openKeys = alerts.filter(isOpen).map(alertKey);
   const announced = outbox.announced.filter(({ key }) =>
     openKeys.includes(key),
   );

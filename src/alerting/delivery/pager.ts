@@ -1,48 +1,52 @@
 // Evaluates the alerts of this node, and hands them to every receiver.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Labels } from "../rules/alert.ts";
-import { type Explainer, failSafe } from "../rules/explainer.ts";
-import { markAccepted, noAlerts, evaluate } from "../rules/evaluation.ts";
+import { type CauseExplainer, failSafeExplainer } from "../rules/explainer.ts";
+import {
+  markAlertAccepted,
+  emptyEvaluation,
+  evaluateAlerts,
+} from "../rules/evaluation.ts";
 import { mergeEvaluations, saveEvaluation } from "../rules/saved.ts";
-import { nodeLabels, testText } from "../rules/text.ts";
-import type { Report } from "../../api/messages.ts";
+import { nodeLabels, testAlertText } from "../rules/text.ts";
+import type { ReceiverReport } from "../../api/messages.ts";
 import type { AlertmanagerStatus, ReceiverStatus } from "../../api/status.ts";
 import type { TestResult } from "../../api/test-alert.ts";
 import type { ReceiversConfig } from "../../config/receivers/receivers-file.ts";
 import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
-import { viewOf } from "../messages/view.ts";
+import { buildClusterView } from "../messages/view.ts";
 import {
-  type Concern,
-  followWarnings,
+  type WarningCandidate,
+  updateWarnings,
   noWarnings,
 } from "../messages/warnings.ts";
 import type { Change } from "../../state/quorum/change.ts";
-import { current } from "../../state/quorum/current.ts";
+import { currentQuorumState } from "../../state/quorum/current.ts";
 import { receiverFindings } from "../../state/health/exporter-findings.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { errorText } from "../../text.ts";
 import type { NotifyDeps } from "./notify.ts";
-import { type AskStatus, createPeerWatch } from "./peer-watch.ts";
+import { type PeerStatusFetcher, createPeerWatch } from "./peer-watch.ts";
 import {
   configureReceivers,
   noReceivers,
-  receiversOf,
-  recordsOf,
+  flattenReceivers,
+  collectDeliveryRecords,
   restoreReceivers,
 } from "./receiver-set.ts";
 import type { Receiver, ReceiverDeps } from "./receiver.ts";
 import { queueResolvedMessages } from "./records.ts";
 import { type RestoreOptions, restorePager, type SavedPager } from "./saved.ts";
-import { createStandIn } from "./stand-in.ts";
+import { createWebhookStandIn } from "./stand-in.ts";
 
 export interface PagerDeps extends ReceiverDeps, Pick<NotifyDeps, "askPeer"> {
   /** Called when `saved()` may have changed. */
   readonly onChange: () => void;
   /** Names the cause of an alert. If it throws, the alert goes out without one. */
-  readonly explainer: Explainer;
+  readonly explainer: CauseExplainer;
   /** Asks a peer for its status. If this is missing, no peer ever answers. */
-  readonly askStatus?: AskStatus;
+  readonly askStatus?: PeerStatusFetcher;
   /** What is wrong with the configuration and the certificates of this exporter. */
   readonly setupFindings?: () => readonly Finding[];
   /**
@@ -71,7 +75,7 @@ export interface Pager {
   readonly restore: (saved: unknown, options: RestoreOptions) => void;
   readonly alertmanagers: () => readonly AlertmanagerStatus[];
   /** The log of sent messages for each `--notify.url`, in the form in which peers read it. */
-  readonly reports: () => readonly Report[];
+  readonly reports: () => readonly ReceiverReport[];
   /** The status of the receivers of all kinds. */
   readonly receivers: () => readonly ReceiverStatus[];
   /** The settings of all receivers, with the secrets and certificates that were read last. */
@@ -93,8 +97,8 @@ export interface Pager {
 
 const CLOSE_TIMEOUT_MS = 2_000;
 /** The heartbeat stops once all receivers have failed for this long, which is longer than the restart of one takes. */
-const MUTE_AFTER_MS = 1_200_000;
-const NO_NAMES =
+const STOP_HEARTBEAT_AFTER_MS = 1_200_000;
+const NAMES_UNKNOWN_ERROR =
   "not sent, because corosync has not reported the names of cluster and node yet";
 
 export function createPager(
@@ -105,11 +109,11 @@ export function createPager(
   const { askStatus = () => Promise.reject(new Error("no peers")) } = deps;
   const nowMs = () => now().monotonicMs;
   let externalLabels: Labels = {};
-  let evaluation = noAlerts;
+  let evaluation = emptyEvaluation;
   let warnings = noWarnings;
   let latestState: State | undefined;
   let hasExplainerFailed = false;
-  const explainer = failSafe(deps.explainer, (error) => {
+  const explainer = failSafeExplainer(deps.explainer, (error) => {
     // Log only the first error. Alert texts are rebuilt at each poll, so the same bug would be logged every second.
     if (hasExplainerFailed) return;
     hasExplainerFailed = true;
@@ -119,9 +123,9 @@ export function createPager(
     );
   });
 
-  const quorum = () => latestState && current(latestState, now());
+  const quorum = () => latestState && currentQuorumState(latestState, now());
   let running = noReceivers;
-  const receivers = () => receiversOf(running);
+  const receivers = () => flattenReceivers(running);
   const statuses = () =>
     receivers().map((each): ReceiverStatus => {
       const status = each.status();
@@ -134,7 +138,7 @@ export function createPager(
   let failingSinceMs: number | undefined;
   const peerWatch = createPeerWatch({ askStatus, nowMs });
   const reachesPeers = () => peerWatch.answeringIds().length > 0;
-  const standIn = createStandIn({
+  const standIn = createWebhookStandIn({
     askStatus,
     nowMs,
     reachesPeers,
@@ -160,7 +164,7 @@ export function createPager(
     const { alertmanagers, webhooks, notifiers, heartbeats, unlisted } =
       running;
     const before = evaluation;
-    const updated = evaluate(before, {
+    const updated = evaluateAlerts(before, {
       changes,
       state,
       now: now(),
@@ -192,7 +196,7 @@ export function createPager(
   }
 
   function updateMessages(changes: readonly Change[], state: State): void {
-    const view = viewOf({
+    const view = buildClusterView({
       ...evaluation,
       changes,
       state,
@@ -201,7 +205,7 @@ export function createPager(
       externalLabels,
     });
     if (view === undefined) return;
-    warnings = followWarnings(warnings, state, view.quorum, now(), concerns);
+    warnings = updateWarnings(warnings, state, view.quorum, now(), concerns);
     for (const each of running.notifiers) each.update(view, warnings.present);
   }
 
@@ -212,7 +216,7 @@ export function createPager(
       standIn.update(evaluation, ownId, known.members ?? []);
   }
 
-  function concerns(): readonly Concern[] {
+  function concerns(): readonly WarningCandidate[] {
     const own = [...setupFindings(), ...receiverFindings(statuses())];
     return [...own.map((finding) => ({ finding })), ...peerWatch.concerns()];
   }
@@ -226,14 +230,14 @@ export function createPager(
     const isFailing = paging.every(({ error }) => error !== null);
     failingSinceMs = isFailing ? (failingSinceMs ?? nowMs()) : undefined;
     return (
-      nowMs() - (failingSinceMs ?? Infinity) >= MUTE_AFTER_MS &&
+      nowMs() - (failingSinceMs ?? Infinity) >= STOP_HEARTBEAT_AFTER_MS &&
       paging.some(({ pending }) => pending > 0)
     );
   }
 
   function onAccepted(key: string, labels: Labels): void {
     const before = evaluation;
-    evaluation = markAccepted(before, key, labels);
+    evaluation = markAlertAccepted(before, key, labels);
     if (evaluation !== before) onChange();
   }
 
@@ -244,10 +248,10 @@ export function createPager(
     const { kind, name } = receiver.status();
     const result = { url: name, kind, severity };
     const labels = latestState && nodeLabels(latestState, externalLabels);
-    if (labels === undefined) return { ...result, error: NO_NAMES };
+    if (labels === undefined) return { ...result, error: NAMES_UNKNOWN_ERROR };
     try {
       await receiver.test({
-        ...testText(labels, severity),
+        ...testAlertText(labels, severity),
         startsAtMs: now().realtimeMs,
         endsAtMs: undefined,
       });
@@ -269,7 +273,7 @@ export function createPager(
     reloadTargets: () => Promise.all(receivers().map((each) => each.reload())),
     saved: () => ({
       ...saveEvaluation(evaluation),
-      ...recordsOf(running),
+      ...collectDeliveryRecords(running),
       answeringPeerIds: peerWatch.answeringIds(),
     }),
     restore(saved, options) {

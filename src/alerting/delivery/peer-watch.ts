@@ -2,7 +2,7 @@
 // wrapping from the highest to the lowest, and also the following ones until it finds one that watches in turn. So it
 // usually watches one member, in a cluster of any size.
 import type { StatusDocument } from "../../api/status.ts";
-import { exporterSilent } from "../../state/health/exporter-findings.ts";
+import { silentExporterFindings } from "../../state/health/exporter-findings.ts";
 import { hasCode } from "../../state/health/table.ts";
 import {
   type CurrentQuorum,
@@ -10,21 +10,21 @@ import {
   type SeenNode,
 } from "../../state/quorum/current.ts";
 import { errorText } from "../../text.ts";
-import type { Concern } from "../messages/warnings.ts";
+import type { WarningCandidate } from "../messages/warnings.ts";
 
 /** The first status request to a peer waits this long, so that exporters that were started together are listening. */
-const FIRST_QUESTION_MS = 5_000;
-const INTERVAL_MS = 120_000;
+const FIRST_QUERY_DELAY_MS = 5_000;
+const QUERY_INTERVAL_MS = 120_000;
 /**
  * A peer that does not answer stays reported for this long after the last request. That is over two intervals, because
  * only every second request may go to it.
  */
-const CURRENT_FOR_MS = 270_000;
-const SILENT_FOR_MS = 900_000;
+const FAILED_QUERY_TTL_MS = 270_000;
+const REPORT_SILENCE_AFTER_MS = 900_000;
 /**
  * An exporter that is still down after a week of warnings is taken to be removed on purpose, and is no longer reported.
  */
-const FORGET_AFTER_MS = 7 * 86_400_000;
+const FORGET_PEER_AFTER_MS = 7 * 86_400_000;
 /** At most this many findings of a peer are used, because they have to fit into one message. */
 const MAX_FINDINGS = 8;
 
@@ -34,7 +34,7 @@ export type PeerStatus = Pick<
 >;
 
 /** Rejects with the reason if the exporter of that node cannot be queried. */
-export type AskStatus = (nodeId: number) => Promise<PeerStatus>;
+export type PeerStatusFetcher = (nodeId: number) => Promise<PeerStatus>;
 
 interface PeerWatch {
   /** Call after each batch of events. Requests the status of one peer if the interval has passed. */
@@ -46,19 +46,19 @@ interface PeerWatch {
    * Findings about silent exporters, and the findings that watched exporters report about themselves, which have a
    * `peerName`.
    */
-  readonly concerns: () => readonly Concern[];
+  readonly concerns: () => readonly WarningCandidate[];
   /** The nodes whose exporters have answered at some time. */
   readonly answeringIds: () => readonly number[];
   readonly restore: (answeringIds: readonly number[]) => void;
 }
 
 export interface PeerWatchDeps {
-  readonly askStatus: AskStatus;
+  readonly askStatus: PeerStatusFetcher;
   /** The time on the monotonic clock. */
   readonly nowMs: () => number;
 }
 
-type LastAnswer =
+type LastQueryResult =
   | { readonly kind: "answered"; readonly status: PeerStatus }
   | {
       readonly kind: "silent";
@@ -72,11 +72,11 @@ export function createPeerWatch({
   nowMs,
 }: PeerWatchDeps): PeerWatch {
   const askedAtMs = new Map<number, number>();
-  const answers = new Map<number, LastAnswer>();
+  const answers = new Map<number, LastQueryResult>();
   let answeringIds = new Set<number>();
   /** The other members, beginning with the next higher ID. */
   let successors: readonly SeenNode[] = [];
-  let nextQuestionMs = nowMs() + FIRST_QUESTION_MS;
+  let nextQuestionMs = nowMs() + FIRST_QUERY_DELAY_MS;
   let wasLastUnknown = false;
 
   function watched(): readonly SeenNode[] {
@@ -119,10 +119,10 @@ export function createPeerWatch({
     const sinceMs = before?.kind === "silent" ? before.sinceMs : nowMs();
     const forMs = nowMs() - sinceMs;
     answers.set(nodeId, { kind: "silent", sinceMs, forMs, reason });
-    if (forMs >= FORGET_AFTER_MS) answeringIds.delete(nodeId);
+    if (forMs >= FORGET_PEER_AFTER_MS) answeringIds.delete(nodeId);
   }
 
-  function concernsOf({ nodeId, name }: SeenNode): readonly Concern[] {
+  function concernsOf({ nodeId, name }: SeenNode): readonly WarningCandidate[] {
     const answer = answers.get(nodeId);
     switch (answer?.kind) {
       case undefined:
@@ -143,9 +143,9 @@ export function createPeerWatch({
         const { sinceMs, forMs, reason } = answer;
         // Report only a recent failure. If many exporters are down, each is queried rarely, and may be running again by
         // now.
-        const isCurrent = nowMs() - (sinceMs + forMs) <= CURRENT_FOR_MS;
-        if (forMs < SILENT_FOR_MS || !isCurrent) return [];
-        return exporterSilent(name, forMs, reason).map((finding) => ({
+        const isCurrent = nowMs() - (sinceMs + forMs) <= FAILED_QUERY_TTL_MS;
+        if (forMs < REPORT_SILENCE_AFTER_MS || !isCurrent) return [];
+        return silentExporterFindings(name, forMs, reason).map((finding) => ({
           finding,
           subject: `warning/${finding.code}/${nodeId}`,
           sinceMs,
@@ -163,16 +163,16 @@ export function createPeerWatch({
       )
         return;
       // What peers answered before an outage of this node says nothing about the time since.
-      if (nowMs() - nextQuestionMs > INTERVAL_MS) answers.clear();
-      nextQuestionMs = nowMs() + INTERVAL_MS;
+      if (nowMs() - nextQuestionMs > QUERY_INTERVAL_MS) answers.clear();
+      nextQuestionMs = nowMs() + QUERY_INTERVAL_MS;
       const members = quorum.nodes.filter(isMember);
       successors = [
         ...members.filter(({ nodeId }) => nodeId > ownId),
         ...members.filter(({ nodeId }) => nodeId < ownId),
       ];
-      keepOnly(quorum.nodes, answeringIds);
-      keepOnly(quorum.nodes, askedAtMs);
-      keepOnly(watched(), answers);
+      deleteOtherNodeIds(quorum.nodes, answeringIds);
+      deleteOtherNodeIds(quorum.nodes, askedAtMs);
+      deleteOtherNodeIds(watched(), answers);
       const nodeId = nextPeer()?.nodeId;
       if (nodeId === undefined) return;
       askedAtMs.set(nodeId, nowMs());
@@ -189,7 +189,7 @@ export function createPeerWatch({
   };
 }
 
-function keepOnly(
+function deleteOtherNodeIds(
   nodes: readonly SeenNode[],
   byId: Set<number> | Map<number, unknown>,
 ): void {

@@ -2,9 +2,9 @@
 import type { Log } from "../../runtime/log.ts";
 import type { ReceiverKind } from "./receiver.ts";
 
-const MAX_REASONS = 5;
+const MAX_LOGGED_REASONS = 5;
 
-const messages = {
+const logMessagesByKind = {
   alertmanager: {
     failed: "Cannot send alerts to Alertmanager",
     recovered: "Alertmanager accepts alerts again",
@@ -32,13 +32,13 @@ export function createReceiverLog(log: Log, kind: ReceiverKind): ReceiverLog {
   const reasons = new Set<string>();
   return {
     failed(name, reason) {
-      if (reasons.has(reason) || reasons.size === MAX_REASONS) return;
+      if (reasons.has(reason) || reasons.size === MAX_LOGGED_REASONS) return;
       reasons.add(reason);
-      log.warn({ [kind]: name, reason }, messages[kind].failed);
+      log.warn({ [kind]: name, reason }, logMessagesByKind[kind].failed);
     },
     recovered(name) {
       if (reasons.size > 0)
-        log.info({ [kind]: name }, messages[kind].recovered);
+        log.info({ [kind]: name }, logMessagesByKind[kind].recovered);
       reasons.clear();
     },
   };

@@ -20,10 +20,10 @@ import {
 import { emptyOutbox } from "./outbox.ts";
 import type { ConfiguredReceiver } from "./receiver.ts";
 import {
-  mergeRecords,
-  noRecords,
+  mergeReceiverRecords,
+  noReceiverRecords,
   type ReceiverRecords,
-  unlistedRecords,
+  unconfiguredReceiverRecords,
 } from "./records.ts";
 import { startWebhook, type Webhook, type WebhookDeps } from "./webhook.ts";
 
@@ -43,10 +43,10 @@ export const noReceivers: ReceiverSet = {
   webhooks: [],
   notifiers: [],
   heartbeats: [],
-  unlisted: noRecords,
+  unlisted: noReceiverRecords,
 };
 
-export function receiversOf({
+export function flattenReceivers({
   alertmanagers,
   webhooks,
   notifiers,
@@ -66,26 +66,28 @@ export function configureReceivers(
 ): ReceiverSet {
   const after: ReceiverSet = {
     ...before,
-    alertmanagers: reconcile(
+    alertmanagers: reconcileReceivers(
       before.alertmanagers,
       config.alertmanagers,
       (each) => startAlertmanager(each, deps),
     ),
-    webhooks: reconcile(before.webhooks, config.webhooks, (each) =>
+    webhooks: reconcileReceivers(before.webhooks, config.webhooks, (each) =>
       startWebhook(each, deps),
     ),
-    notifiers: reconcile(before.notifiers, config.notifiers, (each) =>
+    notifiers: reconcileReceivers(before.notifiers, config.notifiers, (each) =>
       startNotifyReceiver(each, deps),
     ),
-    heartbeats: reconcile(before.heartbeats, config.heartbeats, (each) =>
-      startHeartbeat(each, deps),
+    heartbeats: reconcileReceivers(
+      before.heartbeats,
+      config.heartbeats,
+      (each) => startHeartbeat(each, deps),
     ),
   };
-  const removed = without(before, after);
-  for (const each of receiversOf(removed)) each.remove();
+  const removed = subtractReceivers(before, after);
+  for (const each of flattenReceivers(removed)) each.remove();
   const { unlisted } = restoreReceivers(
-    without(after, before),
-    recordsOf(removed),
+    subtractReceivers(after, before),
+    collectDeliveryRecords(removed),
   );
   return { ...after, unlisted };
 }
@@ -104,7 +106,7 @@ export function restoreReceivers(
   for (const each of set.alertmanagers)
     each.restore(alertmanagers[alertmanagerId(each)] ?? {});
   for (const each of set.notifiers) each.restore(messages[notifierId(each)]);
-  const unlisted = unlistedRecords(records, {
+  const unlisted = unconfiguredReceiverRecords(records, {
     webhooks: set.webhooks.map(webhookId),
     alertmanagers: set.alertmanagers.map(alertmanagerId),
     messages: set.notifiers.map(notifierId),
@@ -112,8 +114,8 @@ export function restoreReceivers(
   return { ...set, unlisted };
 }
 
-export function recordsOf(set: ReceiverSet): ReceiverRecords {
-  return mergeRecords(set.unlisted, {
+export function collectDeliveryRecords(set: ReceiverSet): ReceiverRecords {
+  return mergeReceiverRecords(set.unlisted, {
     webhooks: Object.fromEntries(
       set.webhooks.map(({ id, saved }) => [id(), saved()]),
     ),
@@ -130,8 +132,8 @@ function alertmanagerId({ target }: Alertmanager): string {
   return target().name;
 }
 
-function without(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
-  const isOwn = (each: AnyReceiver) => !receiversOf(other).includes(each);
+function subtractReceivers(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
+  const isOwn = (each: AnyReceiver) => !flattenReceivers(other).includes(each);
   return {
     ...set,
     alertmanagers: set.alertmanagers.filter(isOwn),
@@ -142,7 +144,7 @@ function without(set: ReceiverSet, other: ReceiverSet): ReceiverSet {
 }
 
 /** Returns one receiver per entry of `configs`, in their order. A running receiver with the same URL is reused. */
-function reconcile<
+function reconcileReceivers<
   Config extends ReceiverTarget,
   Kind extends ConfiguredReceiver<Config>,
 >(

@@ -2,7 +2,7 @@
 import type { Notification } from "../rules/alert.ts";
 import type { ReceiverStatus } from "../../api/status.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { ClientSource, Send } from "../../net/client.ts";
+import type { HasClientConfig, HttpSender } from "../../net/client.ts";
 import type { Network } from "../../net/network.ts";
 import type { ReceiverTarget } from "../../config/receivers/endpoint-config.ts";
 import type { Instant } from "../../instant.ts";
@@ -35,5 +35,8 @@ export interface ReceiverDeps {
   /** URL of this exporter. */
   readonly generatorUrl: () => string;
   readonly network: Network;
-  readonly createClient: (source: ClientSource, network: Network) => Send;
+  readonly createClient: (
+    source: HasClientConfig,
+    network: Network,
+  ) => HttpSender;
 }

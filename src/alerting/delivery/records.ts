@@ -1,38 +1,38 @@
 // The record of what each receiver has been sent. It is kept when the receiver leaves the configuration, because a file
 // can be broken, empty or missing for a while, and a receiver that got "firing" still needs "resolved" afterwards.
-import type { SavedLog } from "../messages/saved.ts";
+import type { SavedMessageLog } from "../messages/saved.ts";
 import type { Alert } from "../rules/alert.ts";
-import type { Evaluation } from "../rules/evaluation.ts";
+import type { AlertEvaluation } from "../rules/evaluation.ts";
 import {
-  announcementOf,
-  enqueue,
+  findAnnouncedAlert,
+  enqueueResolvedMessage,
   type Outbox,
-  prune,
+  pruneClosedAlerts,
   resolvedMessage,
 } from "./outbox.ts";
-import type { OpenLabels } from "./relabelling.ts";
+import type { OpenAlertLabels } from "./relabelling.ts";
 
 /** This many records of each kind are kept for receivers that are not configured. The oldest go first. */
-const MAX_UNLISTED = 8;
+const MAX_UNCONFIGURED_RECORDS = 8;
 
-export type ById<Value> = Readonly<Record<string, Value>>;
+export type ByReceiverId<Value> = Readonly<Record<string, Value>>;
 
 export interface ReceiverRecords {
-  readonly webhooks: ById<Outbox>;
+  readonly webhooks: ByReceiverId<Outbox>;
   /** The ID of an Alertmanager is its URL. */
-  readonly alertmanagers: ById<OpenLabels>;
-  readonly messages: ById<SavedLog>;
+  readonly alertmanagers: ByReceiverId<OpenAlertLabels>;
+  readonly messages: ByReceiverId<SavedMessageLog>;
 }
 
 type ReceiverIds = Readonly<Record<keyof ReceiverRecords, readonly string[]>>;
 
-export const noRecords: ReceiverRecords = {
+export const noReceiverRecords: ReceiverRecords = {
   webhooks: {},
   alertmanagers: {},
   messages: {},
 };
 
-export function mergeRecords(
+export function mergeReceiverRecords(
   older: ReceiverRecords,
   newer: ReceiverRecords,
 ): ReceiverRecords {
@@ -44,22 +44,22 @@ export function mergeRecords(
 }
 
 /** The records of receivers that are not in `listed` and still have something open. */
-export function unlistedRecords(
+export function unconfiguredReceiverRecords(
   { webhooks, alertmanagers, messages }: ReceiverRecords,
   listed: ReceiverIds,
 ): ReceiverRecords {
   return {
-    webhooks: others(
+    webhooks: openUnconfiguredRecords(
       webhooks,
       listed.webhooks,
       ({ announced, resolved }) => announced.length + resolved.length > 0,
     ),
-    alertmanagers: others(
+    alertmanagers: openUnconfiguredRecords(
       alertmanagers,
       listed.alertmanagers,
       (open) => Object.keys(open).length > 0,
     ),
-    messages: others(
+    messages: openUnconfiguredRecords(
       messages,
       listed.messages,
       ({ problems }) => problems.length > 0,
@@ -67,15 +67,15 @@ export function unlistedRecords(
   };
 }
 
-function others<Value>(
-  records: ById<Value>,
+function openUnconfiguredRecords<Value>(
+  records: ByReceiverId<Value>,
   listedIds: readonly string[],
   isOpen: (record: Value) => boolean,
-): ById<Value> {
+): ByReceiverId<Value> {
   const kept = Object.entries(records).filter(
     ([id, record]) => !listedIds.includes(id) && isOpen(record),
   );
-  return Object.fromEntries(kept.slice(-MAX_UNLISTED));
+  return Object.fromEntries(kept.slice(-MAX_UNCONFIGURED_RECORDS));
 }
 
 /**
@@ -85,14 +85,17 @@ function others<Value>(
 export function queueResolvedMessages(
   records: ReceiverRecords,
   resolved: readonly Alert[],
-  { alerts, routes }: Evaluation,
+  { alerts, routes }: AlertEvaluation,
 ): ReceiverRecords {
   if (resolved.length === 0) return records;
   const outboxes = Object.entries(records.webhooks).map(([id, outbox]) => {
     const ends = resolved
-      .filter((alert) => announcementOf(alert, outbox) !== undefined)
+      .filter((alert) => findAnnouncedAlert(alert, outbox) !== undefined)
       .flatMap((alert) => resolvedMessage(outbox, alert, routes) ?? []);
-    return [id, prune(ends.reduce(enqueue, outbox), alerts)] as const;
+    return [
+      id,
+      pruneClosedAlerts(ends.reduce(enqueueResolvedMessage, outbox), alerts),
+    ] as const;
   });
   return { ...records, webhooks: Object.fromEntries(outboxes) };
 }

@@ -3,7 +3,7 @@ import { relabel, type RelabelRule } from "../../config/receivers/relabel.ts";
 import type { Labels } from "../rules/alert.ts";
 
 /** The labels of the alerts that are open in an Alertmanager, for the journal. */
-export type OpenLabels = Readonly<Record<string, Labels>>;
+export type OpenAlertLabels = Readonly<Record<string, Labels>>;
 
 export interface Relabelling {
   /** The labels after relabelling, or undefined if the rules drop the alert. */
@@ -17,8 +17,8 @@ export interface Relabelling {
   readonly pin: (own: Labels, sent: Labels) => void;
   /** Call when the alert is no longer open in Alertmanager. */
   readonly unpin: (own: Labels) => void;
-  readonly saved: () => OpenLabels;
-  readonly restore: (saved: OpenLabels) => void;
+  readonly saved: () => OpenAlertLabels;
+  readonly restore: (saved: OpenAlertLabels) => void;
 }
 
 /** @param rules returns the current rules, which a reload can replace */
@@ -28,7 +28,7 @@ export function createRelabelling(
   let pinned = new Map<string, Labels>();
 
   function labelsOf(own: Labels): Labels | undefined {
-    return pinned.get(subjectOf(own)) ?? relabel(own, rules());
+    return pinned.get(alertKeyFromLabels(own)) ?? relabel(own, rules());
   }
 
   function labelsExcept(own: Labels, name: string): Labels | undefined {
@@ -47,8 +47,8 @@ export function createRelabelling(
   return {
     labelsOf,
     labelsExcept,
-    pin: (own, sent) => void pinned.set(subjectOf(own), sent),
-    unpin: (own) => void pinned.delete(subjectOf(own)),
+    pin: (own, sent) => void pinned.set(alertKeyFromLabels(own), sent),
+    unpin: (own) => void pinned.delete(alertKeyFromLabels(own)),
     saved: () => Object.fromEntries(pinned),
     restore(saved) {
       pinned = new Map([...Object.entries(saved), ...pinned]);
@@ -57,6 +57,6 @@ export function createRelabelling(
 }
 
 /** A node has at most one open alert with the same name and peers. */
-function subjectOf({ alertname, peer_name }: Labels): string {
+function alertKeyFromLabels({ alertname, peer_name }: Labels): string {
   return [alertname, peer_name].filter(Boolean).join("/");
 }

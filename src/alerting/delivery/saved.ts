@@ -1,13 +1,13 @@
 // The alerts and the state of their delivery in the journal.
 import * as v from "valibot";
-import { count } from "../../api/schema.ts";
-import { savedLogSchema } from "../messages/saved.ts";
-import { keyOf } from "../rules/alert.ts";
-import type { Evaluation } from "../rules/evaluation.ts";
+import { countSchema } from "../../api/schema.ts";
+import { savedMessageLogSchema } from "../messages/saved.ts";
+import { alertKey } from "../rules/alert.ts";
+import type { AlertEvaluation } from "../rules/evaluation.ts";
 import { restoreEvaluation, type SavedEvaluation } from "../rules/saved.ts";
 import type { Instant } from "../../instant.ts";
 import { type Outbox, outboxSchema } from "./outbox.ts";
-import type { ById, ReceiverRecords } from "./records.ts";
+import type { ByReceiverId, ReceiverRecords } from "./records.ts";
 
 export interface SavedPager extends SavedEvaluation, ReceiverRecords {
   /** The nodes whose exporters have answered this one. */
@@ -20,20 +20,20 @@ export interface RestoreOptions {
 }
 
 interface RestoredPager {
-  readonly evaluation: Evaluation;
+  readonly evaluation: AlertEvaluation;
   readonly records: ReceiverRecords;
   readonly answeringPeerIds: readonly number[];
 }
 
-const byIdSchema = v.fallback(v.record(v.string(), v.unknown()), {});
+const byReceiverIdSchema = v.fallback(v.record(v.string(), v.unknown()), {});
 const openLabelsSchema = v.record(v.string(), v.record(v.string(), v.string()));
 
-const partsSchema = v.fallback(
+const savedDeliverySchema = v.fallback(
   v.object({
-    webhooks: byIdSchema,
-    alertmanagers: byIdSchema,
-    messages: byIdSchema,
-    answeringPeerIds: v.fallback(v.array(count), []),
+    webhooks: byReceiverIdSchema,
+    alertmanagers: byReceiverIdSchema,
+    messages: byReceiverIdSchema,
+    answeringPeerIds: v.fallback(v.array(countSchema), []),
   }),
   { webhooks: {}, alertmanagers: {}, messages: {}, answeringPeerIds: [] },
 );
@@ -43,24 +43,24 @@ export function restorePager(
   { isStale }: RestoreOptions,
   now: Instant,
 ): RestoredPager {
-  const parts = v.parse(partsSchema, saved);
+  const parts = v.parse(savedDeliverySchema, saved);
   const restored: RestoredPager = {
     evaluation: restoreEvaluation(saved, now),
     records: {
       webhooks: parseValidRecords(outboxSchema, parts.webhooks),
       alertmanagers: parseValidRecords(openLabelsSchema, parts.alertmanagers),
-      messages: parseValidRecords(savedLogSchema, parts.messages),
+      messages: parseValidRecords(savedMessageLogSchema, parts.messages),
     },
     answeringPeerIds: parts.answeringPeerIds,
   };
-  return isStale ? onlyDelivered(restored) : restored;
+  return isStale ? keepOnlySentAlerts(restored) : restored;
 }
 
 /** Skips damaged records. That can repeat a message or lose an all-clear, but never sends a false one. */
 function parseValidRecords<Value>(
   schema: v.GenericSchema<unknown, Value>,
-  records: ById<unknown>,
-): ById<Value> {
+  records: ByReceiverId<unknown>,
+): ByReceiverId<Value> {
   return Object.fromEntries(
     Object.entries(records).flatMap(([id, record]) => {
       const parsed = v.safeParse(schema, record);
@@ -72,7 +72,7 @@ function parseValidRecords<Value>(
 /**
  * In a stale journal, an unsent alert may be long over. Only what may have been delivered is kept, so that it resolves.
  */
-function onlyDelivered(restored: RestoredPager): RestoredPager {
+function keepOnlySentAlerts(restored: RestoredPager): RestoredPager {
   const { evaluation, records } = restored;
   const sentKeys = Object.values(records.webhooks).flatMap(
     ({ announced, attempted }) => [
@@ -82,10 +82,10 @@ function onlyDelivered(restored: RestoredPager): RestoredPager {
   );
   const alerts = evaluation.alerts.filter(
     (alert) =>
-      alert.acceptedLabels !== undefined || sentKeys.includes(keyOf(alert)),
+      alert.acceptedLabels !== undefined || sentKeys.includes(alertKey(alert)),
   );
   const outboxes = Object.entries(records.webhooks).map(
-    ([id, outbox]) => [id, markAllInDoubt(outbox)] as const,
+    ([id, outbox]) => [id, markAllForResend(outbox)] as const,
   );
   return {
     ...restored,
@@ -94,7 +94,7 @@ function onlyDelivered(restored: RestoredPager): RestoredPager {
   };
 }
 
-function markAllInDoubt(outbox: Outbox): Outbox {
+function markAllForResend(outbox: Outbox): Outbox {
   const announced = outbox.announced.map((each) => ({
     ...each,
     isInDoubt: true,

@@ -5,12 +5,12 @@ import {
   type RequestErrorCode,
   toRequestError,
 } from "../../net/request-error.ts";
-import { codeOf } from "../../text.ts";
+import { errorCodeOf } from "../../text.ts";
 import {
-  networkRemedies,
-  Rejection,
-  Unconfirmed,
-  withRemedy,
+  adviceByNetworkError,
+  RejectedError,
+  UnconfirmedError,
+  appendAdvice,
 } from "./answer.ts";
 
 /**
@@ -34,76 +34,80 @@ const replySchema = v.object({
   recipient: v.optional(v.string()),
 });
 
-type Reply = v.InferOutput<typeof replySchema>;
+type SmtpReply = v.InferOutput<typeof replySchema>;
 
 /** nodemailer overwrites the `code` of a Node.js error with its own, so the original is read from `originalCode`. */
 const socketErrorSchema = v.object({ originalCode: v.string() });
 
 /** @param refusals nodemailer's errors for the recipients that were refused */
-export function receiptOf(
+export function mailReceipt(
   refusals: readonly unknown[],
   recipients: number,
 ): MailReceipt {
   const replies = v.parse(v.array(replySchema), refusals);
-  const worst = replies.find(isPermanent) ?? replies[0];
+  const worst = replies.find(isPermanentFailure) ?? replies[0];
   return {
     caveat:
       worst &&
-      `refused ${replies.length} of ${recipients} recipients with ${worst.responseCode}: ${replyRemedy(worst)}`,
+      `refused ${replies.length} of ${recipients} recipients with ${worst.responseCode}: ${smtpReplyAdvice(worst)}`,
     deferred: replies
-      .filter((reply) => !isPermanent(reply))
+      .filter((reply) => !isPermanentFailure(reply))
       .flatMap(({ recipient }) => recipient ?? []),
   };
 }
 
-/** Converts nodemailer's error into a `Rejection`, an `Unconfirmed`, or a plain error for a temporary failure. */
-export function smtpFailure(error: unknown, stage: SmtpStage): Error {
+/** Converts nodemailer's error into a `RejectedError`, an `UnconfirmedError`, or a plain error for a temporary failure. */
+export function toDeliveryError(error: unknown, stage: SmtpStage): Error {
   const { success, output: reply } = v.safeParse(replySchema, error);
   if (success && reply.responseCode >= 400) {
-    const reason = `answered ${reply.responseCode}: ${replyRemedy(reply)}`;
-    return isPermanent(reply) ? new Rejection(reason) : new Error(reason);
+    const reason = `answered ${reply.responseCode}: ${smtpReplyAdvice(reply)}`;
+    return isPermanentFailure(reply)
+      ? new RejectedError(reason)
+      : new Error(reason);
   }
   // Without a reply, nodemailer itself has refused the login.
-  if (!success && codeOf(error) === "EAUTH")
-    return new Rejection("the login is incomplete: set both user and password");
+  if (!success && errorCodeOf(error) === "EAUTH")
+    return new RejectedError(
+      "the login is incomplete: set both user and password",
+    );
   const reason = success
     ? "the response is not valid SMTP: check the port in the URL, which is usually 25 or 587"
-    : connectionFailure(error, stage);
-  return stage === "sent" ? new Unconfirmed(reason) : new Error(reason);
+    : connectionFailureText(error, stage);
+  return stage === "sent" ? new UnconfirmedError(reason) : new Error(reason);
 }
 
-function isPermanent({ responseCode }: Reply): boolean {
+function isPermanentFailure({ responseCode }: SmtpReply): boolean {
   return responseCode >= 500;
 }
 
-function connectionFailure(error: unknown, stage: SmtpStage): string {
+function connectionFailureText(error: unknown, stage: SmtpStage): string {
   if (v.is(socketErrorSchema, error))
     Object.assign(error, { code: error.originalCode });
   const { code, message } = toRequestError(error);
-  return withRemedy(message, connectionRemedy(code, stage));
+  return appendAdvice(message, connectionErrorAdvice(code, stage));
 }
 
-function connectionRemedy(
+function connectionErrorAdvice(
   code: RequestErrorCode,
   stage: SmtpStage,
 ): string | undefined {
   if (code === "not-tls")
     return "this port does not start with TLS, so use smtp://, which switches to TLS if the server offers it";
   const isSilence = code === "timeout" || code === "closed" || code === "other";
-  if (!isSilence || stage === "connecting") return networkRemedies[code];
+  if (!isSilence || stage === "connecting") return adviceByNetworkError[code];
   return stage === "greeting"
     ? "port 465 needs smtps://, and 25 and 587 need smtp://; if that is right, see the mail server's log"
     : "see the mail server's log";
 }
 
-const CHECK_SENDER =
+const CHECK_SENDER_ADVICE =
   'set "from" in the URL to an address that this node or login may use';
 
 /**
  * Picks advice mainly by the failed command and words in the reply, because servers agree only on the first digit of a
  * code.
  */
-function replyRemedy(reply: Reply): string {
+function smtpReplyAdvice(reply: SmtpReply): string {
   const { command, response, responseCode } = reply;
   const [verb] = command.split(" ");
   if (verb === "STARTTLS")
@@ -122,24 +126,25 @@ function replyRemedy(reply: Reply): string {
     )
   )
     return "the server refuses this host: allow its address there, or send through a relay with a login";
-  if (verb === "RCPT" && /\bsender\b/i.test(response)) return CHECK_SENDER;
+  if (verb === "RCPT" && /\bsender\b/i.test(response))
+    return CHECK_SENDER_ADVICE;
   if (
     /\brelay(?:ing)? (?:access )?(?:denied|not)|(?:unable|not permitted) to relay/i.test(
       response,
     )
   )
     return "the server does not relay for this node: add a login, or allow the node's address there";
-  if (!isPermanent(reply))
+  if (!isPermanentFailure(reply))
     return "the server asks to try again later; if this lasts, see its log";
   switch (verb) {
     case "AUTH":
       return "check the login; many providers need an app password, or SMTP AUTH to be enabled for the account";
     case "MAIL":
-      return `${CHECK_SENDER}, or add a login`;
+      return `${CHECK_SENDER_ADVICE}, or add a login`;
     case "RCPT":
       return 'check "to" in the URL';
     case "DATA":
-      return `${CHECK_SENDER}, and see the log of the server's spam filter`;
+      return `${CHECK_SENDER_ADVICE}, and see the log of the server's spam filter`;
     case undefined:
     default:
       return "the server refuses this node: allow its address there";

@@ -4,23 +4,23 @@ import { Readable } from "node:stream";
 import type { ConnectionOptions } from "node:tls";
 import MailComposer from "nodemailer/lib/mail-composer";
 import SMTPConnection from "nodemailer/lib/smtp-connection";
-import { loginOfUrl } from "../../config/client/http-client.ts";
+import { authHeaderFromUrl } from "../../config/client/http-client.ts";
 import type { MailTarget } from "../../config/receivers/notify-config.ts";
 import { hostOf, openConnection } from "../../net/connection.ts";
 import { withDeadline } from "../../net/deadline.ts";
-import { type Network, secureContextOf } from "../../net/network.ts";
+import { type Network, loadSecureContext } from "../../net/network.ts";
 import type { Mail } from "../formats/mail.ts";
 import {
   type MailReceipt,
-  receiptOf,
-  smtpFailure,
+  mailReceipt,
+  toDeliveryError,
   type SmtpStage,
 } from "./smtp-answer.ts";
 
 /** Servers delay their greeting when they are busy, or to put off spammers. RFC 5321 allows this long. */
 const GREETING_TIMEOUT_MS = 5 * 60_000;
 /** RFC 5321 allows 10 minutes more for the reply to the mail, because a client that gives up then sends it twice. */
-const DIALOGUE_TIMEOUT_MS = GREETING_TIMEOUT_MS + 10 * 60_000;
+const SESSION_TIMEOUT_MS = GREETING_TIMEOUT_MS + 10 * 60_000;
 const QUIT_TIMEOUT_MS = 250;
 const IMPLICIT_TLS_PORT = 465;
 
@@ -34,7 +34,7 @@ export interface MailOptions {
 }
 
 /** The mail server, in the terms of nodemailer's options. */
-interface Server {
+interface SmtpServerOptions {
   readonly host: string;
   readonly port: number;
   readonly secure: boolean;
@@ -42,7 +42,7 @@ interface Server {
   readonly requireTLS: boolean;
 }
 
-interface Login {
+interface SmtpLogin {
   readonly user: string;
   readonly pass: string;
 }
@@ -55,12 +55,12 @@ export async function sendMail(
   {
     onSent,
     recipients = target.to,
-    timeoutMs = DIALOGUE_TIMEOUT_MS,
+    timeoutMs = SESSION_TIMEOUT_MS,
   }: MailOptions = {},
 ): Promise<MailReceipt> {
   const { client } = target;
-  const login = loginOf(target);
-  const server = serverOf(target, login);
+  const login = smtpLogin(target);
+  const server = smtpServerOptions(target, login);
   const from = target.from ?? defaultSender(login);
   const message = new MailComposer({
     ...mail,
@@ -82,7 +82,7 @@ export async function sendMail(
 
   async function tlsOptions(signal: AbortSignal): Promise<ConnectionOptions> {
     if (!server.secure && server.ignoreTLS) return {};
-    const secureContext = await secureContextOf(network, client.tls, signal);
+    const secureContext = await loadSecureContext(network, client.tls, signal);
     return { ...client.tls, secureContext };
   }
 
@@ -96,7 +96,7 @@ export async function sendMail(
     stage = "greeting";
     const smtp = new SMTPConnection({
       ...server,
-      ...noTimeouts,
+      ...nodemailerTimeouts,
       // Set the EHLO name. For a host name without a dot, nodemailer would send [127.0.0.1], which some relays refuse.
       name: hostname(),
       tls,
@@ -117,8 +117,8 @@ export async function sendMail(
         signal,
         (done) => smtp.send(message.getEnvelope(), Readable.from(data()), done),
       );
-      await quit(smtp);
-      return receiptOf(sent?.rejectedErrors ?? [], recipients.length);
+      await sendQuit(smtp);
+      return mailReceipt(sent?.rejectedErrors ?? [], recipients.length);
     } finally {
       smtp.close();
       connection.destroy();
@@ -130,7 +130,7 @@ export async function sendMail(
   } catch (error) {
     // Read the system's CA certificates again, in case the attempt failed for lack of one that has been installed since.
     network.secureContexts.refresh();
-    throw smtpFailure(error, stage);
+    throw toDeliveryError(error, stage);
   }
 }
 
@@ -138,14 +138,14 @@ export async function sendMail(
  * nodemailer's timeouts cannot be switched off, so they are raised far enough for the deadlines in this file to apply
  * first.
  */
-const noTimeouts = {
-  connectionTimeout: DIALOGUE_TIMEOUT_MS,
-  greetingTimeout: DIALOGUE_TIMEOUT_MS,
-  socketTimeout: DIALOGUE_TIMEOUT_MS,
+const nodemailerTimeouts = {
+  connectionTimeout: SESSION_TIMEOUT_MS,
+  greetingTimeout: SESSION_TIMEOUT_MS,
+  socketTimeout: SESSION_TIMEOUT_MS,
 } as const;
 
 /** Sends QUIT, because servers log an error if a client just hangs up. The mail is accepted, so failures are ignored. */
-async function quit(smtp: SMTPConnection): Promise<void> {
+async function sendQuit(smtp: SMTPConnection): Promise<void> {
   await withDeadline(QUIT_TIMEOUT_MS, undefined, (stop) =>
     runSmtpStep(smtp, stop, (done) => {
       smtp.once("end", done);
@@ -171,7 +171,10 @@ function runSmtpStep<Result>(
   });
 }
 
-function serverOf(target: MailTarget, login: Login | undefined): Server {
+function smtpServerOptions(
+  target: MailTarget,
+  login: SmtpLogin | undefined,
+): SmtpServerOptions {
   const url = new URL(target.url);
   const host = hostOf(url);
   const secure = url.protocol === "smtps:";
@@ -187,9 +190,9 @@ function serverOf(target: MailTarget, login: Login | undefined): Server {
 }
 
 /** The login from the URL or from `basic_auth`, which is kept as an HTTP header. */
-function loginOf({ url, client }: MailTarget): Login | undefined {
+function smtpLogin({ url, client }: MailTarget): SmtpLogin | undefined {
   const header =
-    loginOfUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];
+    authHeaderFromUrl(new URL(url)) ?? client.headers["Authorization"]?.[0];
   if (!header?.startsWith("Basic ")) return undefined;
   const login = Buffer.from(header.slice("Basic ".length), "base64");
   const [user = "", ...pass] = login.toString().split(":");
@@ -197,7 +200,7 @@ function loginOf({ url, client }: MailTarget): Login | undefined {
 }
 
 /** Mail providers refuse a sender other than the address of the account. */
-function defaultSender(login: Login | undefined): string {
+function defaultSender(login: SmtpLogin | undefined): string {
   return login?.user.includes("@")
     ? login.user
     : `votequorum-exporter@${hostname()}`;

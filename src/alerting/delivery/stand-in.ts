@@ -1,37 +1,37 @@
 // Only the two members with the lowest IDs report to webhooks (rules/reporters.ts). While a page is left to them, the others
 // check that some member with a lower ID has an exporter with a webhook, and otherwise send the page themselves.
 import { isOpen } from "../rules/alert.ts";
-import type { Evaluation } from "../rules/evaluation.ts";
-import { routeOf } from "../rules/routes.ts";
-import { isPage } from "../rules/text.ts";
+import type { AlertEvaluation } from "../rules/evaluation.ts";
+import { routeOfAlert } from "../rules/routes.ts";
+import { isCriticalAlert } from "../rules/text.ts";
 import type { PeerWatchDeps } from "./peer-watch.ts";
 
 /** The first check waits this long too, so that an exporter that is being restarted answers again. */
 const CHECK_INTERVAL_MS = 30_000;
 
-export interface StandIn {
+export interface WebhookStandIn {
   /** Call after each evaluation of the rules. */
   readonly update: (
-    evaluation: Evaluation,
+    evaluation: AlertEvaluation,
     ownId: number | undefined,
     memberIds: readonly number[],
   ) => void;
   readonly isNeeded: () => boolean;
 }
 
-interface StandInDeps extends PeerWatchDeps {
+interface WebhookStandInDeps extends PeerWatchDeps {
   /** Whether the exporter of any other node has ever answered this one. */
   readonly reachesPeers: () => boolean;
   /** Called when `isNeeded` has become true. */
   readonly onNeeded: () => void;
 }
 
-export function createStandIn({
+export function createWebhookStandIn({
   askStatus,
   nowMs,
   reachesPeers,
   onNeeded,
-}: StandInDeps): StandIn {
+}: WebhookStandInDeps): WebhookStandIn {
   /** When to check the other members next, or undefined while no page is left to other nodes. */
   let nextCheckMs: number | undefined;
   let isNeeded = false;
@@ -59,9 +59,9 @@ export function createStandIn({
     update({ alerts, routes }, ownId, memberIds) {
       const isLeftToOthers = alerts.some(
         (alert) =>
-          isPage(alert.name) &&
+          isCriticalAlert(alert.name) &&
           isOpen(alert) &&
-          !routeOf(alert, routes).toWebhooks,
+          !routeOfAlert(alert, routes).toWebhooks,
       );
       if (!isLeftToOthers || ownId === undefined) {
         nextCheckMs = undefined;

@@ -2,12 +2,12 @@
 import type { Labels, Notification } from "../rules/alert.ts";
 
 /** Go's zero time, which Alertmanager sends as the end of a firing alert. */
-const NO_END = "0001-01-01T00:00:00Z";
+const GO_ZERO_TIME = "0001-01-01T00:00:00Z";
 
 const FNV_OFFSET = 0xcbf29ce484222325n;
 const FNV_PRIME = 0x100000001b3n;
 /** This byte is not valid in UTF-8, so no label contains it. */
-const SEPARATOR = 0xff;
+const LABEL_SEPARATOR_BYTE = 0xff;
 
 /** @param exporterUrl stands in for the URLs of both Prometheus and Alertmanager */
 export function webhookBody(
@@ -27,7 +27,7 @@ export function webhookBody(
         annotations,
         // The start must not lie after the end, as it would if the clock was set back.
         startsAt: new Date(Math.min(startsAtMs, endsAtMs ?? startsAtMs)),
-        endsAt: endsAtMs === undefined ? NO_END : new Date(endsAtMs),
+        endsAt: endsAtMs === undefined ? GO_ZERO_TIME : new Date(endsAtMs),
         generatorURL: exporterUrl,
         fingerprint: fingerprint(labels),
       },
@@ -62,7 +62,7 @@ function groupKey(labels: Labels): string {
 function fingerprint(labels: Labels): string {
   let hash = FNV_OFFSET;
   for (const text of Object.entries(labels).flat()) {
-    for (const byte of [...Buffer.from(text), SEPARATOR]) {
+    for (const byte of [...Buffer.from(text), LABEL_SEPARATOR_BYTE]) {
       hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * FNV_PRIME);
     }
   }

@@ -3,8 +3,8 @@ import type { Alert, Notification } from "../rules/alert.ts";
 import {
   addUnconfirmedAttempt,
   type UnconfirmedAttempts,
-  nextRepeatMs,
-  type Urgency,
+  nextResendTimeMs,
+  type MessageUrgency,
 } from "../rules/repeats.ts";
 import type { AlertRoutes } from "../rules/routes.ts";
 import { webhookFormatWarning } from "../../config/receivers/services.ts";
@@ -12,22 +12,22 @@ import type { WebhookConfig } from "../../config/receivers/webhook-config.ts";
 import { statusText } from "./answer.ts";
 import { type DueRequest, startDispatcher } from "./dispatcher.ts";
 import {
-  assertAcceptedWithoutCaveat,
-  connectEndpoint,
-  type Endpoint,
+  assertAcceptedWithoutWarning,
+  createReceiverEndpoint,
+  type ReceiverEndpoint,
   type DeliveryOutcome,
 } from "./endpoint.ts";
 import {
   dueMessages,
   emptyOutbox,
-  enqueue,
+  enqueueResolvedMessage,
   isAwaitingAnswer,
-  isWorking,
+  isClusterWorking,
   markAttempted,
-  markDone,
+  markMessageDone,
   mergeOutboxes,
   type Outbox,
-  prune,
+  pruneClosedAlerts,
   type ResolvedMessage,
   resolvedMessage,
   type WebhookMessage,
@@ -46,7 +46,7 @@ const TEST_ALERT_DURATION_MS = 30_000;
 export interface Webhook extends ConfiguredReceiver<WebhookConfig> {
   /** Identifies the webhook in the journal, whatever its position in the configuration. */
   readonly id: () => string;
-  readonly savedId: Endpoint["savedId"];
+  readonly savedId: ReceiverEndpoint["savedId"];
   /** Call after each evaluation of the rules. @param resolved the alerts that it has resolved */
   readonly update: (
     alerts: readonly Alert[],
@@ -63,7 +63,7 @@ export interface WebhookDeps extends ReceiverDeps {
   readonly onChange: () => void;
 }
 
-interface DuePost extends DueRequest {
+interface DueWebhookRequest extends DueRequest {
   readonly version: string;
   readonly message: WebhookMessage;
 }
@@ -73,7 +73,7 @@ export function startWebhook(
   deps: WebhookDeps,
 ): Webhook {
   const { now, generatorUrl, onChange } = deps;
-  const endpoint = connectEndpoint("webhook", config, deps);
+  const endpoint = createReceiverEndpoint("webhook", config, deps);
   /** The resolved messages for test alerts that are still firing. */
   const tests = new Map<NodeJS.Timeout, ResolvedMessage>();
   let alerts: readonly Alert[] = [];
@@ -96,13 +96,13 @@ export function startWebhook(
           return undefined;
         }),
       record,
-      isWorking: () => isWorking(alerts),
+      isWorking: () => isClusterWorking(alerts),
     },
     endpoint,
     () => now().monotonicMs,
   );
 
-  function due(): readonly DuePost[] {
+  function due(): readonly DueWebhookRequest[] {
     return dueMessages(outbox, alerts, routes, now()).map((message) => {
       const { key, startsAtMs, endsAtMs } = message;
       const version = `${startsAtMs} ${endsAtMs}`;
@@ -112,7 +112,7 @@ export function startWebhook(
         message,
         isFiring: endsAtMs === undefined,
         groupWaitMs: WAIT_FOR_DETAILS_MS,
-        notBeforeMs: nextRepeatMs(
+        notBeforeMs: nextResendTimeMs(
           unconfirmedOf(key, version),
           urgencyOf(message),
         ),
@@ -129,7 +129,7 @@ export function startWebhook(
   }
 
   function record(
-    { key, version, message }: DuePost,
+    { key, version, message }: DueWebhookRequest,
     { kind }: DeliveryOutcome,
   ): void {
     if (kind === "failed" || kind === "rejected") return;
@@ -143,13 +143,13 @@ export function startWebhook(
         : undefined;
     if (unconfirmed === undefined) {
       unconfirmedByKey.delete(key);
-      saveOutbox(markDone(outbox, message));
+      saveOutbox(markMessageDone(outbox, message));
     } else unconfirmedByKey.set(key, { ...unconfirmed, version });
   }
 
   function queue(message: ResolvedMessage | undefined): void {
     if (message !== undefined && sendResolved)
-      outbox = enqueue(outbox, message);
+      outbox = enqueueResolvedMessage(outbox, message);
   }
 
   function saveOutbox(next: Outbox): void {
@@ -205,13 +205,13 @@ export function startWebhook(
       routes = latestRoutes;
       for (const alert of resolved)
         queue(resolvedMessage(outbox, alert, routes));
-      outbox = prune(outbox, alerts);
+      outbox = pruneClosedAlerts(outbox, alerts);
       for (const key of unconfirmedByKey.keys())
         if (!isAwaitingAnswer(key, outbox)) unconfirmedByKey.delete(key);
       dispatcher.wake();
     },
     // Also save "resolved" for running test alerts, so that the next process sends it if this one is killed.
-    saved: () => [...tests.values()].reduce(enqueue, outbox),
+    saved: () => [...tests.values()].reduce(enqueueResolvedMessage, outbox),
     restore(saved) {
       outbox = mergeOutboxes(
         outbox,
@@ -228,7 +228,7 @@ export function startWebhook(
         // the message, and a warning at each delivery would mark that webhook as failing for good.
         return webhookFormatWarning(url);
       });
-      assertAcceptedWithoutCaveat(outcome);
+      assertAcceptedWithoutWarning(outcome);
     },
     close() {
       for (const [timer, message] of tests) endTest(timer, message);
@@ -237,7 +237,7 @@ export function startWebhook(
   };
 }
 
-function urgencyOf({ labels, endsAtMs }: Notification): Urgency {
+function urgencyOf({ labels, endsAtMs }: Notification): MessageUrgency {
   return {
     isUrgent: endsAtMs === undefined && labels["severity"] === "critical",
   };

@@ -1,24 +1,31 @@
 // https://gotify.net/docs/pushmsg
-import type { Message, Priority } from "../messages/message.ts";
-import { bodyOf, titleOf } from "./plain-text.ts";
-import { withPathSuffix, type Post, type Refusal } from "./post.ts";
+import type { NotifyMessage, MessagePriority } from "../messages/message.ts";
+import { sanitizedBody, sanitizedTitle } from "./plain-text.ts";
+import {
+  withPathSuffix,
+  type PostRequest,
+  type ErrorResponse,
+} from "./post.ts";
 
 /** The Android app makes a sound from 4 on, and pops up from 8 on. */
-const priorities: Readonly<Record<Priority, number>> = {
+const priorities: Readonly<Record<MessagePriority, number>> = {
   urgent: 8,
   high: 7,
   normal: 5,
   quiet: 2,
 };
 
-export function gotify(message: Message, url: string): Post {
+export function gotifyRequest(
+  message: NotifyMessage,
+  url: string,
+): PostRequest {
   const { priority, link } = message;
   return {
     url: withPathSuffix(url, "/message").href,
     body: JSON.stringify({
-      title: titleOf(message),
+      title: sanitizedTitle(message),
       // Repeat the title if there is no body, because Gotify refuses an empty message.
-      message: bodyOf(message) || titleOf(message),
+      message: sanitizedBody(message) || sanitizedTitle(message),
       priority: priorities[priority],
       ...(link && {
         extras: { "client::notification": { click: { url: link } } },
@@ -28,7 +35,10 @@ export function gotify(message: Message, url: string): Post {
 }
 
 /** Only Gotify's own errors have the field errorDescription, not those of a proxy. */
-export function gotifyRemedy({ status, text }: Refusal): string | undefined {
+export function gotifyErrorAdvice({
+  status,
+  text,
+}: ErrorResponse): string | undefined {
   // Gotify 3 answers "appid is required" if the token is that of a client instead of an application.
   const isAboutToken =
     status === 401 || status === 403 || text.includes("appid is required");

@@ -1,6 +1,6 @@
 // A mail in plain text. nodemailer encodes it.
-import type { Message, Priority } from "../messages/message.ts";
-import { bodyOf, joinLines, titleOf } from "./plain-text.ts";
+import type { NotifyMessage, MessagePriority } from "../messages/message.ts";
+import { sanitizedBody, joinLines, sanitizedTitle } from "./plain-text.ts";
 
 type MailHeaders = Readonly<Record<string, string>>;
 
@@ -17,7 +17,7 @@ const highPriorityHeaders: MailHeaders = {
 };
 
 /** Mail programs do not agree on one header for the priority. */
-const priorities: Readonly<Record<Priority, MailHeaders>> = {
+const headersByPriority: Readonly<Record<MessagePriority, MailHeaders>> = {
   urgent: highPriorityHeaders,
   high: highPriorityHeaders,
   normal: {},
@@ -28,12 +28,12 @@ const priorities: Readonly<Record<Priority, MailHeaders>> = {
   },
 };
 
-export function mail(message: Message): Mail {
+export function formatMail(message: NotifyMessage): Mail {
   return {
-    subject: titleOf(message),
-    text: joinLines(bodyOf(message), message.link),
+    subject: sanitizedTitle(message),
+    text: joinLines(sanitizedBody(message), message.link),
     headers: {
-      ...priorities[message.priority],
+      ...headersByPriority[message.priority],
       // With this header of RFC 3834, no out-of-office reply is sent.
       "Auto-Submitted": "auto-generated",
     },

@@ -1,19 +1,27 @@
 // https://docs.ntfy.sh/publish/
-import type { Message, Priority } from "../messages/message.ts";
-import { bodyOf, shorten, titleOf } from "./plain-text.ts";
-import { numberField, type Post, type Refusal } from "./post.ts";
+import type { NotifyMessage, MessagePriority } from "../messages/message.ts";
+import {
+  sanitizedBody,
+  truncateToBytes,
+  sanitizedTitle,
+} from "./plain-text.ts";
+import {
+  findJsonInteger,
+  type PostRequest,
+  type ErrorResponse,
+} from "./post.ts";
 
 /** ntfy turns a message of 4,096 bytes or more into an attachment. */
 const MAX_BYTES = 4_095;
 
-const priorities: Readonly<Record<Priority, string>> = {
+const priorities: Readonly<Record<MessagePriority, string>> = {
   urgent: "5",
   high: "4",
   normal: "3",
   quiet: "2",
 };
 
-export function ntfy(message: Message, url: string): Post {
+export function ntfyRequest(message: NotifyMessage, url: string): PostRequest {
   const topic = new URL(url);
   topic.pathname = topic.pathname.replace(/\/+$/, "");
   // A URL that was written for --webhook.url names a template, with which ntfy would expect JSON.
@@ -22,11 +30,11 @@ export function ntfy(message: Message, url: string): Post {
     url: topic.href,
     headers: {
       "Content-Type": "text/plain; charset=utf-8",
-      Title: headerValue(titleOf(message)),
+      Title: encodeHeaderValue(sanitizedTitle(message)),
       Priority: priorities[message.priority],
-      ...(message.link && { Click: headerValue(message.link) }),
+      ...(message.link && { Click: encodeHeaderValue(message.link) }),
     },
-    body: shorten(bodyOf(message), MAX_BYTES),
+    body: truncateToBytes(sanitizedBody(message), MAX_BYTES),
   };
 }
 
@@ -34,8 +42,8 @@ export function ntfy(message: Message, url: string): Post {
  * Returns advice by ntfy's five-digit error code, which starts with the HTTP status. The errors of a proxy have no such
  * code.
  */
-export function ntfyRemedy(refusal: Refusal): string | undefined {
-  const code = numberField(refusal, "code") ?? "";
+export function ntfyErrorAdvice(refusal: ErrorResponse): string | undefined {
+  const code = findJsonInteger(refusal, "code") ?? "";
   if (code === "40101")
     return "ntfy does not know this login: check USER:PASSWORD@ or :TOKEN@ before the host";
   if (code === "40301")
@@ -53,7 +61,7 @@ export function ntfyRemedy(refusal: Refusal): string | undefined {
  * Encodes non-ASCII text for a header by RFC 2047. ntfy decodes every header, so text that only looks encoded is encoded
  * too.
  */
-function headerValue(text: string): string {
+function encodeHeaderValue(text: string): string {
   if (!/[^ -~]|=\?/.test(text)) return text;
   return `=?UTF-8?B?${Buffer.from(text).toString("base64")}?=`;
 }

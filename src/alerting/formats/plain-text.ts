@@ -1,22 +1,22 @@
 // Makes text safe to send: removes control characters, defuses mentions, and shortens it to the limit of a service.
 import { printable } from "../../text.ts";
-import type { Message } from "../messages/message.ts";
+import type { NotifyMessage } from "../messages/message.ts";
 
 const MAX_TITLE_BYTES = 250;
 const ELLIPSIS = "…";
 
 /** Returns the title as one line, because a line break would start a new header in a mail or an HTTP request. */
-export function titleOf({ title }: Message): string {
-  return shorten(printable(title), MAX_TITLE_BYTES);
+export function sanitizedTitle({ title }: NotifyMessage): string {
+  return truncateToBytes(printable(title), MAX_TITLE_BYTES);
 }
 
 /** The body without control characters other than line breaks. */
-export function bodyOf({ body }: Message): string {
+export function sanitizedBody({ body }: NotifyMessage): string {
   return body.split("\n").map(printable).join("\n");
 }
 
 /** Truncates the text to a number of UTF-8 bytes. The result also fits if a service counts characters or UTF-16 units. */
-export function shorten(text: string, maxBytes: number): string {
+export function truncateToBytes(text: string, maxBytes: number): string {
   if (Buffer.byteLength(text) <= maxBytes) return text;
   const room = new Uint8Array(maxBytes - Buffer.byteLength(ELLIPSIS));
   const { read } = new TextEncoder().encodeInto(text, room);

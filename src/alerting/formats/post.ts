@@ -1,6 +1,6 @@
 // The POST request that delivers a message to a service, and the answer if the service refuses it.
 
-export interface Post {
+export interface PostRequest {
   readonly url: string;
   /** Without `Content-Type`, the body is JSON. */
   readonly headers?: Readonly<Record<string, string>>;
@@ -8,15 +8,15 @@ export interface Post {
 }
 
 /** An HTTP error response. Advice to the user must not quote its text, which can repeat the secret part of the URL. */
-export interface Refusal {
+export interface ErrorResponse {
   readonly status: number;
   /** Only the start of the body, so it need not be valid JSON. */
   readonly text: string;
 }
 
 /** The whole number in a field of a JSON body, at any depth. */
-export function numberField(
-  { text }: Refusal,
+export function findJsonInteger(
+  { text }: ErrorResponse,
   name: string,
 ): string | undefined {
   return new RegExp(`"${name}":\\s*(-?\\d{1,19})\\b`).exec(text)?.[1];

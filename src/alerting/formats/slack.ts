@@ -1,15 +1,15 @@
 // https://docs.slack.dev/messaging/formatting-message-text/
 // The message is all in `text`, because the services that imitate Slack's webhooks have no blocks.
-import { discordRemedy, withDiscordVersion } from "./discord.ts";
-import type { Message } from "../messages/message.ts";
+import { discordErrorAdvice, withDiscordApiVersion } from "./discord.ts";
+import type { NotifyMessage } from "../messages/message.ts";
 import {
-  bodyOf,
+  sanitizedBody,
   joinLines,
-  shorten,
-  titleOf,
+  truncateToBytes,
+  sanitizedTitle,
   withoutMentions,
 } from "./plain-text.ts";
-import type { Post, Refusal } from "./post.ts";
+import type { PostRequest, ErrorResponse } from "./post.ts";
 
 /** Even if every character of a message this long is escaped, it stays below Slack's 40,000 characters. */
 const MAX_BYTES = 4_000;
@@ -18,22 +18,27 @@ const MAX_BYTES = 4_000;
  * Matches the URLs that are sent only the field `text`: Google Chat refuses unknown fields, and a Slack workflow has only
  * the variables that it declares.
  */
-const TAKES_ONLY_TEXT =
+const TEXT_ONLY_URL_PATTERN =
   /^https:\/\/(?:chat\.googleapis\.com|hooks\.slack(?:-gov)?\.com\/(?:triggers|workflows))\//;
 
-export function slack(message: Message, url: string): Post {
+export function slackRequest(message: NotifyMessage, url: string): PostRequest {
   // Unlike Slack, Mattermost notifies everybody of a plain @channel.
-  const words = withoutMentions(joinLines(titleOf(message), bodyOf(message)));
-  const text = shorten(joinLines(words, message.link), MAX_BYTES);
-  const body = TAKES_ONLY_TEXT.test(url)
-    ? { text: withoutTags(text) }
-    : { text: escaped(text), mrkdwn: false, unfurl_links: false };
+  const words = withoutMentions(
+    joinLines(sanitizedTitle(message), sanitizedBody(message)),
+  );
+  const text = truncateToBytes(joinLines(words, message.link), MAX_BYTES);
+  const body = TEXT_ONLY_URL_PATTERN.test(url)
+    ? { text: defuseGoogleChatTags(text) }
+    : { text: escapeSlackText(text), mrkdwn: false, unfurl_links: false };
   // Discord takes this format too, at its webhook's URL with /slack appended.
-  return { url: withDiscordVersion(url), body: JSON.stringify(body) };
+  return { url: withDiscordApiVersion(url), body: JSON.stringify(body) };
 }
 
 /** Advice, by a word in the answer of Slack or Mattermost. The first match counts. */
-const remedies: readonly (readonly [word: RegExp, remedy: string])[] = [
+const adviceByErrorPattern: readonly (readonly [
+  word: RegExp,
+  remedy: string,
+])[] = [
   [
     /\bchannel_is_archived\b/,
     "the channel is archived: create a webhook for another one",
@@ -61,13 +66,13 @@ const remedies: readonly (readonly [word: RegExp, remedy: string])[] = [
   ],
 ];
 
-export function slackRemedy(refusal: Refusal): string | undefined {
-  const known = remedies.find(([word]) => word.test(refusal.text));
-  return known?.[1] ?? discordRemedy(refusal);
+export function slackErrorAdvice(refusal: ErrorResponse): string | undefined {
+  const known = adviceByErrorPattern.find(([word]) => word.test(refusal.text));
+  return known?.[1] ?? discordErrorAdvice(refusal);
 }
 
 /** Slack reads <…> as a link or a mention, even in plain text. */
-function escaped(text: string): string {
+function escapeSlackText(text: string): string {
   return text
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
@@ -75,6 +80,6 @@ function escaped(text: string): string {
 }
 
 /** Google Chat reads <users/all> as a mention and has no escapes, so a zero-width space breaks it up. */
-function withoutTags(text: string): string {
+function defuseGoogleChatTags(text: string): string {
   return text.replaceAll("<", "<\u200b");
 }

@@ -1,40 +1,47 @@
 // https://core.telegram.org/bots/api#sendmessage
-import type { Message } from "../messages/message.ts";
+import type { NotifyMessage } from "../messages/message.ts";
 import {
-  bodyOf,
+  sanitizedBody,
   joinLines,
-  shorten,
-  titleOf,
+  truncateToBytes,
+  sanitizedTitle,
   withoutMentions,
 } from "./plain-text.ts";
 import {
   withPathSuffix,
-  numberField,
-  type Post,
-  type Refusal,
+  findJsonInteger,
+  type PostRequest,
+  type ErrorResponse,
 } from "./post.ts";
 
 const MAX_CHARACTERS = 4_096;
 /**
  * Telegram's links give the topic "General" this ID, but the Bot API posts there only if `message_thread_id` is left out.
  */
-const GENERAL_TOPIC = 1;
+const GENERAL_TOPIC_ID = 1;
 
-export function telegram(message: Message, url: string): Post {
+export function telegramRequest(
+  message: NotifyMessage,
+  url: string,
+): PostRequest {
   const method = withPathSuffix(url, "/sendMessage");
   const query = new URLSearchParams(method.search);
   // Drop the query, because a URL copied from a tutorial can have `text` or `parse_mode`, which would conflict with the
   // body.
   method.search = "";
   const topic = Number(query.get("message_thread_id"));
-  const title = withoutMentions(titleOf(message));
-  const text = joinLines(title, withoutMentions(bodyOf(message)), message.link);
+  const title = withoutMentions(sanitizedTitle(message));
+  const text = joinLines(
+    title,
+    withoutMentions(sanitizedBody(message)),
+    message.link,
+  );
   return {
     url: method.href,
     body: JSON.stringify({
       chat_id: query.get("chat_id"),
-      message_thread_id: topic > GENERAL_TOPIC ? topic : undefined,
-      text: shorten(text, MAX_CHARACTERS),
+      message_thread_id: topic > GENERAL_TOPIC_ID ? topic : undefined,
+      text: truncateToBytes(text, MAX_CHARACTERS),
       // Unlike `parse_mode`, entities need no escaping.
       entities: [{ type: "bold", offset: 0, length: title.length }],
       link_preview_options: { is_disabled: true },
@@ -44,7 +51,10 @@ export function telegram(message: Message, url: string): Post {
 }
 
 /** Telegram gives most mistakes the same code, so only its description tells them apart. The first match counts. */
-const remedies: readonly (readonly [description: RegExp, remedy: string])[] = [
+const adviceByErrorPattern: readonly (readonly [
+  description: RegExp,
+  remedy: string,
+])[] = [
   [
     /chat not found/,
     "the chat was not found: check chat_id, which starts with -100 for a supergroup or channel, and add the bot to the chat",
@@ -77,10 +87,14 @@ const remedies: readonly (readonly [description: RegExp, remedy: string])[] = [
   ],
 ];
 
-export function telegramRemedy(refusal: Refusal): string | undefined {
-  const newChat = numberField(refusal, "migrate_to_chat_id");
+export function telegramErrorAdvice(
+  refusal: ErrorResponse,
+): string | undefined {
+  const newChat = findJsonInteger(refusal, "migrate_to_chat_id");
   if (newChat !== undefined)
     return `the group has become a supergroup with a new ID: set chat_id=${newChat}`;
-  if (numberField(refusal, "error_code") === undefined) return undefined;
-  return remedies.find(([description]) => description.test(refusal.text))?.[1];
+  if (findJsonInteger(refusal, "error_code") === undefined) return undefined;
+  return adviceByErrorPattern.find(([description]) =>
+    description.test(refusal.text),
+  )?.[1];
 }

@@ -1,16 +1,21 @@
 // Decides which messages are due for a receiver. None is queued: each is written from what is true when it is sent.
 import type {
   MessageLog,
-  Problem,
+  TrackedProblem,
   ProblemKind,
-  Sent,
-  Topic,
+  SentMessage,
+  MessageTopic,
 } from "../../api/messages.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
-import type { Priority } from "./message.ts";
+import type { MessagePriority } from "./message.ts";
 import { FLAP_WINDOW_MS, isFlapping } from "../rules/flapping.ts";
-import { nextRepeatMs } from "../rules/repeats.ts";
-import { entryOf, isAnnouncement, isCleared, isFiring } from "./log.ts";
+import { nextResendTimeMs } from "../rules/repeats.ts";
+import {
+  findLogEntry,
+  isOutageOrFaultTopic,
+  wasAllClearSent,
+  hasFiringProblem,
+} from "./log.ts";
 import {
   allClearText,
   flappingText,
@@ -26,7 +31,7 @@ interface MessageInput {
   readonly warnings: readonly Warning[];
   readonly log: MessageLog;
   /** The problems that other exporters have reported in their recent answers. */
-  readonly peerProblems: readonly Problem[];
+  readonly peerProblems: readonly TrackedProblem[];
   /** The topics for which this node or another exporter is sending a message now. */
   readonly sending: readonly string[];
   readonly nowMs: number;
@@ -34,11 +39,11 @@ interface MessageInput {
 
 export interface DueMessage {
   readonly text: MessageText;
-  readonly priority: Priority;
+  readonly priority: MessagePriority;
   /** The earliest time for the message, on the monotonic clock. */
   readonly notBeforeMs: number;
   /** What to add to the log once the message is delivered. */
-  readonly entries: readonly Sent[];
+  readonly entries: readonly SentMessage[];
 }
 
 /**
@@ -48,7 +53,7 @@ export interface DueMessage {
 const GROUP_INTERVAL_MS = 10_000;
 
 /** An outage stops the services of a node. A fault leaves the cluster working. */
-const topicOf: Readonly<Record<ProblemKind, Topic>> = {
+const topicByProblemKind: Readonly<Record<ProblemKind, MessageTopic>> = {
   "no-quorum": "outage",
   "not-answering": "outage",
   stuck: "outage",
@@ -59,7 +64,7 @@ const topicOf: Readonly<Record<ProblemKind, Topic>> = {
 };
 
 export function dueMessage(
-  topic: Topic,
+  topic: MessageTopic,
   input: MessageInput,
 ): DueMessage | undefined {
   switch (topic) {
@@ -75,17 +80,20 @@ export function dueMessage(
 }
 
 /** Whether a message that was written earlier could still be sent. */
-export function isStillTrue({ entries }: DueMessage, log: MessageLog): boolean {
-  return entries.some(({ topic }) => isAnnouncement(topic))
-    ? entries.some(({ subject }) => isFiring(subject, log))
-    : !entries.some(({ subject }) => isFiring(subject, log));
+export function isMessageStillAccurate(
+  { entries }: DueMessage,
+  log: MessageLog,
+): boolean {
+  return entries.some(({ topic }) => isOutageOrFaultTopic(topic))
+    ? entries.some(({ subject }) => hasFiringProblem(subject, log))
+    : !entries.some(({ subject }) => hasFiringProblem(subject, log));
 }
 
 function outageMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, peerProblems } = input;
   // A node sends an outage message only if its own outage is unannounced, so that nodes without quorum send nothing when
   // they find each other again.
-  const own = unannounced("outage", log).find(
+  const own = unannouncedProblems("outage", log).find(
     ({ kind, subject }) => kind === "stuck" || subject === view.self.subject,
   );
   if (own === undefined) return undefined;
@@ -100,8 +108,11 @@ function outageMessage(input: MessageInput): DueMessage | undefined {
   return {
     text: problemText(own, alike, view),
     priority: "urgent",
-    notBeforeMs: Math.max(repeatMs("outage", [own], log), ...groupEndsMs),
-    entries: entriesOf("outage", alike, input),
+    notBeforeMs: Math.max(
+      earliestResendTimeMs("outage", [own], log),
+      ...groupEndsMs,
+    ),
+    entries: sentLogEntries("outage", alike, input),
   };
 }
 
@@ -109,9 +120,9 @@ function faultMessage(input: MessageInput): DueMessage | undefined {
   const { view, log, nowMs } = input;
   // A node that has reported its own outage may be fenced next, which needs no second message at once. Only if it stays
   // away do the others report that it is down and that they have quorum.
-  const news = unannounced("fault", log).filter(
+  const news = unannouncedProblems("fault", log).filter(
     ({ subject, phaseSinceMs }) =>
-      entryOf(log.sent, subject, "outage") === undefined ||
+      findLogEntry(log.sent, subject, "outage") === undefined ||
       nowMs - phaseSinceMs >= FLAP_WINDOW_MS,
   );
   const [first] = news;
@@ -120,8 +131,8 @@ function faultMessage(input: MessageInput): DueMessage | undefined {
   return {
     text: problemText(first, alike, view),
     priority: first.kind === "vanished" ? "high" : "normal",
-    notBeforeMs: repeatMs("fault", alike, log),
-    entries: entriesOf("fault", alike, input),
+    notBeforeMs: earliestResendTimeMs("fault", alike, log),
+    entries: sentLogEntries("fault", alike, input),
   };
 }
 
@@ -139,8 +150,8 @@ function flappingMessage(input: MessageInput): DueMessage | undefined {
   return {
     text: flappingText(untold, view),
     priority: "high",
-    notBeforeMs: repeatMs("fault", untold, log),
-    entries: entriesOf("fault", untold, input),
+    notBeforeMs: earliestResendTimeMs("fault", untold, log),
+    entries: sentLogEntries("fault", untold, input),
   };
 }
 
@@ -152,16 +163,18 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   // clear the other's message about it.
   const isTwoNode = hasFlag(view.quorum?.flags ?? 0, "two_node");
   if (isTwoNode && view.absent.length > 0) return undefined;
-  const ofPeers = peerProblems.filter((problem) => !isCleared(problem, log));
+  const ofPeers = peerProblems.filter(
+    (problem) => !wasAllClearSent(problem, log),
+  );
   const known = [...log.problems, ...ofPeers];
   // Delay the all-clear while a node is recovering, or that node would suppress its next failure as a duplicate.
   if (known.some(({ phase }) => phase === "recovering")) return undefined;
   // An announcement that is still on its way to a slow receiver must not arrive after its all-clear.
-  if (sending.some(isAnnouncement)) return undefined;
+  if (sending.some(isOutageOrFaultTopic)) return undefined;
   const lasting = known.filter(
     ({ subject, phase }) => phase === "firing" || !isHealthy(subject, view),
   );
-  const isOver = ({ subject, phase }: Problem) =>
+  const isOver = ({ subject, phase }: TrackedProblem) =>
     phase === "over" && !lasting.some((each) => each.subject === subject);
   const own = log.problems.filter(isOver);
   if (own.length === 0) return undefined;
@@ -169,8 +182,8 @@ function allClearMessage(input: MessageInput): DueMessage | undefined {
   return {
     text: allClearText(over, lasting, view),
     priority: "normal",
-    notBeforeMs: repeatMs("all-clear", own, log),
-    entries: entriesOf("all-clear", over, input),
+    notBeforeMs: earliestResendTimeMs("all-clear", own, log),
+    entries: sentLogEntries("all-clear", over, input),
   };
 }
 
@@ -187,48 +200,55 @@ function warningMessage(input: MessageInput): DueMessage | undefined {
   );
   const first = warnings.find(
     ({ subject, sinceMs }) =>
-      entryOf(log.sent, subject, "warning") === undefined &&
+      findLogEntry(log.sent, subject, "warning") === undefined &&
       nowMs - Math.max(sinceMs, lastNewsMs) >= WARN_AFTER_MS,
   );
   if (first === undefined) return undefined;
   return {
     text: warningText(first, warnings, view),
     priority: "quiet",
-    notBeforeMs: repeatMs("warning", [first], log),
-    entries: entriesOf("warning", warnings, input),
+    notBeforeMs: earliestResendTimeMs("warning", [first], log),
+    entries: sentLogEntries("warning", warnings, input),
   };
 }
 
-function unannounced(topic: Topic, log: MessageLog): readonly Problem[] {
+function unannouncedProblems(
+  topic: MessageTopic,
+  log: MessageLog,
+): readonly TrackedProblem[] {
   return log.problems.filter(
     ({ subject, kind, phase }) =>
       phase === "firing" &&
-      topicOf[kind] === topic &&
-      entryOf(log.sent, subject, topic) === undefined,
+      topicByProblemKind[kind] === topic &&
+      findLogEntry(log.sent, subject, topic) === undefined,
   );
 }
 
-type Subjects = readonly { readonly subject: string }[];
+type ItemsWithSubject = readonly { readonly subject: string }[];
 
 /**
  * When the message may be sent after attempts that got no answer. It is not delayed if it reports anything that those
  * attempts did not.
  */
-function repeatMs(topic: Topic, news: Subjects, log: MessageLog): number {
+function earliestResendTimeMs(
+  topic: MessageTopic,
+  news: ItemsWithSubject,
+  log: MessageLog,
+): number {
   return Math.min(
     ...news.map(({ subject }) =>
-      nextRepeatMs(entryOf(log.unconfirmed, subject, topic), {
+      nextResendTimeMs(findLogEntry(log.unconfirmed, subject, topic), {
         isUrgent: topic === "outage",
       }),
     ),
   );
 }
 
-function entriesOf(
-  topic: Topic,
-  subjects: Subjects,
+function sentLogEntries(
+  topic: MessageTopic,
+  subjects: ItemsWithSubject,
   { nowMs }: MessageInput,
-): readonly Sent[] {
+): readonly SentMessage[] {
   return subjects.map(({ subject }) => ({
     subject,
     topic,

@@ -2,67 +2,74 @@
 // message of each topic about each subject: a node, the membership, the quorum device or a kind of warning. An
 // announcement is a message of the topic "outage" or "fault".
 import {
-  MAX_SUBJECTS,
+  MAX_MESSAGE_LOG_ENTRIES,
   type MessageLog,
-  type Problem,
-  type Sent,
-  type Topic,
+  type TrackedProblem,
+  type SentMessage,
+  type MessageTopic,
 } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { addUnconfirmedAttempt } from "../rules/repeats.ts";
-import type { Onsets } from "./onsets.ts";
-import { afterGap, followProblems } from "./problems.ts";
+import type { FailureStartTimes } from "./onsets.ts";
+import { afterObservationGap, updateProblems } from "./problems.ts";
 import type { ClusterView } from "./view.ts";
 
-const REPEAT_WARNING_MS = 86_400_000;
+const WARNING_REPEAT_INTERVAL_MS = 86_400_000;
 
-type LogEntry = Pick<Sent, "subject" | "topic" | "atMs">;
+type LogEntry = Pick<SentMessage, "subject" | "topic" | "atMs">;
 
-export const emptyLog: MessageLog = { problems: [], sent: [], unconfirmed: [] };
+export const emptyMessageLog: MessageLog = {
+  problems: [],
+  sent: [],
+  unconfirmed: [],
+};
 
-export function updateLog(
+export function updateMessageLog(
   before: MessageLog,
   view: ClusterView,
-  onsets: Onsets,
+  onsets: FailureStartTimes,
   nowMs: number,
 ): MessageLog {
   // Prune old entries first. Otherwise the entry for an earlier failure, whose all-clear may have been sent, would stay
   // and suppress the message about a new one.
-  const log = view.isClone === true ? emptyLog : prune(before, nowMs);
+  const log =
+    view.isClone === true
+      ? emptyMessageLog
+      : pruneExpiredEntries(before, nowMs);
   return {
     ...log,
-    problems: followProblems(log.problems, view, onsets, nowMs),
+    problems: updateProblems(log.problems, view, onsets, nowMs),
   };
 }
 
 /** Adds the entries of a peer. */
-export function mergeLog(
+export function mergeMessageLog(
   log: MessageLog,
   theirs: Partial<Omit<MessageLog, "problems">>,
   nowMs: number,
 ): MessageLog {
-  const sent = latestPerTopic([...log.sent, ...(theirs.sent ?? [])]);
-  const unconfirmed = latestPerTopic([
+  const sent = latestPerSubjectAndTopic([...log.sent, ...(theirs.sent ?? [])]);
+  const unconfirmed = latestPerSubjectAndTopic([
     ...log.unconfirmed,
     ...(theirs.unconfirmed ?? []),
   ]);
-  return prune({ ...log, sent, unconfirmed }, nowMs);
+  return pruneExpiredEntries({ ...log, sent, unconfirmed }, nowMs);
 }
 
 /** @param entries dated when the message was written */
 export function recordDelivered(
   log: MessageLog,
-  entries: readonly Sent[],
+  entries: readonly SentMessage[],
   nowMs: number,
 ): MessageLog {
   // If the problem came back while its all-clear was in flight, the all-clear may have arrived after the new failure
   // message. Record the all-clear with the current time, so that the failure message is sent again.
   const sent = entries.map((entry) =>
-    entry.topic === "all-clear" && isFiring(entry.subject, log)
+    entry.topic === "all-clear" && hasFiringProblem(entry.subject, log)
       ? { ...entry, atMs: nowMs }
       : entry,
   );
-  return mergeLog(log, { sent }, nowMs);
+  return mergeMessageLog(log, { sent }, nowMs);
 }
 
 /**
@@ -71,19 +78,19 @@ export function recordDelivered(
  */
 export function recordUnconfirmed(
   log: MessageLog,
-  entries: readonly Sent[],
+  entries: readonly SentMessage[],
   nowMs: number,
 ): MessageLog {
   return entries.reduce((result, entry) => {
     const { subject, topic } = entry;
     const doubt = addUnconfirmedAttempt(
-      entryOf(log.unconfirmed, subject, topic),
+      findLogEntry(log.unconfirmed, subject, topic),
       { isUrgent: topic === "outage" },
       nowMs,
     );
     return doubt === undefined
       ? recordDelivered(result, [entry], nowMs)
-      : mergeLog(
+      : mergeMessageLog(
           result,
           { unconfirmed: [{ subject, topic, ...doubt }] },
           nowMs,
@@ -91,10 +98,10 @@ export function recordUnconfirmed(
   }, log);
 }
 
-export function entryOf<Entry extends LogEntry>(
+export function findLogEntry<Entry extends LogEntry>(
   entries: readonly Entry[],
   subject: string,
-  topic: Topic,
+  topic: MessageTopic,
 ): Entry | undefined {
   return entries.find(
     (each) => each.subject === subject && each.topic === topic,
@@ -102,18 +109,24 @@ export function entryOf<Entry extends LogEntry>(
 }
 
 /** Whether an all-clear has to follow a message of this topic. */
-export function isAnnouncement(topic: string): boolean {
+export function isOutageOrFaultTopic(topic: string): boolean {
   return topic === "outage" || topic === "fault";
 }
 
-export function isFiring(subject: string, { problems }: MessageLog): boolean {
+export function hasFiringProblem(
+  subject: string,
+  { problems }: MessageLog,
+): boolean {
   return problems.some(
     (each) => each.subject === subject && each.phase === "firing",
   );
 }
 
-export function isCleared(problem: Problem, { sent }: MessageLog): boolean {
-  const allClear = entryOf(sent, problem.subject, "all-clear");
+export function wasAllClearSent(
+  problem: TrackedProblem,
+  { sent }: MessageLog,
+): boolean {
+  const allClear = findLogEntry(sent, problem.subject, "all-clear");
   return (
     problem.phase !== "firing" &&
     allClear !== undefined &&
@@ -122,20 +135,20 @@ export function isCleared(problem: Problem, { sent }: MessageLog): boolean {
 }
 
 /** The log for peers and the journal, with times relative to now. */
-export function exportLog(log: MessageLog, nowMs: number): MessageLog {
-  return shiftLog(prune(log, nowMs), -nowMs);
+export function exportMessageLog(log: MessageLog, nowMs: number): MessageLog {
+  return shiftLogTimes(pruneExpiredEntries(log, nowMs), -nowMs);
 }
 
 /**
  * Continues from what a previous process exported.
  * @param gapMs how long ago that was, by a clock that may have been set since
  */
-export function resumeLog(
+export function resumeMessageLog(
   saved: MessageLog,
   gapMs: number,
   nowMs: number,
 ): MessageLog {
-  const log = shiftLog(saved, nowMs - Math.max(0, gapMs));
+  const log = shiftLogTimes(saved, nowMs - Math.max(0, gapMs));
   const isKept = ({ topic }: LogEntry) => {
     if (topic === "warning") return true;
     // Drop the entry if the clock was set back: an old one would look recent, and suppress messages on all nodes.
@@ -144,7 +157,9 @@ export function resumeLog(
     return topic === "all-clear" || gapMs < FLAP_WINDOW_MS;
   };
   return {
-    problems: log.problems.map((problem) => afterGap(problem, nowMs)),
+    problems: log.problems.map((problem) =>
+      afterObservationGap(problem, nowMs),
+    ),
     sent: log.sent.filter(isKept),
     unconfirmed: log.unconfirmed.filter(isKept),
   };
@@ -153,18 +168,24 @@ export function resumeLog(
 /**
  * Adds the log from the journal. Problems that were recorded before the journal was read are newer, and take precedence.
  */
-export function addRestored(log: MessageLog, restored: MessageLog): MessageLog {
-  const isOther = ({ subject }: Problem) =>
+export function mergeRestoredLog(
+  log: MessageLog,
+  restored: MessageLog,
+): MessageLog {
+  const isOther = ({ subject }: TrackedProblem) =>
     !log.problems.some((each) => each.subject === subject);
   return {
     problems: [...restored.problems.filter(isOther), ...log.problems],
-    sent: latestPerTopic([...restored.sent, ...log.sent]),
-    unconfirmed: latestPerTopic([...restored.unconfirmed, ...log.unconfirmed]),
+    sent: latestPerSubjectAndTopic([...restored.sent, ...log.sent]),
+    unconfirmed: latestPerSubjectAndTopic([
+      ...restored.unconfirmed,
+      ...log.unconfirmed,
+    ]),
   };
 }
 
 /** Moves all times to another clock. */
-export function shiftLog(log: MessageLog, byMs: number): MessageLog {
+export function shiftLogTimes(log: MessageLog, byMs: number): MessageLog {
   return {
     problems: log.problems.map((problem) => ({
       ...problem,
@@ -181,36 +202,39 @@ export function shiftLog(log: MessageLog, byMs: number): MessageLog {
 }
 
 /** The newest entry for each subject and topic, oldest first. */
-function latestPerTopic<Kept extends LogEntry>(
+function latestPerSubjectAndTopic<Kept extends LogEntry>(
   entries: readonly Kept[],
 ): readonly Kept[] {
   const newestFirst = [...entries].sort((a, b) => a.atMs - b.atMs).reverse();
   return newestFirst
-    .filter((each) => entryOf(newestFirst, each.subject, each.topic) === each)
+    .filter(
+      (each) => findLogEntry(newestFirst, each.subject, each.topic) === each,
+    )
     .reverse();
 }
 
-function prune(log: MessageLog, nowMs: number): MessageLog {
-  const sent = log.sent.filter((entry) => isInForce(entry, log, nowMs));
+function pruneExpiredEntries(log: MessageLog, nowMs: number): MessageLog {
+  const sent = log.sent.filter((entry) => isEntryUnexpired(entry, log, nowMs));
   const unconfirmed = log.unconfirmed.filter(
-    (entry) => isInForce(entry, log, nowMs) && isStillOwed(entry, log),
+    (entry) =>
+      isEntryUnexpired(entry, log, nowMs) && stillNeedsDelivery(entry, log),
   );
-  const isAnnounced = ({ subject }: Problem) =>
+  const isAnnounced = ({ subject }: TrackedProblem) =>
     log.sent.some(
       (each) =>
         each.subject === subject &&
-        isAnnouncement(each.topic) &&
+        isOutageOrFaultTopic(each.topic) &&
         !isFollowedByAllClear(each, log),
     );
   const problems = log.problems
-    .filter((problem) => !isCleared(problem, log))
+    .filter((problem) => !wasAllClearSent(problem, log))
     .map((problem) =>
       isAnnounced(problem) ? { ...problem, wasAnnounced: true } : problem,
     );
   return {
-    problems: problems.slice(-MAX_SUBJECTS),
-    sent: sent.slice(-MAX_SUBJECTS),
-    unconfirmed: unconfirmed.slice(-MAX_SUBJECTS),
+    problems: problems.slice(-MAX_MESSAGE_LOG_ENTRIES),
+    sent: sent.slice(-MAX_MESSAGE_LOG_ENTRIES),
+    unconfirmed: unconfirmed.slice(-MAX_MESSAGE_LOG_ENTRIES),
   };
 }
 
@@ -218,11 +242,15 @@ function prune(log: MessageLog, nowMs: number): MessageLog {
  * Whether to keep a log entry. The entry of a failure message suppresses duplicates, and has to expire because another
  * node may send the all-clear unnoticed. Keeping it for `FLAP_WINDOW_MS` is safe, because no all-clear comes sooner.
  */
-function isInForce(entry: LogEntry, log: MessageLog, nowMs: number): boolean {
+function isEntryUnexpired(
+  entry: LogEntry,
+  log: MessageLog,
+  nowMs: number,
+): boolean {
   const { subject, topic, atMs } = entry;
   // An all-clear never expires, because a node can return much later with the problem still open in its journal.
   if (topic === "all-clear") return true;
-  if (topic === "warning") return nowMs - atMs < REPEAT_WARNING_MS;
+  if (topic === "warning") return nowMs - atMs < WARNING_REPEAT_INTERVAL_MS;
   if (isFollowedByAllClear(entry, log)) return false;
   const problem = log.problems.find((each) => each.subject === subject);
   if (problem === undefined) return nowMs - atMs < FLAP_WINDOW_MS;
@@ -238,16 +266,16 @@ function isFollowedByAllClear(
   { subject, atMs }: LogEntry,
   { sent }: MessageLog,
 ): boolean {
-  return (entryOf(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
+  return (findLogEntry(sent, subject, "all-clear")?.atMs ?? -Infinity) > atMs;
 }
 
 /** Whether the message of an unconfirmed attempt has neither been delivered since, nor been overtaken by events. */
-function isStillOwed(
+function stillNeedsDelivery(
   { subject, topic, atMs }: LogEntry,
   log: MessageLog,
 ): boolean {
   if (topic !== "all-clear")
-    return entryOf(log.sent, subject, topic) === undefined;
+    return findLogEntry(log.sent, subject, topic) === undefined;
   return log.problems.some(
     (each) => each.subject === subject && each.lastSeenMs < atMs,
   );

@@ -1,13 +1,13 @@
 // A message for people, before it is formatted for a service such as ntfy, Slack or mail.
 
 /** "urgent" should wake somebody up, "high" stand out among other messages, and "quiet" make no sound. */
-export type Priority = "urgent" | "high" | "normal" | "quiet";
+export type MessagePriority = "urgent" | "high" | "normal" | "quiet";
 
 /** Plain text of any length. Each format escapes and shortens it. */
-export interface Message {
+export interface NotifyMessage {
   readonly title: string;
   readonly body: string;
-  readonly priority: Priority;
+  readonly priority: MessagePriority;
   /** The absolute URL that opens when the user taps the notification. */
   readonly link?: string | undefined;
 }

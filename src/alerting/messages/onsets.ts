@@ -6,15 +6,15 @@ import { isAbsent, type ClusterView } from "./view.ts";
  * When each node, the membership or the quorum device failed, on the monotonic clock, or "none" while it is healthy.
  * There is no entry if this node did not see the failure begin.
  */
-export type Onsets = ReadonlyMap<string, number | "none">;
+export type FailureStartTimes = ReadonlyMap<string, number | "none">;
 
-export const noOnsets: Onsets = new Map();
+export const noFailureStartTimes: FailureStartTimes = new Map();
 
-export function followOnsets(
-  before: Onsets,
+export function updateFailureStartTimes(
+  before: FailureStartTimes,
   view: ClusterView,
   nowMs: number,
-): Onsets {
+): FailureStartTimes {
   const onsets = new Map<string, number | "none">();
   const nodes = view.nodes.map(({ subject }) => subject);
   const isCurrent = view.isWorking && view.hasJustResumed !== true;

@@ -3,35 +3,41 @@
 //   firing ◄──► unclear ◄──► recovering ──► over
 //                  ▲                          │
 //                  └──────────────────────────┘
-import { type Problem, problemKinds } from "../../api/messages.ts";
+import { type TrackedProblem, problemKinds } from "../../api/messages.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
-import { type Onsets, observedHealthOf } from "./onsets.ts";
+import { type FailureStartTimes, observedHealthOf } from "./onsets.ts";
 import { isAbsent, isHealthy, type Symptom, type ClusterView } from "./view.ts";
 
-export function followProblems(
-  before: readonly Problem[],
+export function updateProblems(
+  before: readonly TrackedProblem[],
   view: ClusterView,
-  onsets: Onsets,
+  onsets: FailureStartTimes,
   nowMs: number,
-): readonly Problem[] {
+): readonly TrackedProblem[] {
   const bySubject = new Map(before.map((each) => [each.subject, each]));
   for (const symptom of view.symptoms) {
     const known = bySubject.get(symptom.subject) ?? newProblem(symptom, nowMs);
-    bySubject.set(symptom.subject, withSymptom(known, symptom, onsets, nowMs));
+    bySubject.set(symptom.subject, applySymptom(known, symptom, onsets, nowMs));
   }
   return [...bySubject.values()].map((problem) =>
-    recover(noteStops(problem, view), view, nowMs),
+    updateRecovery(recordCleanStops(problem, view), view, nowMs),
   );
 }
 
 /** Marks the phase of a problem as unclear, and an ongoing duration as unknown, after a time without observations. */
-export function afterGap(problem: Problem, nowMs: number): Problem {
+export function afterObservationGap(
+  problem: TrackedProblem,
+  nowMs: number,
+): TrackedProblem {
   if (problem.phase === "over") return problem;
   const lastedMs = problem.beganMs === null ? problem.lastedMs : null;
-  return { ...inPhase(problem, "unclear", nowMs), lastedMs };
+  return { ...withPhase(problem, "unclear", nowMs), lastedMs };
 }
 
-function newProblem({ subject, name, kind }: Symptom, nowMs: number): Problem {
+function newProblem(
+  { subject, name, kind }: Symptom,
+  nowMs: number,
+): TrackedProblem {
   return {
     subject,
     name,
@@ -47,12 +53,12 @@ function newProblem({ subject, name, kind }: Symptom, nowMs: number): Problem {
   };
 }
 
-function withSymptom(
-  known: Problem,
+function applySymptom(
+  known: TrackedProblem,
   { subject, name, kind, firingSinceMs }: Symptom,
-  onsets: Onsets,
+  onsets: FailureStartTimes,
   nowMs: number,
-): Problem {
+): TrackedProblem {
   const isPast = firingSinceMs === undefined;
   const onset = onsets.get(subject);
   // An alert that stays open through several failures can keep the start of the first, so later failures are dated now.
@@ -60,7 +66,7 @@ function withSymptom(
   const beganMs = typeof onset === "number" ? onset : noticedMs;
   const kinds = [known.overallKind, known.kind, kind];
   return {
-    ...inPhase(known, isPast ? "unclear" : "firing", nowMs),
+    ...withPhase(known, isPast ? "unclear" : "firing", nowMs),
     name,
     kind: isPast ? known.kind : kind,
     overallKind: problemKinds.find((each) => kinds.includes(each)),
@@ -76,7 +82,10 @@ function withSymptom(
  * Records which nodes were stopped cleanly while this node has no quorum. In a cluster shutdown, only the node that is
  * left without quorum sees all of those stops.
  */
-function noteStops(problem: Problem, view: ClusterView): Problem {
+function recordCleanStops(
+  problem: TrackedProblem,
+  view: ClusterView,
+): TrackedProblem {
   const { subject, kind, beganMs, stopped = [] } = problem;
   const isInOutage =
     subject === view.self.subject && kind === "no-quorum" && beganMs !== null;
@@ -85,17 +94,21 @@ function noteStops(problem: Problem, view: ClusterView): Problem {
     : problem;
 }
 
-function recover(problem: Problem, view: ClusterView, nowMs: number): Problem {
+function updateRecovery(
+  problem: TrackedProblem,
+  view: ClusterView,
+  nowMs: number,
+): TrackedProblem {
   const { subject, kind, beganMs, lastedMs } = problem;
   if (view.symptoms.some((each) => each.subject === subject)) return problem;
-  if (view.quorum === undefined) return afterGap(problem, nowMs);
-  const next = inPhase(
+  if (view.quorum === undefined) return afterObservationGap(problem, nowMs);
+  const next = withPhase(
     problem,
     phaseWithoutSymptom(problem, view, nowMs),
     nowMs,
   );
   const health = observedHealthOf(subject, view);
-  if (health === "unknown") return afterGap(next, nowMs);
+  if (health === "unknown") return afterObservationGap(next, nowMs);
   // If the quorum device fails again during the incident, count that at once, although its alert waits another 10
   // minutes.
   if (kind === "qdevice" && beganMs === null && isAbsent(subject, view))
@@ -111,10 +124,10 @@ function recover(problem: Problem, view: ClusterView, nowMs: number): Problem {
 }
 
 function phaseWithoutSymptom(
-  { subject, phase, phaseSinceMs }: Problem,
+  { subject, phase, phaseSinceMs }: TrackedProblem,
   view: ClusterView,
   nowMs: number,
-): Problem["phase"] {
+): TrackedProblem["phase"] {
   if (!isHealthy(subject, view)) return "unclear";
   const isCalm =
     phase === "over" ||
@@ -122,11 +135,11 @@ function phaseWithoutSymptom(
   return isCalm ? "over" : "recovering";
 }
 
-function inPhase(
-  problem: Problem,
-  phase: Problem["phase"],
+function withPhase(
+  problem: TrackedProblem,
+  phase: TrackedProblem["phase"],
   nowMs: number,
-): Problem {
+): TrackedProblem {
   return problem.phase === phase
     ? problem
     : { ...problem, phase, phaseSinceMs: nowMs };

@@ -2,26 +2,29 @@
 import * as v from "valibot";
 import { type MessageLog, messageLogSchema } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
-import { emptyLog, exportLog, resumeLog } from "./log.ts";
+import { emptyMessageLog, exportMessageLog, resumeMessageLog } from "./log.ts";
 
-export interface SavedLog extends MessageLog {
+export interface SavedMessageLog extends MessageLog {
   /** When the log was saved, by CLOCK_REALTIME. The other times are relative to that. */
   readonly savedAtMs: number;
 }
 
-export const savedLogSchema = v.object({
+export const savedMessageLogSchema = v.object({
   ...messageLogSchema.entries,
   savedAtMs: v.pipe(v.number(), v.minValue(0)),
 });
 
-export function saveLog(log: MessageLog, now: Instant): SavedLog {
-  return { ...exportLog(log, now.monotonicMs), savedAtMs: now.realtimeMs };
+export function saveMessageLog(log: MessageLog, now: Instant): SavedMessageLog {
+  return {
+    ...exportMessageLog(log, now.monotonicMs),
+    savedAtMs: now.realtimeMs,
+  };
 }
 
-export function restoreLog(
-  log: SavedLog | undefined,
+export function restoreMessageLog(
+  log: SavedMessageLog | undefined,
   now: Instant,
 ): MessageLog {
-  if (log === undefined) return emptyLog;
-  return resumeLog(log, now.realtimeMs - log.savedAtMs, now.monotonicMs);
+  if (log === undefined) return emptyMessageLog;
+  return resumeMessageLog(log, now.realtimeMs - log.savedAtMs, now.monotonicMs);
 }

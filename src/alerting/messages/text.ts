@@ -1,16 +1,16 @@
 // The words of the messages. A lock screen may show only the title, so it names cluster, node and what happened.
 import {
-  type Problem,
+  type TrackedProblem,
   type ProblemKind,
   problemKinds,
 } from "../../api/messages.ts";
 import { type Group, groupBy } from "../../groups.ts";
 import { findingText } from "../../state/health/finding.ts";
-import { meaningOf } from "../../state/health/table.ts";
+import { findingDefinitionOf } from "../../state/health/table.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
 import { durationText, listNames, listText, printable } from "../../text.ts";
-import { ABSENT_FOR_MS } from "../rules/rules.ts";
-import { repeatedFailures } from "../rules/text.ts";
+import { ABSENCE_ALERT_DELAY_MS } from "../rules/rules.ts";
+import { corosyncFlappingSentences } from "../rules/text.ts";
 import type { ClusterView } from "./view.ts";
 import type { Warning } from "./warnings.ts";
 
@@ -20,48 +20,55 @@ export interface MessageText {
 }
 
 /** A verb phrase in singular and plural, such as "is back" and "are back". */
-interface Predicate {
+interface VerbPhrase {
   readonly one: string;
   readonly many?: string;
 }
 
-interface Wording {
-  readonly now: Predicate;
-  readonly past: Predicate;
-  readonly again: Predicate;
+interface ProblemPhrases {
+  readonly now: VerbPhrase;
+  readonly past: VerbPhrase;
+  readonly again: VerbPhrase;
 }
 
 const RUN_WHY_ADVICE = 'Run "votequorum-exporter why" on any node.';
 const RUN_DOCTOR_ADVICE = 'Run "votequorum-exporter doctor" on any node.';
 const MAX_NAMES_IN_TITLE = 3;
 
-const AWAY = { one: "was away", many: "were away" };
-const BACK = { one: "is back", many: "are back" };
-const STOPPED = { one: "was stopped cleanly", many: "were stopped cleanly" };
-const RESET = { one: "was reset", many: "were reset" };
+const WAS_AWAY_PHRASE = { one: "was away", many: "were away" };
+const IS_BACK_PHRASE = { one: "is back", many: "are back" };
+const WAS_STOPPED_PHRASE = {
+  one: "was stopped cleanly",
+  many: "were stopped cleanly",
+};
+const WAS_RESET_PHRASE = { one: "was reset", many: "were reset" };
 
-const wordings: Readonly<Record<ProblemKind, Wording>> = {
+const phrasesByProblemKind: Readonly<Record<ProblemKind, ProblemPhrases>> = {
   "no-quorum": {
     now: { one: "has lost quorum", many: "have lost quorum" },
     past: { one: "had no quorum" },
-    again: BACK,
+    again: IS_BACK_PHRASE,
   },
   "not-answering": {
     now: { one: "has no working corosync", many: "have no working corosync" },
     past: { one: "had no working corosync" },
-    again: BACK,
+    again: IS_BACK_PHRASE,
   },
   vanished: {
     now: { one: "is down or cut off", many: "are down or cut off" },
-    past: AWAY,
-    again: BACK,
+    past: WAS_AWAY_PHRASE,
+    again: IS_BACK_PHRASE,
   },
   absent: {
     now: { one: "has not come back", many: "have not come back" },
-    past: AWAY,
-    again: BACK,
+    past: WAS_AWAY_PHRASE,
+    again: IS_BACK_PHRASE,
   },
-  reset: { now: RESET, past: RESET, again: BACK },
+  reset: {
+    now: WAS_RESET_PHRASE,
+    past: WAS_RESET_PHRASE,
+    again: IS_BACK_PHRASE,
+  },
   stuck: {
     now: { one: "is stuck" },
     past: { one: "was stuck" },
@@ -76,30 +83,30 @@ const wordings: Readonly<Record<ProblemKind, Wording>> = {
 
 /** @param alike all problems of the kind of `first`, as any node has seen them */
 export function problemText(
-  first: Problem,
-  alike: readonly Problem[],
+  first: TrackedProblem,
+  alike: readonly TrackedProblem[],
   view: ClusterView,
 ): MessageText {
   const { kind } = first;
-  const problems = perSubject(alike);
+  const problems = mergeProblemsBySubject(alike);
   const title =
     kind === "no-quorum" && isEveryNode(problems, view)
       ? "no node has quorum"
-      : headline(problems, wordings[kind].now, view);
-  return textOf(view, title, [
+      : headline(problems, phrasesByProblemKind[kind].now, view);
+  return buildMessageText(view, title, [
     ...affectedNodesLine(problems, view),
-    details(first, problems, view).join(" "),
+    problemDetailSentences(first, problems, view).join(" "),
     kind === "qdevice" ? RUN_DOCTOR_ADVICE : RUN_WHY_ADVICE,
   ]);
 }
 
 export function flappingText(
-  flapping: readonly Problem[],
+  flapping: readonly TrackedProblem[],
   view: ClusterView,
 ): MessageText {
-  const problems = perSubject(flapping.map(inRetrospect));
+  const problems = mergeProblemsBySubject(flapping.map(withOverallKind));
   const failing = { one: "keeps failing", many: "keep failing" };
-  return textOf(view, headline(problems, failing, view), [
+  return buildMessageText(view, headline(problems, failing, view), [
     ...historySentences(problems, view),
     RUN_WHY_ADVICE,
   ]);
@@ -107,26 +114,30 @@ export function flappingText(
 
 /** @param lasting the problems that are not over yet */
 export function allClearText(
-  over: readonly Problem[],
-  lasting: readonly Problem[],
+  over: readonly TrackedProblem[],
+  lasting: readonly TrackedProblem[],
   view: ClusterView,
 ): MessageText {
-  const problems = perSubject(over.map(inRetrospect));
-  const missing = missingNames(view);
-  const remaining = perSubject(lasting)
+  const problems = mergeProblemsBySubject(over.map(withOverallKind));
+  const missing = missingNodeNames(view);
+  const remaining = mergeProblemsBySubject(lasting)
     .filter(({ name }) => !missing.includes(name))
-    .map(({ name, kind }) => `${name} ${wordings[kind].now.one}`);
+    .map(({ name, kind }) => `${name} ${phrasesByProblemKind[kind].now.one}`);
   const isWhole = missing.length === 0 && remaining.length === 0;
   const isLate = !problems.some(({ wasAnnounced }) => wasAnnounced);
-  return textOf(view, allClearTitle(problems, { isWhole, isLate }, view), [
-    ...cleanStopLine(over, view),
-    ...historySentences(problems, view),
-    ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
-    ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
-    ...(isLate
-      ? [isWhole ? `This is already over. ${RUN_WHY_ADVICE}` : RUN_WHY_ADVICE]
-      : []),
-  ]);
+  return buildMessageText(
+    view,
+    allClearTitle(problems, { isWhole, isLate }, view),
+    [
+      ...cleanStopLine(over, view),
+      ...historySentences(problems, view),
+      ...(missing.length > 0 ? [`Still missing: ${missing.join(", ")}.`] : []),
+      ...(remaining.length > 0 ? [`Not over: ${listText(remaining)}.`] : []),
+      ...(isLate
+        ? [isWhole ? `This is already over. ${RUN_WHY_ADVICE}` : RUN_WHY_ADVICE]
+        : []),
+    ],
+  );
 }
 
 export function warningText(
@@ -134,7 +145,7 @@ export function warningText(
   warnings: readonly Warning[],
   view: ClusterView,
 ): MessageText {
-  return textOf(view, meaningOf(first.finding).headline, [
+  return buildMessageText(view, findingDefinitionOf(first.finding).headline, [
     ...warnings.map(
       ({ finding, peerName = view.self.name }) =>
         `On ${peerName}: ${findingText(finding)}`,
@@ -145,7 +156,7 @@ export function warningText(
 
 /** Returns a line that lists all affected nodes, if the title has no room for them. */
 function affectedNodesLine(
-  problems: readonly Problem[],
+  problems: readonly TrackedProblem[],
   view: ClusterView,
 ): readonly string[] {
   const isShortened =
@@ -155,7 +166,7 @@ function affectedNodesLine(
 
 /** Which nodes were stopped while others had no quorum. */
 function cleanStopLine(
-  problems: readonly Problem[],
+  problems: readonly TrackedProblem[],
   view: ClusterView,
 ): readonly string[] {
   const nodes = view.nodes.filter(({ subject }) =>
@@ -164,14 +175,14 @@ function cleanStopLine(
   if (nodes.length === 0) return [];
   return isEveryNode(nodes, view)
     ? ["All nodes were down after a clean stop."]
-    : [`${listNames(nodes)} ${conjugate(STOPPED, nodes)}.`];
+    : [`${listNames(nodes)} ${singularOrPlural(WAS_STOPPED_PHRASE, nodes)}.`];
 }
 
 /**
  * Describes a quorum loss. Nodes that stopped cleanly are named as such. Other missing nodes are only called unreachable,
  * because they may be down or cut off.
  */
-function lossDetails(
+function quorumLossSentences(
   who: string,
   votes: string,
   view: ClusterView,
@@ -188,25 +199,27 @@ function lossDetails(
       ? `${who} cannot reach ${listNames(silent)}, has ${votes}, and may be fenced.`
       : `${who} has ${votes} and may be fenced.`,
     ...(stopped.length > 0
-      ? [`${listNames(stopped)} ${conjugate(STOPPED, stopped)}.`]
+      ? [
+          `${listNames(stopped)} ${singularOrPlural(WAS_STOPPED_PHRASE, stopped)}.`,
+        ]
       : []),
     ...(lacksQdeviceVote ? ["The vote of the quorum device is missing."] : []),
   ];
 }
 
-function details(
-  { kind }: Problem,
-  problems: readonly Problem[],
+function problemDetailSentences(
+  { kind }: TrackedProblem,
+  problems: readonly TrackedProblem[],
   view: ClusterView,
 ): readonly string[] {
   const { self, quorum } = view;
   if (quorum === undefined || kind === "not-answering")
     return [
       `corosync does not answer on ${self.name}, which may be fenced.`,
-      ...repeatedFailures(view.corosyncFailures),
+      ...corosyncFlappingSentences(view.corosyncFailures),
     ];
   const votes = `${quorum.totalVotes} of ${quorum.expectedVotes} votes`;
-  const absent = missingNames(view);
+  const absent = missingNodeNames(view);
   const missing = absent.length > 0 ? [`Missing: ${absent.join(", ")}.`] : [];
   const status = [
     `The cluster has quorum with ${votes}.`,
@@ -221,7 +234,7 @@ function details(
   const wereWatched = problems.every(({ lastedMs }) => lastedMs !== null);
   switch (kind) {
     case "no-quorum":
-      return lossDetails(isAlone ? "It" : self.name, votes, view);
+      return quorumLossSentences(isAlone ? "It" : self.name, votes, view);
     case "stuck":
       return [
         `Cluster services on ${self.name} are blocked although corosync reports quorum, and nodes may be reset.`,
@@ -242,24 +255,29 @@ function details(
     case "absent":
     case "qdevice":
       return [
-        `This has lasted for at least ${durationText(Math.min(...problems.map(ageMs)))}.`,
+        `This has lasted for at least ${durationText(Math.min(...problems.map(problemAgeMs)))}.`,
         ...status,
       ];
   }
 }
 
-function ageMs({ beganMs, lastSeenMs, lastedMs }: Problem): number {
+function problemAgeMs({
+  beganMs,
+  lastSeenMs,
+  lastedMs,
+}: TrackedProblem): number {
   const ms = lastSeenMs - (beganMs ?? lastSeenMs);
   // Cap the age if this process did not see the problem begin, because the wall clock may have been set since.
-  return lastedMs === null ? Math.min(ms, ABSENT_FOR_MS) : ms;
+  return lastedMs === null ? Math.min(ms, ABSENCE_ALERT_DELAY_MS) : ms;
 }
 
 function allClearTitle(
-  problems: readonly Problem[],
+  problems: readonly TrackedProblem[],
   { isWhole, isLate }: { readonly isWhole: boolean; readonly isLate: boolean },
   view: ClusterView,
 ): string {
-  const isListed = (problem: Problem) => !isRemoved(problem, view);
+  const isListed = (problem: TrackedProblem) =>
+    !isRemovedFromConfig(problem, view);
   const listed = problems.filter(isListed);
   const kind = problemKinds.find((each) =>
     listed.some((problem) => problem.kind === each),
@@ -268,46 +286,49 @@ function allClearTitle(
     const removed = { one: "was removed", many: "were removed" };
     return headline(problems, removed, view);
   }
-  const { past, again } = wordings[kind];
+  const { past, again } = phrasesByProblemKind[kind];
   const ofKind = listed.filter((problem) => problem.kind === kind);
   if (isLate)
-    return `${headline(ofKind, past, view)} and ${conjugate(again, ofKind)}`;
-  const nodes = listed.filter(isNode);
+    return `${headline(ofKind, past, view)} and ${singularOrPlural(again, ofKind)}`;
+  const nodes = listed.filter(isNodeProblem);
   if (nodes.length === 0) return headline(ofKind, again, view);
   return headline(isWhole ? view.nodes : nodes, again, view);
 }
 
 /** Writes one sentence for each group of subjects to which the same thing happened. */
 function historySentences(
-  problems: readonly Problem[],
+  problems: readonly TrackedProblem[],
   view: ClusterView,
 ): readonly string[] {
   const groups = groupBy(problems, (problem) =>
     [
-      wordings[problem.kind].past.one,
+      phrasesByProblemKind[problem.kind].past.one,
       problem.count,
       problem.wasReset,
       problem.lastedMs === null,
-      isRemoved(problem, view),
+      isRemovedFromConfig(problem, view),
     ].join(),
   );
   return [...groups.values()].map((group) => {
     const [first] = group;
     const { kind, wasReset } = first;
     const clauses = [
-      conjugate(wordings[kind].past, group) + durationAndCountText(group),
-      ...(wasReset && kind !== "reset" ? [conjugate(RESET, group)] : []),
-      ...(isRemoved(first, view) ? ["left the configuration"] : []),
+      singularOrPlural(phrasesByProblemKind[kind].past, group) +
+        durationAndCountText(group),
+      ...(wasReset && kind !== "reset"
+        ? [singularOrPlural(WAS_RESET_PHRASE, group)]
+        : []),
+      ...(isRemovedFromConfig(first, view) ? ["left the configuration"] : []),
     ];
     const sentence = `${listNames(group)} ${listText(clauses)}.`;
-    return isNode(first)
+    return isNodeProblem(first)
       ? sentence
       : sentence.charAt(0).toUpperCase() + sentence.slice(1);
   });
 }
 
 /** How long or how often the problems occurred: " for 95 s", or " 7 times (4 min in all)". */
-function durationAndCountText(group: Group<Problem>): string {
+function durationAndCountText(group: Group<TrackedProblem>): string {
   const [{ count }] = group;
   const times = count > 1 ? ` ${count} times` : "";
   const durations = group.flatMap(({ lastedMs }) => lastedMs ?? []);
@@ -318,7 +339,7 @@ function durationAndCountText(group: Group<Problem>): string {
   return count > 1 ? `${times} (${lasted} in all)` : ` for ${lasted}`;
 }
 
-function inRetrospect(problem: Problem): Problem {
+function withOverallKind(problem: TrackedProblem): TrackedProblem {
   return { ...problem, kind: problem.overallKind ?? problem.kind };
 }
 
@@ -326,7 +347,9 @@ function inRetrospect(problem: Problem): Problem {
  * Merges the reports of several nodes about the same problem, with the count and duration from the node that saw the most
  * of it. The result is sorted by node ID.
  */
-function perSubject(problems: readonly Problem[]): readonly Problem[] {
+function mergeProblemsBySubject(
+  problems: readonly TrackedProblem[],
+): readonly TrackedProblem[] {
   return [...groupBy(problems, ({ subject }) => subject).values()]
     .map((group) => ({
       ...group.reduce((a, b) => (byMostObserved(a, b) <= 0 ? a : b)),
@@ -339,7 +362,7 @@ function perSubject(problems: readonly Problem[]): readonly Problem[] {
     );
 }
 
-function byMostObserved(a: Problem, b: Problem): number {
+function byMostObserved(a: TrackedProblem, b: TrackedProblem): number {
   return (
     b.count - a.count ||
     problemKinds.indexOf(a.kind) - problemKinds.indexOf(b.kind) ||
@@ -347,17 +370,20 @@ function byMostObserved(a: Problem, b: Problem): number {
   );
 }
 
-type Named = Pick<Problem, "subject" | "name">;
+type NamedSubject = Pick<TrackedProblem, "subject" | "name">;
 
 function headline(
-  subjects: readonly Named[],
-  predicate: Predicate,
+  subjects: readonly NamedSubject[],
+  predicate: VerbPhrase,
   view: ClusterView,
 ): string {
-  return `${namesInTitle(subjects, view)} ${conjugate(predicate, subjects)}`;
+  return `${namesInTitle(subjects, view)} ${singularOrPlural(predicate, subjects)}`;
 }
 
-function namesInTitle(subjects: readonly Named[], view: ClusterView): string {
+function namesInTitle(
+  subjects: readonly NamedSubject[],
+  view: ClusterView,
+): string {
   const names = subjects.map(({ name }) => name);
   if (isEveryNode(subjects, view))
     return names.length === 2 ? "both nodes" : `all ${names.length} nodes`;
@@ -366,15 +392,15 @@ function namesInTitle(subjects: readonly Named[], view: ClusterView): string {
   return listText([...shown, `${names.length - shown.length} more nodes`]);
 }
 
-function conjugate(
-  { one, many = one }: Predicate,
-  subjects: readonly Named[],
+function singularOrPlural(
+  { one, many = one }: VerbPhrase,
+  subjects: readonly NamedSubject[],
 ): string {
   return subjects.length === 1 ? one : many;
 }
 
 function isEveryNode(
-  subjects: readonly Named[],
+  subjects: readonly NamedSubject[],
   { nodes }: ClusterView,
 ): boolean {
   return (
@@ -385,23 +411,27 @@ function isEveryNode(
   );
 }
 
-function isNode({ kind }: Problem): boolean {
+function isNodeProblem({ kind }: TrackedProblem): boolean {
   return kind !== "stuck" && kind !== "qdevice";
 }
 
-function isRemoved(problem: Problem, { nodes, quorum }: ClusterView): boolean {
+function isRemovedFromConfig(
+  problem: TrackedProblem,
+  { nodes, quorum }: ClusterView,
+): boolean {
   if (problem.kind === "qdevice") return quorum?.qdevice.isRegistered === false;
   return (
-    isNode(problem) && !nodes.some(({ subject }) => subject === problem.subject)
+    isNodeProblem(problem) &&
+    !nodes.some(({ subject }) => subject === problem.subject)
   );
 }
 
-function missingNames({ nodes }: ClusterView): readonly string[] {
+function missingNodeNames({ nodes }: ClusterView): readonly string[] {
   return nodes.filter(({ isMember }) => !isMember).map(({ name }) => name);
 }
 
 /** Builds title and body without control characters, so that a line break in a name cannot add a line. */
-function textOf(
+function buildMessageText(
   view: ClusterView,
   title: string,
   lines: readonly string[],

@@ -3,18 +3,18 @@
 // "node/3", which is how nodes recognize each other's messages.
 import {
   type Alert,
-  awaitedPeers,
+  peersStillAway,
   isOpen,
   type Labels,
 } from "../rules/alert.ts";
-import type { Availability } from "../rules/availability.ts";
-import { keepsFailing } from "../rules/corosync-failures.ts";
-import type { Departures } from "../rules/departures.ts";
+import type { ClusterAvailability } from "../rules/availability.ts";
+import { isCorosyncFlapping } from "../rules/corosync-failures.ts";
+import type { NodeDepartures } from "../rules/departures.ts";
 import { FLAP_WINDOW_MS } from "../rules/flapping.ts";
 import { anyMemberLacksQdevice } from "../rules/qdevice.ts";
-import { isReset, revealsClone } from "../rules/rules.ts";
+import { isHostReset, revealsClonedHost } from "../rules/rules.ts";
 import { nodeLabels } from "../rules/text.ts";
-import type { Problem, ProblemKind } from "../../api/messages.ts";
+import type { TrackedProblem, ProblemKind } from "../../api/messages.ts";
 import type { Instant } from "../../instant.ts";
 import type { Change } from "../../state/quorum/change.ts";
 import { type CurrentQuorum, isMember } from "../../state/quorum/current.ts";
@@ -22,10 +22,10 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import { displayName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 
-interface ViewSources {
+interface ClusterViewSources {
   readonly alerts: readonly Alert[];
-  readonly availability: Availability;
-  readonly departures: Departures;
+  readonly availability: ClusterAvailability;
+  readonly departures: NodeDepartures;
   /** The changes since the previous view. */
   readonly changes: readonly Change[];
   readonly state: State;
@@ -36,9 +36,9 @@ interface ViewSources {
 
 export interface ClusterView {
   readonly clusterName: string;
-  readonly self: ViewedNode;
+  readonly self: ClusterViewNode;
   /** All nodes, including this one, sorted by ID. */
-  readonly nodes: readonly ViewedNode[];
+  readonly nodes: readonly ClusterViewNode[];
   /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: CurrentQuorum | undefined;
   /** Whether the cluster works on this node. */
@@ -69,12 +69,18 @@ export interface ClusterView {
   readonly symptoms: readonly Symptom[];
 }
 
-export interface ViewedNode extends Pick<Problem, "subject" | "name"> {
+export interface ClusterViewNode extends Pick<
+  TrackedProblem,
+  "subject" | "name"
+> {
   readonly nodeId: number;
   readonly isMember: boolean;
 }
 
-export interface Symptom extends Pick<Problem, "subject" | "name" | "kind"> {
+export interface Symptom extends Pick<
+  TrackedProblem,
+  "subject" | "name" | "kind"
+> {
   /** When the symptom began, on the monotonic clock. It is undefined for one that was over by the time it was noticed. */
   readonly firingSinceMs: number | undefined;
 }
@@ -82,21 +88,26 @@ export interface Symptom extends Pick<Problem, "subject" | "name" | "kind"> {
 type ViewWithoutSymptoms = Omit<ClusterView, "symptoms">;
 
 /** corosync is reported as not answering only after this time, because network trouble can make it late for a poll. */
-const SILENT_MS = 30_000;
+const NOT_ANSWERING_AFTER_MS = 30_000;
 
-const MEMBERSHIP = { subject: "membership", name: "cluster membership" };
-const QDEVICE = { subject: "qdevice", name: "the quorum device" };
+const MEMBERSHIP_SUBJECT = {
+  subject: "membership",
+  name: "cluster membership",
+};
+const QDEVICE_SUBJECT = { subject: "qdevice", name: "the quorum device" };
 
 /** Returns undefined until it is known which node of which cluster this is. */
-export function viewOf(sources: ViewSources): ClusterView | undefined {
+export function buildClusterView(
+  sources: ClusterViewSources,
+): ClusterView | undefined {
   const { alerts, availability, departures, state, quorum, now } = sources;
   const clusterName = nodeLabels(state, sources.externalLabels)?.[
     "cluster_name"
   ];
   const ownId = state.infos[0]?.nodeId ?? state.config?.ownNodeId;
   if (ownId === undefined || clusterName === undefined) return undefined;
-  const memberIds = memberIdsOf(sources);
-  const nodeOf = (nodeId: number): ViewedNode => ({
+  const memberIds = confirmedMemberIds(sources);
+  const nodeOf = (nodeId: number): ClusterViewNode => ({
     nodeId,
     subject: `node/${nodeId}`,
     name: displayName(state.config, nodeId),
@@ -115,15 +126,18 @@ export function viewOf(sources: ViewSources): ClusterView | undefined {
       availability.condition === "gone" &&
       now.monotonicMs - departures.joinedAtMs >= FLAP_WINDOW_MS,
     hasJustResumed:
-      now.monotonicMs - availability.failures.endedAtMs < SILENT_MS,
+      now.monotonicMs - availability.failures.endedAtMs <
+      NOT_ANSWERING_AFTER_MS,
     corosyncFailures: availability.failures.inARow,
     downSinceMs: availability.downSince?.monotonicMs,
     absent: [
       ...missing,
-      ...(anyMemberLacksQdevice(state) ? [QDEVICE] : []),
+      ...(anyMemberLacksQdevice(state) ? [QDEVICE_SUBJECT] : []),
     ].map(({ subject }) => subject),
-    stopped: stoppedIdsOf(ownId, sources).map((id) => nodeOf(id).subject),
-    isClone: sources.changes.some(revealsClone),
+    stopped: cleanlyStoppedNodeIds(ownId, sources).map(
+      (id) => nodeOf(id).subject,
+    ),
+    isClone: sources.changes.some(revealsClonedHost),
   };
   const symptoms = alerts
     .filter(isOpen)
@@ -148,9 +162,9 @@ export function isAbsent(subject: string, view: ClusterView): boolean {
   return isForgotten || absent.includes(subject);
 }
 
-function stoppedIdsOf(
+function cleanlyStoppedNodeIds(
   ownId: number,
-  { departures, changes }: ViewSources,
+  { departures, changes }: ClusterViewSources,
 ): readonly number[] {
   const hasStopped = changes.some(
     (change) =>
@@ -164,7 +178,10 @@ function stoppedIdsOf(
  * Returns the nodes that both corosync's callback and the last poll list as members. They learn of a change at different
  * times.
  */
-function memberIdsOf({ state, quorum }: ViewSources): readonly number[] {
+function confirmedMemberIds({
+  state,
+  quorum,
+}: ClusterViewSources): readonly number[] {
   return (quorum?.nodes ?? [])
     .filter(isMember)
     .map(({ nodeId }) => nodeId)
@@ -174,24 +191,24 @@ function memberIdsOf({ state, quorum }: ViewSources): readonly number[] {
 function symptomsOf(
   alert: Alert,
   view: ViewWithoutSymptoms,
-  sources: ViewSources,
+  sources: ClusterViewSources,
 ): readonly Symptom[] {
   const { changes } = sources;
   const hasQuorum = view.quorum?.quorate === true;
   const away = view.nodes.filter(
     (node) =>
       !node.isMember &&
-      awaitedPeers(alert).some(({ nodeId }) => nodeId === node.nodeId),
+      peersStillAway(alert).some(({ nodeId }) => nodeId === node.nodeId),
   );
   switch (alert.name) {
     case "CorosyncQuorumLost":
       return hasQuorum && changes.some(({ kind }) => kind === "quorum-lost")
         ? [pastSymptom("no-quorum", view)]
-        : outageOf(alert, view, sources);
+        : outageSymptoms(alert, view, sources);
     case "CorosyncMembershipStuck":
-      return outageOf(alert, view, sources);
+      return outageSymptoms(alert, view, sources);
     case "CorosyncNodeReset":
-      return changes.some(isReset) ? [pastSymptom("reset", view)] : [];
+      return changes.some(isHostReset) ? [pastSymptom("reset", view)] : [];
     case "CorosyncPeerVanished": {
       const stoppedIds = [
         ...(alert.stoppedIds ?? []),
@@ -205,7 +222,9 @@ function symptomsOf(
     case "CorosyncNodeLost":
       return hasQuorum ? firingSymptoms(alert, "absent", away) : [];
     case "CorosyncQdeviceNotVoting":
-      return hasQuorum ? firingSymptoms(alert, "qdevice", [QDEVICE]) : [];
+      return hasQuorum
+        ? firingSymptoms(alert, "qdevice", [QDEVICE_SUBJECT])
+        : [];
   }
 }
 
@@ -213,17 +232,17 @@ function symptomsOf(
  * Returns the symptoms of the outage as it is now, for the message to name. The alert does not tell, because it stays
  * open when the outage changes, for example from no quorum to a crash.
  */
-function outageOf(
+function outageSymptoms(
   alert: Alert,
   { self, nodes, quorum, hasJustResumed = false }: ViewWithoutSymptoms,
-  { state, availability, now }: ViewSources,
+  { state, availability, now }: ClusterViewSources,
 ): readonly Symptom[] {
   const since = (beganAt = alert.beganAt): Alert => ({ ...alert, beganAt });
   if (quorum === undefined) {
     const answeredAt = state.polledAt ?? availability.downSince ?? now;
     const isSilent =
-      now.monotonicMs - answeredAt.monotonicMs >= SILENT_MS ||
-      keepsFailing(availability.failures);
+      now.monotonicMs - answeredAt.monotonicMs >= NOT_ANSWERING_AFTER_MS ||
+      isCorosyncFlapping(availability.failures);
     return isSilent
       ? firingSymptoms(since(answeredAt), "not-answering", [self])
       : [];
@@ -241,14 +260,14 @@ function outageOf(
     quorum.blockedSince !== undefined ||
     (availability.isLasting && !hasJustResumed);
   return isStuck
-    ? firingSymptoms(since(quorum.blockedSince), "stuck", [MEMBERSHIP])
+    ? firingSymptoms(since(quorum.blockedSince), "stuck", [MEMBERSHIP_SUBJECT])
     : [];
 }
 
 function firingSymptoms(
   { phase, beganAt }: Alert,
   kind: ProblemKind,
-  subjects: readonly Pick<Problem, "subject" | "name">[],
+  subjects: readonly Pick<TrackedProblem, "subject" | "name">[],
 ): readonly Symptom[] {
   if (phase.kind !== "firing") return [];
   return subjects.map(({ subject, name }) => ({

@@ -1,7 +1,10 @@
 // Tracks the findings that are sent as quiet messages if they last: a degraded ring, and problems of the exporters.
-import { findings } from "../../state/health/explain.ts";
+import { detectAllFindings } from "../../state/health/explain.ts";
 import type { Finding } from "../../state/health/finding.ts";
-import { meaningOf, worstFirst } from "../../state/health/table.ts";
+import {
+  findingDefinitionOf,
+  sortFindingsWorstFirst,
+} from "../../state/health/table.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
@@ -29,30 +32,32 @@ export interface Warning {
  * A finding that becomes a warning if it lasts. `sinceMs` defaults to when it is first seen, and `subject` to
  * "warning/CODE".
  */
-export type Concern = Pick<Warning, "finding"> & Partial<Warning>;
+export type WarningCandidate = Pick<Warning, "finding"> & Partial<Warning>;
 
 /** Times are on the monotonic clock. */
-export interface Warnings {
+export interface WarningState {
   /** The warnings that hold now, the worst first. */
   readonly present: readonly Warning[];
   readonly checkedAtMs: number;
 }
 
-export const noWarnings: Warnings = { present: [], checkedAtMs: -Infinity };
+export const noWarnings: WarningState = { present: [], checkedAtMs: -Infinity };
 
-export function followWarnings(
-  before: Warnings,
+export function updateWarnings(
+  before: WarningState,
   state: State,
   quorum: CurrentQuorum | undefined,
   now: Instant,
-  aboutExporters: () => readonly Concern[] = () => [],
-): Warnings {
+  aboutExporters: () => readonly WarningCandidate[] = () => [],
+): WarningState {
   const nowMs = now.monotonicMs;
   if (quorum?.quorate !== true) return noWarnings;
   if (nowMs - before.checkedAtMs < CHECK_INTERVAL_MS) return before;
-  const aboutRing = worstFirst(findings(state, quorum, now))
-    .filter((finding) => meaningOf(finding).effect === "degraded")
-    .map((finding): Concern => ({ finding }));
+  const aboutRing = sortFindingsWorstFirst(
+    detectAllFindings(state, quorum, now),
+  )
+    .filter((finding) => findingDefinitionOf(finding).effect === "degraded")
+    .map((finding): WarningCandidate => ({ finding }));
   const present = [...aboutRing, ...aboutExporters()].map((concern) => {
     const { subject = `warning/${concern.finding.code}`, peerName } = concern;
     const known = before.present.find(

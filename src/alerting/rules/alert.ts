@@ -14,7 +14,7 @@ export const RESOLVE_AFTER_MS = 30_000;
 /**
  * After a restart, an unconfirmed alert is not announced for this long, so that corosync can start and join the cluster.
  */
-const CONFIRM_WITHIN_MS = 60_000;
+const UNCONFIRMED_HOLD_MS = 60_000;
 
 export const alertNames = [
   "CorosyncQuorumLost",
@@ -45,7 +45,7 @@ export interface Notification {
   readonly endsAtMs: number | undefined;
 }
 
-export interface Peer {
+export interface PeerNode {
   readonly nodeId: number;
   readonly nodeName: string;
 }
@@ -54,10 +54,10 @@ export interface Peer {
 export interface AlertSubject {
   readonly name: AlertName;
   /** The nodes that the alert is about, sorted by ID. Empty if it is about this node. */
-  readonly peers: readonly Peer[];
+  readonly peers: readonly PeerNode[];
 }
 
-export type Phase =
+export type AlertPhase =
   /** The alert is not known to be open, although a previous process may have been killed before it could record it. */
   | { readonly kind: "idle" }
   /** The condition holds, but not yet for long enough. */
@@ -70,9 +70,9 @@ export type Phase =
   | { readonly kind: "resolved"; readonly endsAtMs: number };
 
 export interface Alert extends AlertSubject {
-  readonly phase: Phase;
+  readonly phase: AlertPhase;
   /** The condition as last observed. An unsent "resolved" notification is held back unless this is `gone`. */
-  readonly condition?: Condition;
+  readonly condition?: AlertCondition;
   /** How often the alert has opened in quick succession, including this time. Used to detect flapping. */
   readonly incidentsInARow?: number | undefined;
   /**
@@ -97,7 +97,7 @@ export interface Alert extends AlertSubject {
   readonly acceptedLabels?: Labels | undefined;
 }
 
-export type Condition =
+export type AlertCondition =
   | "present"
   /** What raised the alert is gone, but the node is not healthy either. */
   | "unclear"
@@ -106,15 +106,15 @@ export type Condition =
   | "unknown";
 
 /** Identifies an alert, such as "CorosyncQuorumLost" or "CorosyncPeerVanished/4/5". */
-export function keyOf({ name, peers }: AlertSubject): string {
+export function alertKey({ name, peers }: AlertSubject): string {
   return [name, ...peers.map(({ nodeId }) => nodeId)].join("/");
 }
 
 /** The nodes of the alert that have not come back yet. */
-export function awaitedPeers({
+export function peersStillAway({
   peers,
   returnedIds = [],
-}: Alert): readonly Peer[] {
+}: Alert): readonly PeerNode[] {
   return peers.filter(({ nodeId }) => !returnedIds.includes(nodeId));
 }
 
@@ -149,15 +149,15 @@ export function isOpen({ phase }: Pick<Alert, "phase">): boolean {
 }
 
 /** Whether the alert fires, or has been unconfirmed for longer than a restart explains. */
-export function shouldBeAnnounced(phase: Phase, now: Instant): boolean {
+export function shouldBeAnnounced(phase: AlertPhase, now: Instant): boolean {
   return (
     phase.kind === "firing" ||
-    (phase.kind === "unconfirmed" && hasLasted(phase, CONFIRM_WITHIN_MS, now))
+    (phase.kind === "unconfirmed" && hasLasted(phase, UNCONFIRMED_HOLD_MS, now))
   );
 }
 
 /** Whether the alert resolved so recently that firing again would count towards flapping. */
-export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
+export function hasResolvedRecently({ phase }: Alert, now: Instant): boolean {
   return (
     phase.kind === "resolved" &&
     now.realtimeMs - phase.endsAtMs < FLAP_WINDOW_MS
@@ -167,10 +167,10 @@ export function hasJustEnded({ phase }: Alert, now: Instant): boolean {
 /** @param forMs how long the alert stays pending, like `for` in a Prometheus rule */
 export function nextPhase(
   { phase, openedAtMs, incidentsInARow = 1 }: Alert,
-  condition: Condition,
+  condition: AlertCondition,
   forMs: number,
   now: Instant,
-): Phase {
+): AlertPhase {
   if (condition === "unknown") return phase;
   // A flapping alert resolves only after a whole flap window without a failure.
   const resolveAfterMs = isFlapping(incidentsInARow)
@@ -178,7 +178,7 @@ export function nextPhase(
     : RESOLVE_AFTER_MS;
   switch (phase.kind) {
     case "idle":
-      return condition === "gone" ? resolvedAt(openedAtMs, now) : phase;
+      return condition === "gone" ? resolvedPhase(openedAtMs, now) : phase;
     case "pending":
       if (condition !== "present") return { kind: "idle" };
       return hasLasted(phase, forMs, now) ? { kind: "firing" } : phase;
@@ -187,16 +187,16 @@ export function nextPhase(
     case "recovering":
       return nextOpenPhase(phase, condition, resolveAfterMs, now);
     case "resolved":
-      return resolvedAt(phase.endsAtMs, now);
+      return resolvedPhase(phase.endsAtMs, now);
   }
 }
 
 function nextOpenPhase(
-  phase: Phase,
-  condition: Exclude<Condition, "unknown">,
+  phase: AlertPhase,
+  condition: Exclude<AlertCondition, "unknown">,
   resolveAfterMs: number,
   now: Instant,
-): Phase {
+): AlertPhase {
   switch (condition) {
     case "present":
       return { kind: "firing" };
@@ -208,7 +208,7 @@ function nextOpenPhase(
       if (phase.kind !== "recovering")
         return { kind: "recovering", since: now };
       return hasLasted(phase, resolveAfterMs, now)
-        ? resolvedAt(onPresentClock(phase.since, now), now)
+        ? resolvedPhase(toCurrentRealtimeMs(phase.since, now), now)
         : phase;
   }
 }
@@ -217,12 +217,12 @@ function nextOpenPhase(
  * Moves an end time that is in the future, as after the clock was set back, into the past. Otherwise Alertmanager would
  * keep the alert firing until then.
  */
-function resolvedAt(ms: number, { realtimeMs }: Instant): Phase {
+function resolvedPhase(ms: number, { realtimeMs }: Instant): AlertPhase {
   const endsAtMs = ms > realtimeMs ? realtimeMs - RESOLVE_AFTER_MS : ms;
   return { kind: "resolved", endsAtMs };
 }
 
-function onPresentClock({ monotonicMs }: Instant, now: Instant): number {
+function toCurrentRealtimeMs({ monotonicMs }: Instant, now: Instant): number {
   return Math.round(now.realtimeMs - (now.monotonicMs - monotonicMs));
 }
 

@@ -1,16 +1,19 @@
 // Tracks whether the cluster works on this node, and for how long it has not, whatever the cause. Alerts resolve and
 // all-clears are sent only while it works.
-import { mayBeFailing, outages } from "../../state/health/outages.ts";
+import {
+  hasEarlyFailureSigns,
+  outageFindings,
+} from "../../state/health/outages.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import type { State } from "../../state/quorum/state.ts";
-import { type Condition, hasLasted } from "./alert.ts";
+import { type AlertCondition, hasLasted } from "./alert.ts";
 import {
   type CorosyncFailures,
-  followFailures,
-  hasFailed,
-  keepsFailing,
-  noFailures,
+  updateCorosyncFailures,
+  hasCorosyncFailed,
+  isCorosyncFlapping,
+  noCorosyncFailures,
 } from "./corosync-failures.ts";
 
 /**
@@ -19,7 +22,7 @@ import {
  */
 const LASTING_OUTAGE_MS = 120_000;
 
-export interface Availability {
+export interface ClusterAvailability {
   readonly isWorking: boolean;
   /**
    * Since when this process has seen an outage without interruption. A clean stop of corosync does not count as an
@@ -32,30 +35,30 @@ export interface Availability {
    * Replaces the condition of any alert whose own cause is gone, so that alerts resolve only while the cluster works and
    * shows no sign of another failure.
    */
-  readonly condition: Exclude<Condition, "present">;
+  readonly condition: Exclude<AlertCondition, "present">;
   readonly failures: CorosyncFailures;
 }
 
-export const unknownAvailability: Availability = {
+export const unknownAvailability: ClusterAvailability = {
   isWorking: false,
   downSince: undefined,
   isLasting: false,
   condition: "unknown",
-  failures: noFailures,
+  failures: noCorosyncFailures,
 };
 
-export function followAvailability(
-  before: Availability,
+export function updateAvailability(
+  before: ClusterAvailability,
   state: State,
   quorum: CurrentQuorum | undefined,
   now: Instant,
-): Availability {
-  const failures = followFailures(before.failures, state, now);
-  if (quorum ? outages(quorum).length > 0 : hasFailed(state)) {
+): ClusterAvailability {
+  const failures = updateCorosyncFailures(before.failures, state, now);
+  if (quorum ? outageFindings(quorum).length > 0 : hasCorosyncFailed(state)) {
     const { downSince = now } = before;
     const isLasting =
       hasLasted({ since: downSince }, LASTING_OUTAGE_MS, now) ||
-      keepsFailing(failures);
+      isCorosyncFlapping(failures);
     return {
       isWorking: false,
       downSince,
@@ -65,7 +68,7 @@ export function followAvailability(
     };
   }
   if (quorum !== undefined) {
-    const condition = mayBeFailing(quorum) ? "unclear" : "gone";
+    const condition = hasEarlyFailureSigns(quorum) ? "unclear" : "gone";
     return { ...unknownAvailability, isWorking: true, condition, failures };
   }
   // A clean stop is planned work and ends the outage. Reconnecting to a corosync that keeps crashing does not.

@@ -16,17 +16,20 @@ export interface CorosyncFailures {
   readonly present?: { readonly sinceMs: number; readonly isCounted: boolean };
 }
 
-export const noFailures: CorosyncFailures = { inARow: 0, endedAtMs: -Infinity };
+export const noCorosyncFailures: CorosyncFailures = {
+  inARow: 0,
+  endedAtMs: -Infinity,
+};
 
 /** Whether corosync has crashed or hangs. */
-export function hasFailed({ connection }: State): boolean {
+export function hasCorosyncFailed({ connection }: State): boolean {
   return (
     connection.kind === "timeout" ||
     (connection.kind === "disconnected" && connection.hasPidFile === true)
   );
 }
 
-export function followFailures(
+export function updateCorosyncFailures(
   before: CorosyncFailures,
   state: State,
   { monotonicMs: nowMs }: Instant,
@@ -34,12 +37,12 @@ export function followFailures(
   const { sinceMs = nowMs, isCounted: wasCounted = false } =
     before.present ?? {};
   if (wasCounted)
-    return hasFailed(state)
+    return hasCorosyncFailed(state)
       ? before
       : { inARow: before.inARow, endedAtMs: nowMs };
   const { inARow, endedAtMs } =
-    sinceMs - before.endedAtMs < FLAP_WINDOW_MS ? before : noFailures;
-  if (!hasFailed(state)) return { inARow, endedAtMs };
+    sinceMs - before.endedAtMs < FLAP_WINDOW_MS ? before : noCorosyncFailures;
+  if (!hasCorosyncFailed(state)) return { inARow, endedAtMs };
   const isCounted = nowMs - sinceMs >= LONGEST_CLEAN_EXIT_MS;
   return {
     inARow: isCounted ? inARow + 1 : inARow,
@@ -49,6 +52,9 @@ export function followFailures(
 }
 
 /** Whether corosync has crashed or hangs now, and has done so often enough in a row to count as flapping. */
-export function keepsFailing({ inARow, present }: CorosyncFailures): boolean {
+export function isCorosyncFlapping({
+  inARow,
+  present,
+}: CorosyncFailures): boolean {
   return present?.isCounted === true && isFlapping(inARow);
 }

@@ -2,13 +2,13 @@
 // stopped announces that it leaves.
 import type { Change } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
-import type { Peer } from "./alert.ts";
+import type { PeerNode } from "./alert.ts";
 
-export interface Departures {
+export interface NodeDepartures {
   /** Identifies the corosync process that saw these departures. */
   readonly life: string | undefined;
   /** The nodes that have left without a clean stop during the current membership change, sorted by ID. */
-  readonly vanished: readonly Peer[];
+  readonly vanished: readonly PeerNode[];
   /** The nodes that were stopped cleanly, and have not joined since. */
   readonly stoppedIds: readonly number[];
   /** When a node last joined, on the monotonic clock. */
@@ -20,13 +20,13 @@ export interface Departures {
   readonly isTokenWatched: boolean;
 }
 
-interface FollowedDepartures {
-  readonly departures: Departures;
+interface DeparturesUpdate {
+  readonly departures: NodeDepartures;
   /** Vanished nodes are reported once, when the membership change is complete and its votes are known. */
-  readonly vanished: readonly Peer[];
+  readonly vanished: readonly PeerNode[];
 }
 
-export const noDepartures: Departures = {
+export const noDepartures: NodeDepartures = {
   life: undefined,
   vanished: [],
   stoppedIds: [],
@@ -34,15 +34,15 @@ export const noDepartures: Departures = {
   isTokenWatched: true,
 };
 
-export function followDepartures(
-  before: Departures,
+export function updateDepartures(
+  before: NodeDepartures,
   changes: readonly Change[],
   { life, sync, isGathering, isCmapSilent, connection }: State,
-): FollowedDepartures {
+): DeparturesUpdate {
   const earlier = before.life === life ? before : noDepartures;
-  const vanished = changes.reduce(addVanished, earlier.vanished);
+  const vanished = changes.reduce(addVanishedPeer, earlier.vanished);
   const stoppedIds = changes.reduce(
-    (nodeIds, change) => followStopped(nodeIds, change, earlier),
+    (nodeIds, change) => updateStoppedIds(nodeIds, change, earlier),
     earlier.stoppedIds,
   );
   const join = changes.findLast(({ kind }) => kind === "node-joined");
@@ -63,17 +63,20 @@ export function followDepartures(
     : { departures, vanished: [] };
 }
 
-function addVanished(peers: readonly Peer[], change: Change): readonly Peer[] {
+function addVanishedPeer(
+  peers: readonly PeerNode[],
+  change: Change,
+): readonly PeerNode[] {
   if (change.kind !== "node-left" || change.isTokenLost !== true) return peers;
   const { nodeId, nodeName } = change;
   const others = peers.filter((peer) => peer.nodeId !== nodeId);
   return [...others, { nodeId, nodeName }].sort((a, b) => a.nodeId - b.nodeId);
 }
 
-function followStopped(
+function updateStoppedIds(
   nodeIds: readonly number[],
   change: Change,
-  { isTokenWatched }: Departures,
+  { isTokenWatched }: NodeDepartures,
 ): readonly number[] {
   if (change.kind !== "node-left" && change.kind !== "node-joined")
     return nodeIds;

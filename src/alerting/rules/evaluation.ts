@@ -2,46 +2,46 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
-import { current, isMember } from "../../state/quorum/current.ts";
+import { currentQuorumState, isMember } from "../../state/quorum/current.ts";
 import {
   type Alert,
-  hasJustEnded,
+  hasResolvedRecently,
   idleAlert,
   isOpen,
-  keyOf,
+  alertKey,
   type Labels,
   nextPhase,
 } from "./alert.ts";
 import {
-  type Departures,
-  followDepartures,
+  type NodeDepartures,
+  updateDepartures,
   noDepartures,
 } from "./departures.ts";
 import {
-  followAvailability,
-  type Availability,
+  updateAvailability,
+  type ClusterAvailability,
   unknownAvailability,
 } from "./availability.ts";
 import { anyMemberLacksQdevice } from "./qdevice.ts";
-import { followRoutes, routeOf, type AlertRoutes } from "./routes.ts";
+import { updateAlertRoutes, routeOfAlert, type AlertRoutes } from "./routes.ts";
 import {
-  alertOf,
-  type Observation,
-  observe,
-  revealsClone,
+  findPreviousAlert,
+  type RuleObservation,
+  observeAllRules,
+  revealsClonedHost,
   type RuleInput,
 } from "./rules.ts";
-import { type AlertFacts, textOf } from "./text.ts";
+import { type AlertFacts, alertText } from "./text.ts";
 
-export interface Evaluation {
+export interface AlertEvaluation {
   /** The alerts, the most urgent first. This stays the same array as long as nothing in it changes. */
   readonly alerts: readonly Alert[];
   /** Which kinds of receivers get each alert. This stays the same map as long as nothing in it changes. */
   readonly routes: AlertRoutes;
   /** Quorum losses that ended before any Alertmanager accepted an alert about them. */
   readonly missed: number;
-  readonly departures: Departures;
-  readonly availability: Availability;
+  readonly departures: NodeDepartures;
+  readonly availability: ClusterAvailability;
 }
 
 interface EvaluationInput
@@ -53,12 +53,12 @@ interface EvaluationInput
 }
 
 interface EvaluationResult {
-  readonly evaluation: Evaluation;
+  readonly evaluation: AlertEvaluation;
   /** The alerts that were open before this update, and are resolved now. */
   readonly resolved: readonly Alert[];
 }
 
-export const noAlerts: Evaluation = {
+export const emptyEvaluation: AlertEvaluation = {
   alerts: [],
   routes: new Map(),
   missed: 0,
@@ -66,18 +66,18 @@ export const noAlerts: Evaluation = {
   availability: unknownAvailability,
 };
 
-export function evaluate(
-  before: Evaluation,
+export function evaluateAlerts(
+  before: AlertEvaluation,
   update: EvaluationInput,
 ): EvaluationResult {
   const { changes, state, now } = update;
-  const { departures, vanished } = followDepartures(
+  const { departures, vanished } = updateDepartures(
     before.departures,
     changes,
     state,
   );
-  const quorum = current(state, now);
-  const availability = followAvailability(
+  const quorum = currentQuorumState(state, now);
+  const availability = updateAvailability(
     before.availability,
     state,
     quorum,
@@ -85,7 +85,7 @@ export function evaluate(
   );
   // On a cloned host, drop the original's alerts and keep only those about this corosync process. cmap can reveal the
   // clone before votequorum is connected.
-  const known = changes.some(revealsClone)
+  const known = changes.some(revealsClonedHost)
     ? before.alerts.filter(
         ({ life }) => life !== undefined && life === state.life,
       )
@@ -97,27 +97,28 @@ export function evaluate(
     vanished,
     stoppedIds: departures.stoppedIds,
     alerts: known,
-    alertsByKey: new Map(known.map((alert) => [keyOf(alert), alert])),
+    alertsByKey: new Map(known.map((alert) => [alertKey(alert), alert])),
     ...update,
   };
-  if (isAtRest(input)) {
+  if (canSkipRules(input)) {
     const evaluation = { ...before, departures, availability };
     return { evaluation, resolved: [] };
   }
-  const observed = observe(input).map((observation) =>
+  const observed = observeAllRules(input).map((observation) =>
     updateAlert(observation, input),
   );
   const alerts = isDeepStrictEqual(observed, before.alerts)
     ? before.alerts
     : observed;
-  const routes = followRoutes(before.routes, alerts, input);
+  const routes = updateAlertRoutes(before.routes, alerts, input);
   const resolved = alerts.filter((alert) => {
-    const previous = alertOf(alert, input);
+    const previous = findPreviousAlert(alert, input);
     return previous !== undefined && isOpen(previous) && !isOpen(alert);
   });
   const missed =
     before.missed +
-    resolved.filter((alert) => isMissed(alert, routes, update)).length;
+    resolved.filter((alert) => isMissedQuorumLoss(alert, routes, update))
+      .length;
   return {
     evaluation: { alerts, routes, missed, departures, availability },
     resolved,
@@ -128,13 +129,13 @@ export function evaluate(
  * Whether the cluster is healthy and all alerts have long been resolved, as at nearly every poll. Skipping the rules then
  * saves most of an idle exporter's work.
  */
-function isAtRest(input: RuleInput): boolean {
+function canSkipRules(input: RuleInput): boolean {
   const { changes, vanished, availability, state, quorum, alerts, now } = input;
   const isLongResolved = (alert: Alert) =>
     alert.phase.kind === "resolved" &&
     alert.condition === "gone" &&
     alert.text !== undefined &&
-    !hasJustEnded(alert, now);
+    !hasResolvedRecently(alert, now);
   return (
     changes.length === 0 &&
     vanished.length === 0 &&
@@ -146,18 +147,19 @@ function isAtRest(input: RuleInput): boolean {
   );
 }
 
-function updateAlert(observation: Observation, input: RuleInput): Alert {
+function updateAlert(observation: RuleObservation, input: RuleInput): Alert {
   const { beganAt, forMs = 0 } = observation;
   const { availability, now } = input;
   const condition =
     observation.condition === "gone"
       ? availability.condition
       : observation.condition;
-  const known = alertOf(observation, input) ?? idleAlert(observation, now);
+  const known =
+    findPreviousAlert(observation, input) ?? idleAlert(observation, now);
   const alert = beganAt
     ? beginIncident(known, beganAt, observation, input)
     : known;
-  if (areVotesOld(input) && beganAt === undefined)
+  if (areVotesOutdated(input) && beganAt === undefined)
     return { ...alert, condition };
 
   const phase = nextPhase(alert, condition, forMs, now);
@@ -176,14 +178,14 @@ function updateAlert(observation: Observation, input: RuleInput): Alert {
     phase,
     condition,
   };
-  return { ...next, text: textOf(next, input) };
+  return { ...next, text: alertText(next, input) };
 }
 
 /**
  * During a sync, corosync reports the new members with the old votes. Alerts therefore keep their phase until the sync
  * ends or is stuck.
  */
-function areVotesOld({ state, quorum }: RuleInput): boolean {
+function areVotesOutdated({ state, quorum }: RuleInput): boolean {
   return (
     state.sync !== "none" &&
     quorum !== undefined &&
@@ -195,11 +197,13 @@ function areVotesOld({ state, quorum }: RuleInput): boolean {
 function beginIncident(
   known: Alert,
   beganAt: Instant,
-  { forMs, details, isEvent }: Observation,
+  { forMs, details, isEvent }: RuleObservation,
   { state, now, availability }: RuleInput,
 ): Alert {
   const isSameIncident = isOpen(known) && isEvent !== true;
-  const earlier = hasJustEnded(known, now) ? (known.incidentsInARow ?? 0) : 0;
+  const earlier = hasResolvedRecently(known, now)
+    ? (known.incidentsInARow ?? 0)
+    : 0;
   const incidentsInARow = Math.max(earlier + 1, availability.failures.inARow);
   const opened = { ...idleAlert(known, now), incidentsInARow };
   return {
@@ -215,12 +219,12 @@ function beginIncident(
   };
 }
 
-function isMissed(
+function isMissedQuorumLoss(
   alert: Alert,
   routes: AlertRoutes,
   { hasAlertmanagers }: EvaluationInput,
 ): boolean {
-  const { toAlertmanagers, coveredBy } = routeOf(alert, routes);
+  const { toAlertmanagers, coveredBy } = routeOfAlert(alert, routes);
   const isReported =
     !toAlertmanagers ||
     alert.acceptedLabels !== undefined ||
@@ -229,12 +233,12 @@ function isMissed(
 }
 
 /** Records that an Alertmanager has accepted an alert. Returns `evaluation` if that is known already. */
-export function markAccepted(
-  evaluation: Evaluation,
+export function markAlertAccepted(
+  evaluation: AlertEvaluation,
   key: string,
   acceptedLabels: Labels,
-): Evaluation {
-  const accepted = evaluation.alerts.find((alert) => keyOf(alert) === key);
+): AlertEvaluation {
+  const accepted = evaluation.alerts.find((alert) => alertKey(alert) === key);
   if (accepted === undefined || accepted.acceptedLabels !== undefined)
     return evaluation;
   const alerts = evaluation.alerts.map((alert) =>

@@ -2,7 +2,7 @@
 import type { State } from "../../state/quorum/state.ts";
 
 /** Each function returns whole sentences, and none if the cause is unknown. */
-export interface Explainer {
+export interface CauseExplainer {
   /** Why these nodes are not members. */
   readonly whyMissing: (
     nodeIds: readonly number[],
@@ -15,10 +15,10 @@ export interface Explainer {
 /**
  * Catches the explainer's errors, so that a bug in it during an incident loses only the explanation, and not the page.
  */
-export function failSafe(
-  explainer: Explainer,
+export function failSafeExplainer(
+  explainer: CauseExplainer,
   onError: (error: unknown) => void,
-): Explainer {
+): CauseExplainer {
   function attempt(explain: () => readonly string[]): readonly string[] {
     try {
       return explain();

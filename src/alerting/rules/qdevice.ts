@@ -4,7 +4,7 @@ import { nodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 
 /** Names of the members that lack the vote of the quorum device. Each has its own connection to it. */
-export function membersWithoutQdevice({
+export function membersWithoutQdeviceVote({
   infos,
   config,
 }: State): readonly string[] {
@@ -15,11 +15,12 @@ export function membersWithoutQdevice({
 
 export function anyMemberLacksQdevice(state: State): boolean {
   return (
-    state.config?.hasQdevice === true && membersWithoutQdevice(state).length > 0
+    state.config?.hasQdevice === true &&
+    membersWithoutQdeviceVote(state).length > 0
   );
 }
 
-export function hasPeerWithQdevice({ infos: [, ...peers] }: State): boolean {
+export function anyPeerHasQdeviceVote({ infos: [, ...peers] }: State): boolean {
   return peers.some(
     ({ state, flags }) => state === MEMBER && isQdeviceVoting(flags),
   );

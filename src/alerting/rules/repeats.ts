@@ -2,12 +2,12 @@
 // risks a duplicate on somebody's phone, and not resending risks a lost page.
 
 /** The first repetition comes after a second, in case a connection broke once. The manual states all of these delays. */
-const DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
+const RESEND_DELAYS_MS = [1_000, 30_000, 120_000, 900_000, 7_200_000];
 /** Together with the default request timeout of 9 s, this delay starts an attempt every 10 minutes. */
 const LONGEST_URGENT_DELAY_MS = 591_000;
 
 /** An urgent message is resent any number of times. That is safe, because it is dropped once its problem is over. */
-export interface Urgency {
+export interface MessageUrgency {
   readonly isUrgent: boolean;
 }
 
@@ -18,13 +18,13 @@ export interface UnconfirmedAttempts {
   readonly atMs: number;
 }
 
-export function nextRepeatMs(
+export function nextResendTimeMs(
   unconfirmed: UnconfirmedAttempts | undefined,
-  { isUrgent }: Urgency,
+  { isUrgent }: MessageUrgency,
 ): number {
   if (unconfirmed === undefined) return -Infinity;
   const delayMs =
-    DELAYS_MS[unconfirmed.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
+    RESEND_DELAYS_MS[unconfirmed.attempts - 1] ?? LONGEST_URGENT_DELAY_MS;
   return (
     unconfirmed.atMs +
     (isUrgent ? Math.min(delayMs, LONGEST_URGENT_DELAY_MS) : delayMs)
@@ -34,10 +34,10 @@ export function nextRepeatMs(
 /** Adds an unconfirmed attempt. Returns undefined after the last one: then the message counts as delivered. */
 export function addUnconfirmedAttempt(
   unconfirmed: UnconfirmedAttempts | undefined,
-  { isUrgent }: Urgency,
+  { isUrgent }: MessageUrgency,
   nowMs: number,
 ): UnconfirmedAttempts | undefined {
   const attempts = (unconfirmed?.attempts ?? 0) + 1;
-  const isGivenUp = !isUrgent && attempts > DELAYS_MS.length;
+  const isGivenUp = !isUrgent && attempts > RESEND_DELAYS_MS.length;
   return isGivenUp ? undefined : { attempts, atMs: nowMs };
 }

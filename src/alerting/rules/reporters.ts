@@ -2,32 +2,34 @@
 // cannot know whether another one has reached it. So the two members with the lowest IDs report: the number of messages
 // does not grow with the cluster, and one dead exporter does not silence it.
 import type { State } from "../../state/quorum/state.ts";
-import type { Peer } from "./alert.ts";
-import { hasFailed } from "./corosync-failures.ts";
+import type { PeerNode } from "./alert.ts";
+import { hasCorosyncFailed } from "./corosync-failures.ts";
 
-const REPORTERS = 2;
+const WEBHOOK_REPORTER_COUNT = 2;
 
 /** Whether this node sends the alerts of its partition to webhooks. True if its ID is unknown or corosync has failed. */
-export function isReporter(state: State): boolean {
+export function isWebhookReporter(state: State): boolean {
   const { infos, config, known } = state;
   const ownId = infos[0]?.nodeId ?? config?.ownNodeId;
-  if (ownId === undefined || hasFailed(state)) return true;
-  return reportersOf([ownId, ...(known.members ?? [])]).includes(ownId);
+  if (ownId === undefined || hasCorosyncFailed(state)) return true;
+  return reporterNodeIds([ownId, ...(known.members ?? [])]).includes(ownId);
 }
 
 /** Whether all reporters of the previous membership are among the nodes that have just vanished. */
 export function haveReportersVanished(
   { known }: State,
-  vanished: readonly Peer[],
+  vanished: readonly PeerNode[],
 ): boolean {
   const vanishedIds = vanished.map(({ nodeId }) => nodeId);
-  const reporters = reportersOf([...vanishedIds, ...(known.members ?? [])]);
+  const reporters = reporterNodeIds([...vanishedIds, ...(known.members ?? [])]);
   return (
     vanished.length > 0 &&
     reporters.every((nodeId) => vanishedIds.includes(nodeId))
   );
 }
 
-function reportersOf(members: readonly number[]): readonly number[] {
-  return [...new Set(members)].sort((a, b) => a - b).slice(0, REPORTERS);
+function reporterNodeIds(members: readonly number[]): readonly number[] {
+  return [...new Set(members)]
+    .sort((a, b) => a - b)
+    .slice(0, WEBHOOK_REPORTER_COUNT);
 }

@@ -6,12 +6,15 @@ import {
   hasLasted,
   isOpen,
   shouldBeAnnounced,
-  keyOf,
+  alertKey,
 } from "./alert.ts";
-import { LONGEST_CLEAN_EXIT_MS, hasFailed } from "./corosync-failures.ts";
-import { haveReportersVanished, isReporter } from "./reporters.ts";
-import { alertOf, isReset, type RuleInput } from "./rules.ts";
-import { isPage } from "./text.ts";
+import {
+  LONGEST_CLEAN_EXIT_MS,
+  hasCorosyncFailed,
+} from "./corosync-failures.ts";
+import { haveReportersVanished, isWebhookReporter } from "./reporters.ts";
+import { findPreviousAlert, isHostReset, type RuleInput } from "./rules.ts";
+import { isCriticalAlert } from "./text.ts";
 
 export interface AlertRoute {
   /** False where Prometheus' rules already report the incident to Alertmanager. */
@@ -25,24 +28,27 @@ export interface AlertRoute {
   readonly coveredBy?: "reset" | "peers" | undefined;
 }
 
-/** The route of each alert, by its key from `keyOf`. */
+/** The route of each alert, by its key from `alertKey`. */
 export type AlertRoutes = ReadonlyMap<string, AlertRoute>;
 
 const noRoute: AlertRoute = { toAlertmanagers: false, toWebhooks: false };
 
-export function routeOf(alert: Alert, routes: AlertRoutes): AlertRoute {
-  return routes.get(keyOf(alert)) ?? noRoute;
+export function routeOfAlert(alert: Alert, routes: AlertRoutes): AlertRoute {
+  return routes.get(alertKey(alert)) ?? noRoute;
 }
 
 /** Returns `before` if nothing changes. @param input what `alerts` were evaluated from */
-export function followRoutes(
+export function updateAlertRoutes(
   before: AlertRoutes,
   alerts: readonly Alert[],
   input: RuleInput,
 ): AlertRoutes {
   const routes = alerts.map(
     (alert) =>
-      [keyOf(alert), widenRoute(routeOf(alert, before), alert, input)] as const,
+      [
+        alertKey(alert),
+        addReceiversToRoute(routeOfAlert(alert, before), alert, input),
+      ] as const,
   );
   const isSame =
     routes.length === before.size &&
@@ -50,12 +56,12 @@ export function followRoutes(
   return isSame ? before : new Map(routes);
 }
 
-function widenRoute(
+function addReceiversToRoute(
   before: AlertRoute,
   alert: Alert,
   input: RuleInput,
 ): AlertRoute {
-  const previous = alertOf(alert, input);
+  const previous = findPreviousAlert(alert, input);
   const wasOpen = previous !== undefined && isOpen(previous);
   const hasBegun =
     isOpen(alert) &&
@@ -68,7 +74,7 @@ function widenRoute(
     kept.toWebhooks || reportsToWebhooks(alert, hasBegun, input);
   const earlierCover = hasBegun ? undefined : kept.coveredBy;
   const coveredBy = isInIncident
-    ? (otherReporterOf(alert, input) ?? earlierCover)
+    ? (alsoReportedBy(alert, input) ?? earlierCover)
     : undefined;
   const isSame =
     toAlertmanagers === before.toAlertmanagers &&
@@ -90,8 +96,8 @@ function isForAlertmanagers(
       return (
         !isInIncident ||
         changes.some(({ kind }) => kind === "quorum-lost") ||
-        alertOf(alert, input)?.phase.kind === "pending" ||
-        isBlocked(input)
+        findPreviousAlert(alert, input)?.phase.kind === "pending" ||
+        isStuckOrFailed(input)
       );
     case "CorosyncMembershipStuck":
     case "CorosyncNodeReset":
@@ -106,10 +112,10 @@ function isForAlertmanagers(
 }
 
 /** Whether membership is stuck, or corosync has crashed or hangs. */
-function isBlocked({ state, quorum, now }: RuleInput): boolean {
+function isStuckOrFailed({ state, quorum, now }: RuleInput): boolean {
   if (quorum !== undefined) return quorum.blockedSince !== undefined;
   return (
-    hasFailed(state) &&
+    hasCorosyncFailed(state) &&
     hasLasted({ since: state.countedUntil }, LONGEST_CLEAN_EXIT_MS, now)
   );
 }
@@ -123,17 +129,17 @@ function reportsToWebhooks(
   if (name === "CorosyncNodeReset") return hasBegun;
   // Check again for as long as a page fires: a reporter that recovers resolves its own page, so the nodes that are still
   // down have to take over.
-  if (isPage(name) && shouldBeAnnounced(phase, now))
-    return isStandIn || isReporter(state);
-  return hasBegun && isReporter(state);
+  if (isCriticalAlert(name) && shouldBeAnnounced(phase, now))
+    return isStandIn || isWebhookReporter(state);
+  return hasBegun && isWebhookReporter(state);
 }
 
-function otherReporterOf(
+function alsoReportedBy(
   { name }: Alert,
   { changes, state, quorum, vanished }: RuleInput,
 ): AlertRoute["coveredBy"] {
   if (name !== "CorosyncQuorumLost") return undefined;
-  if (changes.some(isReset)) return "reset";
+  if (changes.some(isHostReset)) return "reset";
   // If both nodes that report to webhooks are on the other side of the split, leave this loss to them. Otherwise every
   // node would report a dead switch afterwards.
   const isCutOff =

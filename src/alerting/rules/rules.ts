@@ -10,32 +10,32 @@ import { hasFlag } from "../../state/quorum/flags.ts";
 import {
   type Alert,
   type AlertName,
-  awaitedPeers,
-  type Condition,
-  hasJustEnded,
+  peersStillAway,
+  type AlertCondition,
+  hasResolvedRecently,
   hasLasted,
   isOpen,
-  keyOf,
-  type Peer,
+  alertKey,
+  type PeerNode,
   type AlertSubject,
 } from "./alert.ts";
-import { type Availability } from "./availability.ts";
-import { hasPeerWithQdevice, anyMemberLacksQdevice } from "./qdevice.ts";
+import { type ClusterAvailability } from "./availability.ts";
+import { anyPeerHasQdeviceVote, anyMemberLacksQdevice } from "./qdevice.ts";
 import { describeReset, type AlertFacts } from "./text.ts";
 
 /**
  * A missing node or quorum device is reported after this time, which is longer than a reboot and the same as in
  * Prometheus' rules.
  */
-export const ABSENT_FOR_MS = 600_000;
+export const ABSENCE_ALERT_DELAY_MS = 600_000;
 const RESET_FIRES_FOR_MS = 3_600_000;
 /**
  * The clone of a running VM looks like a host that was reset. To tell them apart, CorosyncNodeReset waits up to this long
  * for corosync to report the node ID.
  */
-const IDENTIFIED_WITHIN_MS = 60_000;
+const NODE_IDENTITY_WAIT_MS = 60_000;
 /** A shutdown stops corosync within this time after corosync-qdevice. It is just under the default poll interval. */
-const SHUTDOWN_STEP_MS = 900;
+const QDEVICE_SHUTDOWN_GRACE_MS = 900;
 
 const QUORUM_LOST: AlertSubject = { name: "CorosyncQuorumLost", peers: [] };
 const MEMBERSHIP_STUCK: AlertSubject = {
@@ -47,10 +47,10 @@ export interface RuleInput extends AlertFacts {
   /** The changes since the previous evaluation. */
   readonly changes: readonly Change[];
   /** Nodes that have just left without a clean stop. */
-  readonly vanished: readonly Peer[];
+  readonly vanished: readonly PeerNode[];
   /** Nodes that are away after a clean stop. */
   readonly stoppedIds: readonly number[];
-  readonly availability: Availability;
+  readonly availability: ClusterAvailability;
   /** Whether this node sends pages to webhooks in place of the members with lower IDs, whose exporters do not. */
   readonly isStandIn?: boolean;
   /** The alerts as of the previous evaluation. */
@@ -58,8 +58,8 @@ export interface RuleInput extends AlertFacts {
   readonly alertsByKey: ReadonlyMap<string, Alert>;
 }
 
-export interface Observation extends AlertSubject {
-  readonly condition: Condition;
+export interface RuleObservation extends AlertSubject {
+  readonly condition: AlertCondition;
   /** Set if the condition has just begun. An alert opens only when this is set. */
   readonly beganAt: Instant | undefined;
   /** How long the condition must hold before the alert fires. */
@@ -71,19 +71,21 @@ export interface Observation extends AlertSubject {
   readonly stoppedIds?: Alert["stoppedIds"];
 }
 
-type Rule = (input: RuleInput) => Observation | readonly Observation[];
+type AlertRule = (
+  input: RuleInput,
+) => RuleObservation | readonly RuleObservation[];
 
-const rules: Readonly<Record<AlertName, Rule>> = {
-  CorosyncQuorumLost: quorumLost,
-  CorosyncMembershipStuck: membershipStuck,
-  CorosyncNodeReset: nodeReset,
-  CorosyncPeerVanished: peerVanished,
-  CorosyncNodeLost: nodeLost,
-  CorosyncQdeviceNotVoting: qdeviceNotVoting,
+const rules: Readonly<Record<AlertName, AlertRule>> = {
+  CorosyncQuorumLost: observeQuorumLost,
+  CorosyncMembershipStuck: observeMembershipStuck,
+  CorosyncNodeReset: observeNodeReset,
+  CorosyncPeerVanished: observePeerVanished,
+  CorosyncNodeLost: observeNodeLost,
+  CorosyncQdeviceNotVoting: observeQdeviceNotVoting,
 };
 
 /** Runs all rules, and returns one observation per alert, the most urgent first. An alert without one is forgotten. */
-export function observe(input: RuleInput): readonly Observation[] {
+export function observeAllRules(input: RuleInput): readonly RuleObservation[] {
   return Object.values(rules).flatMap((rule) => rule(input));
 }
 
@@ -91,11 +93,12 @@ export function observe(input: RuleInput): readonly Observation[] {
  * CorosyncQuorumLost also fires for any long outage that no other alert pages for, such as a boot without quorum or a
  * crash of corosync.
  */
-function quorumLost(input: RuleInput): Observation {
+function observeQuorumLost(input: RuleInput): RuleObservation {
   const { changes, state, quorum, availability } = input;
   const lostAt = changes.findLast(({ kind }) => kind === "quorum-lost")?.at;
   // A restarted corosync has no quorum at first, which is not a loss.
-  const isSameProcess = alertOf(QUORUM_LOST, input)?.life === state.life;
+  const isSameProcess =
+    findPreviousAlert(QUORUM_LOST, input)?.life === state.life;
   const isLost = lostAt
     ? state.known.quorate === false
     : isSameProcess && quorum?.quorate === false;
@@ -120,20 +123,21 @@ function quorumLost(input: RuleInput): Observation {
  */
 function mayBeShutdown(input: RuleInput): boolean {
   const { changes, state } = input;
-  if (!hasPeerWithQdevice(state)) return false;
+  if (!anyPeerHasQdeviceVote(state)) return false;
   const loss = changes.findLast((change) => change.kind === "quorum-lost");
   if (loss !== undefined) return loss.mayBeQdeviceStop === true;
-  const phase = alertOf(QUORUM_LOST, input)?.phase;
+  const phase = findPreviousAlert(QUORUM_LOST, input)?.phase;
   return (
     phase?.kind === "pending" &&
-    !hasLasted(phase, SHUTDOWN_STEP_MS, state.polledAt ?? phase.since)
+    !hasLasted(phase, QDEVICE_SHUTDOWN_GRACE_MS, state.polledAt ?? phase.since)
   );
 }
 
-function membershipStuck(input: RuleInput): Observation {
+function observeMembershipStuck(input: RuleInput): RuleObservation {
   const { quorum, availability, now } = input;
   const isStuck = quorum?.blockedSince !== undefined;
-  const isFiring = alertOf(MEMBERSHIP_STUCK, input)?.phase.kind === "firing";
+  const isFiring =
+    findPreviousAlert(MEMBERSHIP_STUCK, input)?.phase.kind === "firing";
   // An open CorosyncQuorumLost stays open for as long as membership is stuck, so a second page would add nothing.
   const hasPaged = isAlertOpen(QUORUM_LOST, input);
   return {
@@ -145,11 +149,13 @@ function membershipStuck(input: RuleInput): Observation {
   };
 }
 
-function nodeReset(input: RuleInput): Observation {
+function observeNodeReset(input: RuleInput): RuleObservation {
   const { changes, state, now } = input;
   const subject = { name: "CorosyncNodeReset", peers: [] } as const;
-  const boot = changes.some(revealsClone) ? undefined : changes.find(isReset);
-  const alert = alertOf(subject, input);
+  const boot = changes.some(revealsClonedHost)
+    ? undefined
+    : changes.find(isHostReset);
+  const alert = findPreviousAlert(subject, input);
   const resetAt = boot?.at ?? alert?.beganAt ?? now;
   // The time of the reset is restored from the wall clock, so its age is negative if the clock was set back before the
   // exporter restarted.
@@ -157,12 +163,12 @@ function nodeReset(input: RuleInput): Observation {
   const isOver =
     Math.abs(ageMs) >= RESET_FIRES_FOR_MS ||
     (boot === undefined && alert?.phase.kind === "resolved");
-  const loss = alertOf(QUORUM_LOST, input);
+  const loss = findPreviousAlert(QUORUM_LOST, input);
   // Mention only a quorum loss from before the reset. If the journal was read late, the open alert can be from this boot.
   const wasLost = loss && isOpen(loss) && loss.life !== state.life;
   const lostAtMs = wasLost ? loss.beganAt.realtimeMs : undefined;
   const mayBeClone =
-    state.configAt === undefined && Math.abs(ageMs) < IDENTIFIED_WITHIN_MS;
+    state.configAt === undefined && Math.abs(ageMs) < NODE_IDENTITY_WAIT_MS;
   const condition = mayBeClone ? "unknown" : "present";
   return {
     ...subject,
@@ -173,12 +179,12 @@ function nodeReset(input: RuleInput): Observation {
   };
 }
 
-export function isReset(change: Change): boolean {
+export function isHostReset(change: Change): boolean {
   return change.kind === "host-booted" && !change.wasStopped;
 }
 
 /** Whether the journal was written by another node, whose alerts this one must neither send nor resolve. */
-export function revealsClone(change: Change): boolean {
+export function revealsClonedHost(change: Change): boolean {
   return (
     change.kind === "identity-changed" &&
     change.isFromJournal &&
@@ -187,18 +193,18 @@ export function revealsClone(change: Change): boolean {
 }
 
 /** Nodes that vanish together are one alert. A node without quorum names them in CorosyncQuorumLost instead. */
-function peerVanished(input: RuleInput): readonly Observation[] {
+function observePeerVanished(input: RuleInput): readonly RuleObservation[] {
   const { state, quorum, vanished, alerts, now } = input;
   const name = "CorosyncPeerVanished";
   const isTwoNode = quorum !== undefined && hasFlag(quorum.flags, "two_node");
   const observation = (
-    peers: readonly Peer[],
+    peers: readonly PeerNode[],
     beganAt?: Instant,
-  ): Observation => ({
+  ): RuleObservation => ({
     name,
     peers,
     beganAt,
-    condition: absenceOf(peers, quorum),
+    condition: peerAbsenceCondition(peers, quorum),
   });
   // With two_node this alert goes to Alertmanager, where a previous exporter process may have left it firing. To resolve
   // it there, observe it even while the other node is a member.
@@ -209,30 +215,36 @@ function peerVanished(input: RuleInput): readonly Observation[] {
     (alert) =>
       alert.name === name &&
       (isOpen(alert) ||
-        hasJustEnded(alert, now) ||
+        hasResolvedRecently(alert, now) ||
         alert.acceptedLabels !== undefined),
   );
   const hasBegun = vanished.length > 0 && quorum?.quorate === true;
-  return lastPerSubject([
+  return lastPerAlertKey([
     ...known.map((alert) => ({
       ...observation(alert.peers),
-      ...followReturns(alert, quorum),
+      ...observeReturnedPeers(alert, quorum),
     })),
     ...partners.map((node) => observation([peerOf(node)])),
     ...(hasBegun ? [observation(vanished, now)] : []),
-  ]).map((each) => ({ ...each, stoppedIds: followStops(each, input) }));
+  ]).map((each) => ({
+    ...each,
+    stoppedIds: cleanlyStoppedPeerIds(each, input),
+  }));
 }
 
 /**
  * Returns the peers of the alert whose latest departure was a clean stop. A node that vanished can come back and be
  * stopped before its alert has resolved.
  */
-function followStops(
+function cleanlyStoppedPeerIds(
   subject: AlertSubject,
   input: RuleInput,
 ): Alert["stoppedIds"] {
   const { stoppedIds, vanished } = input;
-  const known = [...(alertOf(subject, input)?.stoppedIds ?? []), ...stoppedIds];
+  const known = [
+    ...(findPreviousAlert(subject, input)?.stoppedIds ?? []),
+    ...stoppedIds,
+  ];
   const ids = subject.peers
     .map(({ nodeId }) => nodeId)
     .filter(
@@ -246,14 +258,14 @@ function followStops(
  * Records which peers of the alert are back while others are still away. If such a peer leaves again, that is a new
  * incident.
  */
-function followReturns(
+function observeReturnedPeers(
   alert: Alert,
   quorum: CurrentQuorum | undefined,
-): Pick<Observation, "condition" | "returnedIds"> {
-  const awaited = awaitedPeers(alert);
-  const condition = absenceOf(awaited, quorum);
+): Pick<RuleObservation, "condition" | "returnedIds"> {
+  const awaited = peersStillAway(alert);
+  const condition = peerAbsenceCondition(awaited, quorum);
   const back = awaited
-    .filter((peer) => absenceOf([peer], quorum) === "gone")
+    .filter((peer) => peerAbsenceCondition([peer], quorum) === "gone")
     .map(({ nodeId }) => nodeId);
   if (condition !== "present" || back.length === 0)
     return { condition, returnedIds: alert.returnedIds };
@@ -261,13 +273,13 @@ function followReturns(
 }
 
 /** Observes the nodes that stay away, except those that have been reported as vanished. */
-function nodeLost(input: RuleInput): readonly Observation[] {
+function observeNodeLost(input: RuleInput): readonly RuleObservation[] {
   const { quorum, alerts } = input;
   const name = "CorosyncNodeLost";
   const reportedIds = alerts
     .filter((alert) => alert.name === "CorosyncPeerVanished" && isOpen(alert))
     .flatMap((alert) =>
-      awaitedPeers(alert)
+      peersStillAway(alert)
         .map(({ nodeId }) => nodeId)
         .filter((id) => !alert.stoppedIds?.includes(id)),
     );
@@ -282,8 +294,12 @@ function nodeLost(input: RuleInput): readonly Observation[] {
   const absent = (quorum?.quorate ? quorum.nodes : [])
     .filter((node) => !isMember(node) && isUnreported(node))
     .map((node): AlertSubject => ({ name, peers: [peerOf(node)] }));
-  return lastPerSubject([...known, ...absent]).map(({ peers }) =>
-    observeLastingCondition({ name, peers }, absenceOf(peers, quorum), input),
+  return lastPerAlertKey([...known, ...absent]).map(({ peers }) =>
+    observeLastingCondition(
+      { name, peers },
+      peerAbsenceCondition(peers, quorum),
+      input,
+    ),
   );
 }
 
@@ -291,10 +307,10 @@ function nodeLost(input: RuleInput): readonly Observation[] {
  * A node that was removed from the configuration is not absent. Without quorum the result is unclear, because this node
  * may be the one that is cut off.
  */
-function absenceOf(
-  peers: readonly Peer[],
+function peerAbsenceCondition(
+  peers: readonly PeerNode[],
   quorum: CurrentQuorum | undefined,
-): Condition {
+): AlertCondition {
   if (quorum === undefined) return "unknown";
   const isAbsent = peers.some(({ nodeId }) => {
     const node = quorum.nodes.find((each) => each.nodeId === nodeId);
@@ -305,12 +321,16 @@ function absenceOf(
   return quorum.quorate ? "present" : "unclear";
 }
 
-function qdeviceNotVoting(input: RuleInput): Observation {
+function observeQdeviceNotVoting(input: RuleInput): RuleObservation {
   const subject = { name: "CorosyncQdeviceNotVoting", peers: [] } as const;
-  return observeLastingCondition(subject, absenceOfQdevice(input), input);
+  return observeLastingCondition(
+    subject,
+    qdeviceAbsenceCondition(input),
+    input,
+  );
 }
 
-function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
+function qdeviceAbsenceCondition({ state, quorum }: RuleInput): AlertCondition {
   if (quorum === undefined || state.config === undefined) return "unknown";
   if (!state.config.hasQdevice) return "gone";
   // The device is supposed to refuse its vote to the losing partition.
@@ -321,11 +341,11 @@ function absenceOfQdevice({ state, quorum }: RuleInput): Condition {
 /** Observes a condition that fires only after ten minutes. A restart of corosync restarts that wait. */
 function observeLastingCondition(
   subject: AlertSubject,
-  condition: Condition,
+  condition: AlertCondition,
   input: RuleInput,
-): Observation {
+): RuleObservation {
   const { state, now } = input;
-  const alert = alertOf(subject, input);
+  const alert = findPreviousAlert(subject, input);
   const isPending =
     alert?.phase.kind === "pending" && alert.life === state.life;
   const isKnown = isPending || isAlertOpen(subject, input);
@@ -333,28 +353,28 @@ function observeLastingCondition(
     ...subject,
     beganAt: condition === "present" && !isKnown ? now : undefined,
     condition,
-    forMs: ABSENT_FOR_MS,
+    forMs: ABSENCE_ALERT_DELAY_MS,
   };
 }
 
-export function alertOf(
+export function findPreviousAlert(
   subject: AlertSubject,
   { alertsByKey }: RuleInput,
 ): Alert | undefined {
-  return alertsByKey.get(keyOf(subject));
+  return alertsByKey.get(alertKey(subject));
 }
 
 function isAlertOpen(subject: AlertSubject, input: RuleInput): boolean {
-  const alert = alertOf(subject, input);
+  const alert = findPreviousAlert(subject, input);
   return alert !== undefined && isOpen(alert);
 }
 
-function peerOf({ nodeId, name }: SeenNode): Peer {
+function peerOf({ nodeId, name }: SeenNode): PeerNode {
   return { nodeId, nodeName: name };
 }
 
-function lastPerSubject<Item extends AlertSubject>(
+function lastPerAlertKey<Item extends AlertSubject>(
   items: readonly Item[],
 ): readonly Item[] {
-  return [...new Map(items.map((item) => [keyOf(item), item])).values()];
+  return [...new Map(items.map((item) => [alertKey(item), item])).values()];
 }

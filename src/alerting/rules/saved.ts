@@ -1,17 +1,17 @@
 // Saves alerts to the journal and restores them. Version 0.1.0 knows the fields of `savedAlertSchema` up to `details`.
 import * as v from "valibot";
-import { count, type Parsed } from "../../api/schema.ts";
+import { countSchema, type Parsed } from "../../api/schema.ts";
 import { type Instant, instantAt } from "../../instant.ts";
 import {
   type Alert,
   alertNames,
   idleAlert,
   isOpen,
-  keyOf,
+  alertKey,
   type AlertSubject,
 } from "./alert.ts";
-import { noAlerts, type Evaluation } from "./evaluation.ts";
-import { type AlertRoute, routeOf } from "./routes.ts";
+import { emptyEvaluation, type AlertEvaluation } from "./evaluation.ts";
+import { type AlertRoute, routeOfAlert } from "./routes.ts";
 
 /**
  * A resolved alert is remembered for this long, because a restarted Alertmanager may not have sent its notification yet.
@@ -19,7 +19,7 @@ import { type AlertRoute, routeOf } from "./routes.ts";
 const KEEP_RESOLVED_MS = 900_000;
 
 /** A time within the years that RFC 3339 can express. */
-export const timeSchema = v.pipe(
+export const epochMsSchema = v.pipe(
   v.number(),
   v.minValue(0),
   v.maxValue(Date.UTC(9999, 0)),
@@ -32,9 +32,9 @@ export const labelsSchema = v.record(
 );
 
 const savedAlertSchema = v.object({
-  startsAtMs: timeSchema,
+  startsAtMs: epochMsSchema,
   /** The end is missing while the alert is open. */
-  endsAtMs: v.optional(timeSchema),
+  endsAtMs: v.optional(epochMsSchema),
   acceptedLabels: v.optional(labelsSchema),
   life: v.optional(v.string()),
   details: v.optional(v.string()),
@@ -45,12 +45,14 @@ const savedAlertSchema = v.object({
    * wall clock is set.
    */
   pendingSinceMs: v.optional(v.number()),
-  openedAtMs: v.optional(timeSchema),
-  peers: v.optional(v.array(v.object({ nodeId: count, nodeName: v.string() }))),
+  openedAtMs: v.optional(epochMsSchema),
+  peers: v.optional(
+    v.array(v.object({ nodeId: countSchema, nodeName: v.string() })),
+  ),
   isForAlertmanagers: v.optional(v.boolean()),
   isForWebhooks: v.optional(v.boolean()),
-  returnedIds: v.optional(v.array(count)),
-  stoppedIds: v.optional(v.array(count)),
+  returnedIds: v.optional(v.array(countSchema)),
+  stoppedIds: v.optional(v.array(countSchema)),
   coveredBy: v.optional(v.picklist(["reset", "peers"])),
 });
 
@@ -62,13 +64,13 @@ const savedEvaluationSchema = v.fallback(
     alerts: v.fallback(v.record(v.string(), v.unknown()), {}),
     /** The first release saved only this: an open CorosyncQuorumLost. */
     loss: v.optional(v.unknown()),
-    missed: v.fallback(count, 0),
+    missed: v.fallback(countSchema, 0),
   }),
   { alerts: {}, missed: 0 },
 );
 
 export interface SavedEvaluation {
-  /** The alerts, by their keys from `keyOf`. */
+  /** The alerts, by their keys from `alertKey`. */
   readonly alerts: Readonly<
     Record<string, SavedAlert & Partial<Alert["text"]>>
   >;
@@ -76,23 +78,30 @@ export interface SavedEvaluation {
 }
 
 /** Empty placeholders for a downgrade: version 0.1.0 requires these fields, but computes their content again. */
-const noText = { labels: {}, annotations: { summary: "", description: "" } };
+const emptyAlertText = {
+  labels: {},
+  annotations: { summary: "", description: "" },
+};
 
 export function saveEvaluation({
   alerts,
   routes,
   missed,
-}: Evaluation): SavedEvaluation {
+}: AlertEvaluation): SavedEvaluation {
   const entries = alerts
     .filter(
       (alert) =>
-        endOf(alert) === undefined || alert.acceptedLabels !== undefined,
+        alertEndTimeMs(alert) === undefined ||
+        alert.acceptedLabels !== undefined,
     )
     .map(
       (alert) =>
         [
-          keyOf(alert),
-          { ...noText, ...saveAlert(alert, routeOf(alert, routes)) },
+          alertKey(alert),
+          {
+            ...emptyAlertText,
+            ...saveAlert(alert, routeOfAlert(alert, routes)),
+          },
         ] as const,
     );
   return { alerts: Object.fromEntries(entries), missed };
@@ -102,7 +111,7 @@ function saveAlert(alert: Alert, route: AlertRoute): SavedAlert {
   const { phase } = alert;
   return {
     startsAtMs: alert.beganAt.realtimeMs,
-    endsAtMs: endOf(alert),
+    endsAtMs: alertEndTimeMs(alert),
     acceptedLabels: alert.acceptedLabels,
     life: alert.life,
     details: alert.details,
@@ -119,25 +128,28 @@ function saveAlert(alert: Alert, route: AlertRoute): SavedAlert {
   };
 }
 
-function endOf({ phase, openedAtMs }: Alert): number | undefined {
+function alertEndTimeMs({ phase, openedAtMs }: Alert): number | undefined {
   if (phase.kind === "resolved") return phase.endsAtMs;
   return phase.kind === "idle" ? openedAtMs : undefined;
 }
 
 /** Continues from whatever a previous process saved. No alert fires before its rule has confirmed it. */
-export function restoreEvaluation(input: unknown, now: Instant): Evaluation {
+export function restoreEvaluation(
+  input: unknown,
+  now: Instant,
+): AlertEvaluation {
   const { alerts, loss, missed } = v.parse(savedEvaluationSchema, input);
   const entries = Object.entries({ CorosyncQuorumLost: loss, ...alerts });
   const restored = entries.flatMap(([key, value]) => {
     const parsed = v.safeParse(savedAlertSchema, value);
     if (!parsed.success) return [];
-    const subject = subjectOf(key, parsed.output);
+    const subject = parseAlertSubject(key, parsed.output);
     if (subject === undefined) return [];
     const alert = restoreAlert(subject, parsed.output, now);
     return { key, alert, route: restoreRoute(alert, parsed.output) };
   });
   return {
-    ...noAlerts,
+    ...emptyEvaluation,
     alerts: restored.map(({ alert }) => alert),
     routes: new Map(restored.map(({ key, route }) => [key, route])),
     missed,
@@ -146,18 +158,20 @@ export function restoreEvaluation(input: unknown, now: Instant): Evaluation {
 
 /** Adds the alerts that a previous process left open. Alerts that opened before the journal was read take precedence. */
 export function mergeEvaluations(
-  present: Evaluation,
-  restored: Evaluation,
-): Evaluation {
-  const alerts = new Map(present.alerts.map((alert) => [keyOf(alert), alert]));
+  present: AlertEvaluation,
+  restored: AlertEvaluation,
+): AlertEvaluation {
+  const alerts = new Map(
+    present.alerts.map((alert) => [alertKey(alert), alert]),
+  );
   const routes = new Map(present.routes);
   for (const alert of restored.alerts) {
-    const key = keyOf(alert);
+    const key = alertKey(alert);
     const own = alerts.get(key);
     if (own !== undefined && (isOpen(own) || alert.phase.kind === "idle"))
       continue;
     alerts.set(key, alert);
-    routes.set(key, routeOf(alert, restored.routes));
+    routes.set(key, routeOfAlert(alert, restored.routes));
   }
   return {
     ...present,
@@ -168,11 +182,11 @@ export function mergeEvaluations(
 }
 
 /** Returns undefined for an alert of a newer version, and if key, peers and labels disagree. */
-function subjectOf(
+function parseAlertSubject(
   key: string,
   { peers = [], acceptedLabels }: SavedAlert,
 ): AlertSubject | undefined {
-  const name = alertNames.find((name) => keyOf({ name, peers }) === key);
+  const name = alertNames.find((name) => alertKey({ name, peers }) === key);
   const isMislabelled =
     acceptedLabels !== undefined && acceptedLabels["alertname"] !== name;
   return name === undefined || isMislabelled ? undefined : { name, peers };

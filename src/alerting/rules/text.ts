@@ -3,26 +3,26 @@ import type { Change } from "../../state/quorum/change.ts";
 import type { Instant } from "../../instant.ts";
 import type { CurrentQuorum } from "../../state/quorum/current.ts";
 import {
-  causes,
-  missing,
-  missingIds,
-  summary,
+  quorumFindingTexts,
+  nonMemberNames,
+  nonMemberIds,
+  quorumSummaryText,
 } from "../../state/health/explain.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import { hasFlag } from "../../state/quorum/flags.ts";
-import { identity } from "../../state/quorum/names.ts";
+import { ownClusterAndNodeName } from "../../state/quorum/names.ts";
 import type { State } from "../../state/quorum/state.ts";
 import { dateText } from "../../text.ts";
 import {
   type Alert,
   type AlertName,
-  awaitedPeers,
+  peersStillAway,
   type Labels,
 } from "./alert.ts";
-import type { Explainer } from "./explainer.ts";
-import { hasFailed } from "./corosync-failures.ts";
+import type { CauseExplainer } from "./explainer.ts";
+import { hasCorosyncFailed } from "./corosync-failures.ts";
 import { isFlapping } from "./flapping.ts";
-import { membersWithoutQdevice } from "./qdevice.ts";
+import { membersWithoutQdeviceVote } from "./qdevice.ts";
 
 /** What the text of an alert is derived from. */
 export interface AlertFacts {
@@ -30,7 +30,7 @@ export interface AlertFacts {
   /** The current quorum, or undefined while corosync does not answer. */
   readonly quorum: CurrentQuorum | undefined;
   readonly now: Instant;
-  readonly explainer: Explainer;
+  readonly explainer: CauseExplainer;
   /** These labels are added to each alert, unless it has such a label. */
   readonly externalLabels: Labels;
   /** The URL of the status page, with a slash at its end. "" if it has none. */
@@ -39,30 +39,34 @@ export interface AlertFacts {
   readonly corosyncFailures?: number;
 }
 
-interface Wording {
+interface AlertTemplate {
   readonly severity: Severity;
   /** The summary names no node, so that it appears in the common annotations when Alertmanager groups alerts. */
   readonly summary: string;
-  readonly describe: (alert: Alert, names: Names, facts: AlertFacts) => string;
+  readonly describe: (
+    alert: Alert,
+    names: DescriptionNames,
+    facts: AlertFacts,
+  ) => string;
 }
 
-interface Names {
+interface DescriptionNames {
   /** For example "Node node1 of cluster prod". */
   readonly self: string;
   /** For example "node4, node5". */
   readonly peers: string;
 }
 
-const wordings: Readonly<Record<AlertName, Wording>> = {
+const alertTemplates: Readonly<Record<AlertName, AlertTemplate>> = {
   CorosyncQuorumLost: {
     severity: "critical",
     summary: "A cluster node has lost quorum.",
-    describe: describeLoss,
+    describe: describeQuorumLoss,
   },
   CorosyncMembershipStuck: {
     severity: "critical",
     summary: "Cluster membership is stuck.",
-    describe: describeStuck,
+    describe: describeStuckMembership,
   },
   CorosyncNodeReset: {
     severity: "warning",
@@ -72,12 +76,12 @@ const wordings: Readonly<Record<AlertName, Wording>> = {
   CorosyncPeerVanished: {
     severity: "warning",
     summary: "A node left the cluster without a clean stop.",
-    describe: describeVanished,
+    describe: describeVanishedPeers,
   },
   CorosyncNodeLost: {
     severity: "warning",
     summary: "A cluster node is down.",
-    describe: describeAbsent,
+    describe: describeAbsentPeers,
   },
   CorosyncQdeviceNotVoting: {
     severity: "warning",
@@ -86,11 +90,11 @@ const wordings: Readonly<Record<AlertName, Wording>> = {
   },
 };
 
-const RUNBOOKS =
+const RUNBOOKS_URL =
   "https://github.com/votequorum-exporter/votequorum-exporter/blob/main/docs/runbooks";
 
-export function isPage(name: AlertName): boolean {
-  return wordings[name].severity === "critical";
+export function isCriticalAlert(name: AlertName): boolean {
+  return alertTemplates[name].severity === "critical";
 }
 
 /** The labels of all alerts of this node. Returns undefined until the name of the cluster is known. */
@@ -99,7 +103,7 @@ export function nodeLabels(
   externalLabels: Labels,
 ): Labels | undefined {
   const { config } = state;
-  const { clusterName, nodeName } = identity(state);
+  const { clusterName, nodeName } = ownClusterAndNodeName(state);
   // A cluster without a name is labelled with its first node, so that two such clusters do not look like one.
   const [first = { name: nodeName, addresses: [] }] = config?.nodes ?? [];
   const labels = {
@@ -112,22 +116,22 @@ export function nodeLabels(
   return "cluster_name" in labels ? labels : undefined;
 }
 
-export function textOf(alert: Alert, facts: AlertFacts): Alert["text"] {
+export function alertText(alert: Alert, facts: AlertFacts): Alert["text"] {
   const { name, phase } = alert;
   if (phase.kind === "idle" || phase.kind === "pending") return undefined;
-  const labels = alert.acceptedLabels ?? labelsOf(alert, facts);
+  const labels = alert.acceptedLabels ?? alertLabels(alert, facts);
   if (labels === undefined) return undefined;
   const names = {
-    self: selfOf(labels),
-    peers: listNodes(
-      awaitedPeers(alert).map(({ nodeName }) => nodeName),
+    self: ownNodePhrase(labels),
+    peers: nodeListText(
+      peersStillAway(alert).map(({ nodeName }) => nodeName),
       facts.state,
     ),
   };
   const annotations = {
-    summary: wordings[name].summary,
-    description: wordings[name].describe(alert, names, facts),
-    runbook_url: `${RUNBOOKS}/${name}.md`,
+    summary: alertTemplates[name].summary,
+    description: alertTemplates[name].describe(alert, names, facts),
+    runbook_url: `${RUNBOOKS_URL}/${name}.md`,
     ...(facts.exporterUrl && {
       local_runbook_url: `${facts.exporterUrl}runbooks/${name}`,
     }),
@@ -136,7 +140,7 @@ export function textOf(alert: Alert, facts: AlertFacts): Alert["text"] {
 }
 
 /** @param labels from `nodeLabels` */
-export function testText(
+export function testAlertText(
   labels: Labels,
   severity: Severity,
 ): NonNullable<Alert["text"]> {
@@ -144,13 +148,13 @@ export function testText(
     labels: { ...labels, alertname: "CorosyncTestAlert", severity },
     annotations: {
       summary: "This is a test.",
-      description: `${selfOf(labels)} can send alerts here. No action is needed.`,
+      description: `${ownNodePhrase(labels)} can send alerts here. No action is needed.`,
     },
   };
 }
 
 /** One sentence if corosync is flapping, and otherwise none. */
-export function repeatedFailures(inARow = 0): readonly string[] {
+export function corosyncFlappingSentences(inARow = 0): readonly string[] {
   return isFlapping(inARow)
     ? [
         `corosync keeps failing: it has crashed or hung ${inARow} times in a row.`,
@@ -158,7 +162,7 @@ export function repeatedFailures(inARow = 0): readonly string[] {
     : [];
 }
 
-function labelsOf(
+function alertLabels(
   { name, peers }: Alert,
   { state, externalLabels }: AlertFacts,
 ): Labels | undefined {
@@ -168,17 +172,17 @@ function labelsOf(
   return {
     ...labels,
     alertname: name,
-    severity: wordings[name].severity,
+    severity: alertTemplates[name].severity,
     ...(peers.length > 0 && { peer_name: peerNames }),
   };
 }
 
-function selfOf(labels: Labels): string {
+function ownNodePhrase(labels: Labels): string {
   return `Node ${labels["node_name"]} of cluster ${labels["cluster_name"]}`;
 }
 
 /** Adds the addresses of nodes without a name, because nobody remembers their IDs. */
-function listNodes(names: readonly string[], { config }: State): string {
+function nodeListText(names: readonly string[], { config }: State): string {
   return names
     .map((name) => {
       const node = config?.nodes.find(({ nodeId }) => String(nodeId) === name);
@@ -187,17 +191,17 @@ function listNodes(names: readonly string[], { config }: State): string {
     .join(", ");
 }
 
-function describeLoss(
+function describeQuorumLoss(
   { phase, beganAt }: Alert,
-  { self }: Names,
+  { self }: DescriptionNames,
   { state, quorum, now, explainer, corosyncFailures }: AlertFacts,
 ): string {
-  if (hasFailed(state)) {
+  if (hasCorosyncFailed(state)) {
     const failure =
       state.connection.kind === "timeout" ? "does not answer" : "has crashed";
     return [
       `${self}: corosync ${failure}. Its services are blocked, and it may be fenced.`,
-      ...repeatedFailures(corosyncFailures),
+      ...corosyncFlappingSentences(corosyncFailures),
     ].join(" ");
   }
   if (quorum === undefined) {
@@ -207,22 +211,22 @@ function describeLoss(
     (state.polledAt?.monotonicMs ?? 0) < beganAt.monotonicMs;
   if (phase.kind === "firing" && areVotesOutdated)
     return `${self} has lost quorum.`;
-  const absent = missing(quorum);
-  const sentences = [`${self}: ${summary(quorum)}.`];
+  const absent = nonMemberNames(quorum);
+  const sentences = [`${self}: ${quorumSummaryText(quorum)}.`];
   if (!quorum.quorate)
     sentences.push("Its services are blocked, and it may be fenced.");
   if (absent.length > 0)
-    sentences.push(`Missing: ${listNodes(absent, state)}.`);
+    sentences.push(`Missing: ${nodeListText(absent, state)}.`);
   return [
     ...sentences,
-    ...explainer.whyMissing(missingIds(quorum), state),
-    ...causes(state, quorum, now),
+    ...explainer.whyMissing(nonMemberIds(quorum), state),
+    ...quorumFindingTexts(state, quorum, now),
   ].join(" ");
 }
 
-function describeStuck(
+function describeStuckMembership(
   _alert: Alert,
-  { self }: Names,
+  { self }: DescriptionNames,
   { quorum }: AlertFacts,
 ): string {
   if (quorum === undefined) {
@@ -252,19 +256,22 @@ export function describeReset(
   return [...sentences, cause].join(" ");
 }
 
-function describeVanished(
+function describeVanishedPeers(
   alert: Alert,
-  names: Names,
+  names: DescriptionNames,
   { state, quorum }: AlertFacts,
 ): string {
-  if (isOver(alert)) return describeReturn(alert, names, quorum);
-  const stopped = awaitedPeers(alert)
+  if (isRecoveringOrResolved(alert))
+    return describeReturnedPeers(alert, names, quorum);
+  const stopped = peersStillAway(alert)
     .filter(({ nodeId }) => alert.stoppedIds?.includes(nodeId))
     .map(({ nodeName }) => nodeName);
   const sentences = [
     `${names.self} lost contact with ${names.peers} at ${dateText(alert.beganAt.realtimeMs)} UTC, without a clean stop.`,
     ...(stopped.length > 0
-      ? [`Back since, and then stopped cleanly: ${listNodes(stopped, state)}.`]
+      ? [
+          `Back since, and then stopped cleanly: ${nodeListText(stopped, state)}.`,
+        ]
       : []),
     statusSentence(quorum),
   ];
@@ -280,18 +287,19 @@ function describeVanished(
   return sentences.join(" ");
 }
 
-function describeAbsent(
+function describeAbsentPeers(
   alert: Alert,
-  names: Names,
+  names: DescriptionNames,
   { quorum }: AlertFacts,
 ): string {
-  if (isOver(alert)) return describeReturn(alert, names, quorum);
+  if (isRecoveringOrResolved(alert))
+    return describeReturnedPeers(alert, names, quorum);
   return `${names.self} has not seen ${names.peers} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
 }
 
-function describeReturn(
+function describeReturnedPeers(
   { peers }: Alert,
-  names: Names,
+  names: DescriptionNames,
   quorum: CurrentQuorum | undefined,
 ): string {
   const isRemoved = peers.some((peer) =>
@@ -305,21 +313,21 @@ function describeReturn(
 
 function describeQdevice(
   alert: Alert,
-  { self }: Names,
+  { self }: DescriptionNames,
   { state, quorum }: AlertFacts,
 ): string {
-  if (isOver(alert)) {
+  if (isRecoveringOrResolved(alert)) {
     const news = state.config?.hasQdevice ? "is voting again" : "was removed";
     return `${self}: the quorum device ${news}. ${statusSentence(quorum)}`;
   }
-  const members = listNodes(membersWithoutQdevice(state), state);
+  const members = nodeListText(membersWithoutQdeviceVote(state), state);
   return `${self}: the quorum device has not voted${members && ` for ${members}`} since ${dateText(alert.beganAt.realtimeMs)} UTC or earlier. ${statusSentence(quorum)}`;
 }
 
-function isOver({ phase }: Alert): boolean {
+function isRecoveringOrResolved({ phase }: Alert): boolean {
   return phase.kind === "recovering" || phase.kind === "resolved";
 }
 
 function statusSentence(quorum: CurrentQuorum | undefined): string {
-  return `Status: ${quorum ? summary(quorum) : "corosync does not answer"}.`;
+  return `Status: ${quorum ? quorumSummaryText(quorum) : "corosync does not answer"}.`;
 }

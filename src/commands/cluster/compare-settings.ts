@@ -2,18 +2,18 @@
 import { hasFinding } from "../../api/health.ts";
 import type { Severity } from "../../state/health/finding.ts";
 import {
-  areApart,
+  haveNoCommonMember,
   type Conclusion,
   groupByValue,
-  namesOf,
+  joinNodeNames,
   type NodeStatus,
   type NodeView,
-  viewsOf,
+  availableNodeViews,
 } from "./compare.ts";
 import { transportAdvice } from "../../state/health/transport.ts";
 import { listNames } from "../../text.ts";
 
-export type SettingsCode =
+export type SettingsProblemCode =
   | "expected-votes-differ"
   | "config-versions-differ"
   | "node-lists-differ"
@@ -26,8 +26,8 @@ export type SettingsCode =
   | "network-suspected"
   | "authkey-suspected";
 
-interface Setting {
-  readonly code: SettingsCode;
+interface ComparedSetting {
+  readonly code: SettingsProblemCode;
   /** The severity is "info" if the difference is either harmless, or causes a partition, which is reported separately. */
   readonly severity: Severity;
   /** The name of the setting, in the plural. */
@@ -39,9 +39,9 @@ interface Setting {
 
 /** knet supports no more links than this. */
 const MAX_LINKS = 8;
-const SAME_FILE = "Use the same corosync.conf on all nodes.";
+const SAME_CONF_ADVICE = "Use the same corosync.conf on all nodes.";
 
-const settings: readonly Setting[] = [
+const comparedSettings: readonly ComparedSetting[] = [
   {
     code: "expected-votes-differ",
     severity: "warning",
@@ -103,13 +103,13 @@ const settings: readonly Setting[] = [
 
 export function compareSettings(
   nodes: readonly NodeStatus[],
-): readonly Conclusion<SettingsCode>[] {
-  const views = viewsOf(nodes);
+): readonly Conclusion<SettingsProblemCode>[] {
+  const views = availableNodeViews(nodes);
   const differences = [
-    ...settings,
-    ...nodes.map(ringAddressesOf),
-    ...linkNumbers(views).map(mtuOf),
-  ].flatMap((setting) => compare(setting, views));
+    ...comparedSettings,
+    ...nodes.map(ringAddressSetting),
+    ...linkNumbers(views).map(linkMtuSetting),
+  ].flatMap((setting) => compareSetting(setting, views));
   const hasLikelierCause =
     differences.some(
       ({ code }) =>
@@ -120,12 +120,12 @@ export function compareSettings(
     : [...differences, ...suspectAuthkey(views), ...suspectNetwork(views)];
 }
 
-function compare(
-  { code, severity, name, read, advice = SAME_FILE }: Setting,
+function compareSetting(
+  { code, severity, name, read, advice = SAME_CONF_ADVICE }: ComparedSetting,
   views: readonly NodeView[],
-): readonly Conclusion<SettingsCode>[] {
+): readonly Conclusion<SettingsProblemCode>[] {
   const values = groupByValue(views, read).map(
-    ({ value, items }) => `${value} on ${namesOf(items)}`,
+    ({ value, items }) => `${value} on ${joinNodeNames(items)}`,
   );
   if (values.length < 2) return [];
   return [
@@ -133,7 +133,7 @@ function compare(
   ];
 }
 
-function ringAddressesOf({ nodeId, name }: NodeStatus): Setting {
+function ringAddressSetting({ nodeId, name }: NodeStatus): ComparedSetting {
   return {
     code: "ring-addresses-differ",
     severity: "info",
@@ -158,7 +158,7 @@ function linkNumbers(views: readonly NodeView[]): readonly number[] {
  * Takes the largest path MTU from a node to any peer as that node's own MTU. A node with a small MTU measures it on all
  * its paths, while the other nodes measure it only on their path to that node.
  */
-function mtuOf(linkNumber: number): Setting {
+function linkMtuSetting(linkNumber: number): ComparedSetting {
   return {
     code: "mtus-differ",
     severity: "info",
@@ -179,7 +179,7 @@ function mtuOf(linkNumber: number): Setting {
  */
 function suspectAuthkey(
   views: readonly NodeView[],
-): readonly Conclusion<SettingsCode>[] {
+): readonly Conclusion<SettingsProblemCode>[] {
   const keyed = views.filter(
     ({ status }) => status.config?.totem?.authenticated === true,
   );
@@ -200,8 +200,8 @@ function suspectAuthkey(
 
 function suspectNetwork(
   views: readonly NodeView[],
-): readonly Conclusion<SettingsCode>[] {
-  const apart = views.find((a) => views.some((b) => areApart(a, b)));
+): readonly Conclusion<SettingsProblemCode>[] {
+  const apart = views.find((a) => views.some((b) => haveNoCommonMember(a, b)));
   if (apart === undefined) return [];
   return [
     {

@@ -1,25 +1,36 @@
 // The state of the whole cluster, from what each of its nodes sees.
-import { hasFinding, type Health, healthOfSeverity } from "../../api/health.ts";
+import {
+  hasFinding,
+  type NagiosHealth,
+  healthOfSeverity,
+} from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { severities } from "../../state/health/finding.ts";
-import { hasEffect, meaningOf, severityOf } from "../../state/health/table.ts";
-import { findingsOfViews, type NodeFinding } from "./findings.ts";
-import { compareSettings, type SettingsCode } from "./compare-settings.ts";
 import {
-  areApart,
+  needsAttention,
+  findingDefinitionOf,
+  severityOf,
+} from "../../state/health/table.ts";
+import { collectNodeFindings, type NodeFinding } from "./findings.ts";
+import {
+  compareSettings,
+  type SettingsProblemCode,
+} from "./compare-settings.ts";
+import {
+  haveNoCommonMember,
   type Conclusion,
   groupByValue,
-  namesOf,
+  joinNodeNames,
   type NodeStatus,
   type NodeView,
-  viewsOf,
+  availableNodeViews,
 } from "./compare.ts";
 import { hasNode } from "./stop-votes.ts";
 import { memberIds } from "../../api/members.ts";
 import { listNames } from "../../text.ts";
 
-type ClusterCode =
-  | SettingsCode
+type ClusterProblemCode =
+  | SettingsProblemCode
   | "split-brain"
   | "partitioned"
   | "membership-changing"
@@ -27,15 +38,15 @@ type ClusterCode =
   | "no-answer";
 
 export interface ClusterState {
-  readonly health: Health;
+  readonly health: NagiosHealth;
   readonly headline: string;
   /** Problems that only a comparison of the nodes reveals. One of them may also be the headline. */
-  readonly conclusions: readonly Conclusion<ClusterCode>[];
+  readonly conclusions: readonly Conclusion<ClusterProblemCode>[];
   /** The findings that individual nodes report. */
   readonly findings: readonly NodeFinding[];
 }
 
-type Concluded = Conclusion<ClusterCode> | undefined;
+type OptionalConclusion = Conclusion<ClusterProblemCode> | undefined;
 
 /**
  * Derives the health of the whole cluster from the status of each node.
@@ -45,7 +56,7 @@ export function compareViews(
   nodes: readonly NodeStatus[],
   first: StatusDocument,
 ): ClusterState {
-  const views = viewsOf(nodes);
+  const views = availableNodeViews(nodes);
   if (views.length === 0) {
     const headline =
       nodes.length === 0
@@ -53,22 +64,26 @@ export function compareViews(
         : "no exporter sees corosync";
     return { health: "UNKNOWN", headline, conclusions: [], findings: [] };
   }
-  const findings = findingsOfViews(views, nodes);
-  const split = splitBrain(views);
+  const findings = collectNodeFindings(views, nodes);
+  const split = detectSplitBrain(views);
   const silent = nodes.filter(({ status }) => !status?.quorum);
-  const missing = silent.filter((node) => isMissing(node, views));
+  const missing = silent.filter((node) => isMissingFromCluster(node, views));
   const unknown = silent.filter((node) => !missing.includes(node));
   const aboutMembers = [
-    differentMembers(views),
-    nodesMissing(missing, views),
-    noAnswer(unknown, views),
+    detectMembershipMismatch(views),
+    reportMissingNodes(missing, views),
+    reportUnansweredNodes(unknown, views),
   ];
   const aboutSettings = compareSettings(nodes);
-  const conclusions = bySeverity([split, ...aboutMembers, ...aboutSettings]);
+  const conclusions = sortBySeverity([
+    split,
+    ...aboutMembers,
+    ...aboutSettings,
+  ]);
   const found = worstFindingHeadline(findings);
   // An outage on a node makes a better headline than its cause. Without an outage, prefer what the comparison of the
   // nodes shows.
-  const [worst] = bySeverity<Conclusion>(
+  const [worst] = sortBySeverity<Conclusion>(
     found?.severity === "critical"
       ? [split, found]
       : [split, ...aboutMembers, found, ...aboutSettings],
@@ -89,7 +104,7 @@ export function compareViews(
   };
 }
 
-function bySeverity<Item extends Conclusion>(
+function sortBySeverity<Item extends Conclusion>(
   conclusions: readonly (Item | undefined)[],
 ): readonly Item[] {
   return conclusions
@@ -103,13 +118,13 @@ function bySeverity<Item extends Conclusion>(
 function worstFindingHeadline(
   findings: readonly NodeFinding[],
 ): Conclusion | undefined {
-  const effective = findings.filter(hasEffect);
+  const effective = findings.filter(needsAttention);
   const [worst] = effective;
   if (worst === undefined) return undefined;
-  const { effect, headline } = meaningOf(worst);
+  const { effect, headline } = findingDefinitionOf(worst);
   const names = new Set(
     effective
-      .filter((each) => meaningOf(each).headline === headline)
+      .filter((each) => findingDefinitionOf(each).headline === headline)
       .map(({ name }) => name),
   );
   // For a risk, write "as seen on", because the node that reports it is often not the one that causes it.
@@ -122,11 +137,15 @@ function worstFindingHeadline(
   };
 }
 
-export function splitBrain(views: readonly NodeView[]): Concluded {
+export function detectSplitBrain(
+  views: readonly NodeView[],
+): OptionalConclusion {
   const quorate = views.filter(
-    (view) => view.quorum.quorate && !isPending(view),
+    (view) => view.quorum.quorate && !isQuorumPending(view),
   );
-  const isSplit = quorate.some((a) => quorate.some((b) => areApart(a, b)));
+  const isSplit = quorate.some((a) =>
+    quorate.some((b) => haveNoCommonMember(a, b)),
+  );
   if (!isSplit) return undefined;
   return {
     code: "split-brain",
@@ -139,14 +158,18 @@ export function splitBrain(views: readonly NodeView[]): Concluded {
  * Reports nodes that disagree about the membership. Disjoint member lists mean a partition, whereas overlapping ones were
  * read before and after a membership change.
  */
-export function differentMembers(views: readonly NodeView[]): Concluded {
+export function detectMembershipMismatch(
+  views: readonly NodeView[],
+): OptionalConclusion {
   const membersOf = ({ quorum }: NodeView) => memberIds(quorum).join();
   const sides = groupByValue(views, membersOf).map(({ items }) =>
-    namesOf(items),
+    joinNodeNames(items),
   );
   if (sides.length < 2) return undefined;
   const isSettled = views.every((a) =>
-    views.every((b) => membersOf(a) === membersOf(b) || areApart(a, b)),
+    views.every(
+      (b) => membersOf(a) === membersOf(b) || haveNoCommonMember(a, b),
+    ),
   );
   if (isSettled) {
     return {
@@ -168,7 +191,7 @@ export function differentMembers(views: readonly NodeView[]): Concluded {
  * Whether no answering node has this node as a member, and at least one of them has quorum. Without quorum, the answering
  * nodes may be the ones that are cut off.
  */
-function isMissing(
+function isMissingFromCluster(
   { nodeId }: NodeStatus,
   views: readonly NodeView[],
 ): boolean {
@@ -178,10 +201,10 @@ function isMissing(
   );
 }
 
-function nodesMissing(
+function reportMissingNodes(
   missing: readonly NodeStatus[],
   views: readonly NodeView[],
-): Concluded {
+): OptionalConclusion {
   const quorate = views.find(({ quorum }) => quorum.quorate);
   if (missing.length === 0 || quorate === undefined) return undefined;
   // Detect removed nodes by the node list of a quorate node, because a removed node still lists itself.
@@ -205,10 +228,10 @@ function nodesMissing(
   };
 }
 
-function noAnswer(
+function reportUnansweredNodes(
   silent: readonly NodeStatus[],
   views: readonly NodeView[],
-): Concluded {
+): OptionalConclusion {
   if (silent.length === 0) return undefined;
   const mayBeQuorate =
     views.every(({ quorum }) => !quorum.quorate) &&
@@ -219,10 +242,10 @@ function noAnswer(
   return {
     code: "no-answer",
     severity: "warning",
-    text: `no answer from ${namesOf(silent)}: ${caveat}`,
+    text: `no answer from ${joinNodeNames(silent)}: ${caveat}`,
   };
 }
 
-function isPending({ status }: NodeView): boolean {
+function isQuorumPending({ status }: NodeView): boolean {
   return hasFinding(status, "quorum-pending");
 }

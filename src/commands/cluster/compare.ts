@@ -32,25 +32,27 @@ interface ValueGroup<Item> {
   readonly items: readonly Item[];
 }
 
-export function viewsOf(nodes: readonly NodeStatus[]): readonly NodeView[] {
+export function availableNodeViews(
+  nodes: readonly NodeStatus[],
+): readonly NodeView[] {
   return nodes.flatMap(({ nodeId, name, status }) =>
     status?.quorum ? [{ nodeId, name, status, quorum: status.quorum }] : [],
   );
 }
 
 /** Whether two views have no member in common. */
-export function areApart(a: NodeView, b: NodeView): boolean {
+export function haveNoCommonMember(a: NodeView, b: NodeView): boolean {
   const members = new Set(memberIds(a.quorum));
   return a !== b && !memberIds(b.quorum).some((id) => members.has(id));
 }
 
 /** Why exporters that answer cannot read corosync, in one paragraph for each reason. */
-export function explainMissingViews(
+export function explainUnreadableCorosync(
   nodes: readonly NodeStatus[],
 ): readonly string[] {
   return groupByValue(nodes, ({ status }) =>
     status?.quorum === null ? status.summary : undefined,
-  ).map(({ value, items }) => `On ${namesOf(items)}: ${value}.`);
+  ).map(({ value, items }) => `On ${joinNodeNames(items)}: ${value}.`);
 }
 
 /** Groups items by `valueOf`, and leaves out those for which it returns undefined. */
@@ -63,7 +65,9 @@ export function groupByValue<Item>(
   );
 }
 
-export function namesOf(nodes: readonly { readonly name: string }[]): string {
+export function joinNodeNames(
+  nodes: readonly { readonly name: string }[],
+): string {
   return nodes.map(({ name }) => name).join(", ");
 }
 

@@ -1,11 +1,11 @@
 // Collects the findings of all nodes, and drops those that the status of another node supersedes.
-import { stoppedIds } from "../../api/members.ts";
+import { cleanlyStoppedNodeIds } from "../../api/members.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import type { Finding } from "../../state/health/finding.ts";
-import { hasCode, worstFirst } from "../../state/health/table.ts";
+import { hasCode, sortFindingsWorstFirst } from "../../state/health/table.ts";
 import {
   groupByValue,
-  namesOf,
+  joinNodeNames,
   type NodeStatus,
   type NodeView,
 } from "./compare.ts";
@@ -19,7 +19,7 @@ export interface NodeFinding extends Finding {
  * Returns a node's findings without its guesses about why other nodes are missing, if better information exists. Once the
  * exporter of a missing node answers, comparing the two nodes is more reliable.
  */
-export function findingsNotRuledOut(
+export function withoutSupersededFindings(
   { findings, quorum }: StatusDocument,
   nodes: readonly NodeStatus[],
 ): readonly Finding[] {
@@ -34,7 +34,7 @@ export function findingsNotRuledOut(
       (each) => !hasCode(each, "node-missing", "never-joined"),
     );
   // Drop "never-joined" if other nodes saw all those nodes stop cleanly. This node started too late to see that.
-  const stopped = stoppedIds(nodes);
+  const stopped = cleanlyStoppedNodeIds(nodes);
   const unseen = (quorum?.nodes ?? []).filter(({ votes }) => votes === null);
   return unseen.length > 0 &&
     unseen.every(({ nodeId }) => stopped.includes(nodeId))
@@ -43,13 +43,13 @@ export function findingsNotRuledOut(
 }
 
 /** The findings of all nodes, the worst first. */
-export function findingsOfViews(
+export function collectNodeFindings(
   views: readonly NodeView[],
   nodes: readonly NodeStatus[],
 ): readonly NodeFinding[] {
-  return worstFirst(
+  return sortFindingsWorstFirst(
     views.flatMap(({ name, status }) =>
-      findingsNotRuledOut(status, nodes).map((finding) => ({
+      withoutSupersededFindings(status, nodes).map((finding) => ({
         ...finding,
         name,
       })),
@@ -61,7 +61,7 @@ export function findingsOfViews(
  * Formats findings as notes. Many nodes see the same fault, so each message and each piece of advice appears once.
  * @param above notes that are printed earlier, whose advice is not repeated
  */
-export function findingNotes(
+export function formatFindingNotes(
   findings: readonly NodeFinding[],
   above: readonly string[] = [],
 ): readonly string[] {
@@ -75,7 +75,7 @@ export function findingNotes(
         if (!isSaid) sentences.push(step);
         saidSteps.add(step);
       }
-      return `On ${namesOf(items)}: ${sentences.join(" ")}`;
+      return `On ${joinNodeNames(items)}: ${sentences.join(" ")}`;
     },
   );
 }

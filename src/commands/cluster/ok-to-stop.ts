@@ -1,28 +1,32 @@
 // Decides whether nodes may be stopped. YES needs proof: whatever no exporter can confirm counts against it.
-import { findNodes, type NamedNode } from "../../api/node-names.ts";
+import { findNodesByName, type NamedNode } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
-import { hasCode, hasEffect, meaningOf } from "../../state/health/table.ts";
-import { viewsOf } from "./compare.ts";
-import { findingNotes } from "./findings.ts";
-import { memberIds, stoppedIds } from "../../api/members.ts";
-import { adviseOnNo, listAbsent } from "./stop-advice.ts";
+import {
+  hasCode,
+  needsAttention,
+  findingDefinitionOf,
+} from "../../state/health/table.ts";
+import { availableNodeViews } from "./compare.ts";
+import { formatFindingNotes } from "./findings.ts";
+import { memberIds, cleanlyStoppedNodeIds } from "../../api/members.ts";
+import { adviceForTooFewVotes, listAbsentNodes } from "./stop-advice.ts";
 import {
   couldBeQuorate,
   countRemainingVotes,
   hasNode,
-  mayHoldLastVote,
+  mayDeviceVoteBeStale,
   type Partition,
   sumVotes,
   type VoterView,
-  type VoteCount,
+  type RemainingVotes,
   type Voter,
 } from "./stop-votes.ts";
 
 type StopAnswer = "yes" | "no" | "unknown";
 
 /** Maps each verdict code to its answer. Scripts rely on the codes, which docs/operate/maintenance.md lists. */
-export const stopAnswers = {
+export const answerByVerdictCode = {
   "quorum-kept": "yes",
   "not-a-member": "yes",
   "too-few-votes": "no",
@@ -38,7 +42,7 @@ export const stopAnswers = {
 } as const satisfies Record<string, StopAnswer>;
 
 export interface StopVerdict {
-  readonly code: keyof typeof stopAnswers;
+  readonly code: keyof typeof answerByVerdictCode;
   /** The text that follows "YES: " or another answer. */
   readonly reason: string;
   readonly advice?: string;
@@ -49,7 +53,7 @@ interface NodeReport extends NamedNode {
   readonly status: StatusDocument | null;
 }
 
-const ASK_AGAIN = "Ask again soon.";
+const ASK_AGAIN_ADVICE = "Ask again soon.";
 
 /**
  * Decides whether the cluster keeps quorum if some nodes stop now.
@@ -59,7 +63,7 @@ export function okToStop(
   reports: readonly NodeReport[],
   asked: readonly string[],
 ): StopVerdict {
-  const views = viewsOf(reports);
+  const views = availableNodeViews(reports);
   const partition = findPartition(reports, views);
   if (partition === undefined) {
     const reason = "no exporter reports quorum and its settings.";
@@ -69,7 +73,7 @@ export function okToStop(
       advice: 'Run "votequorum-exporter doctor".',
     };
   }
-  const matches = asked.map((word) => findNodes(partition.nodes, word));
+  const matches = asked.map((word) => findNodesByName(partition.nodes, word));
   const unknown = asked.find((_, index) => matches[index]?.length === 0);
   if (unknown !== undefined) {
     const names = partition.nodes.map(({ name }) => name).join(", ");
@@ -83,7 +87,7 @@ export function okToStop(
     matches.flat().includes(node),
   );
   const obstacle =
-    agreeOnMembership(views, partition) ??
+    requireStableMembership(views, partition) ??
     requireQuorum(reports, partition, stopping);
   if (
     obstacle?.code === "membership-changing" ||
@@ -94,14 +98,14 @@ export function okToStop(
   if (obstacle) return obstacle;
 
   const verdict = stopping.some(({ isMember }) => isMember)
-    ? judgeVotes(reports, partition, stopping)
-    : judgeNonMembers(views, partition, stopping);
+    ? verdictFromRemainingVotes(reports, partition, stopping)
+    : verdictForNonMembers(views, partition, stopping);
   // Skip the checks for a failing ring if the answer is already NO, because another failure cannot make it YES.
-  if (stopAnswers[verdict.code] === "no") return verdict;
+  if (answerByVerdictCode[verdict.code] === "no") return verdict;
   return (
-    requireLinks(partition) ??
-    requireToken(partition) ??
-    requireDelivery(partition) ??
+    requireMemberLinksUp(partition) ??
+    requireCirculatingToken(partition) ??
+    requireMessageDelivery(partition) ??
     verdict
   );
 }
@@ -110,11 +114,13 @@ export function okToStop(
 export function stopWarnings(
   reports: readonly NodeReport[],
 ): readonly string[] {
-  const quorate = viewsOf(reports).filter(({ quorum }) => quorum.quorate);
-  return findingNotes(
+  const quorate = availableNodeViews(reports).filter(
+    ({ quorum }) => quorum.quorate,
+  );
+  return formatFindingNotes(
     quorate.flatMap(({ name, status }) =>
       status.findings
-        .filter(hasEffect)
+        .filter(needsAttention)
         .map((finding) => ({ ...finding, name })),
     ),
   );
@@ -133,7 +139,7 @@ function findPartition(
     .map(({ status }) => status?.config?.quorum ?? {})
     .find((each) => Object.keys(each).length > 0);
   if (quorum === undefined || settings === undefined) return undefined;
-  const stopped = stoppedIds(reports);
+  const stopped = cleanlyStoppedNodeIds(reports);
   const nodes = quorum.nodes.map(
     ({ nodeId, name: label, state, votes, qdeviceVoting }): Voter => {
       const own = all.find((view) => view.nodeId === nodeId)?.quorum;
@@ -162,7 +168,7 @@ function findPartition(
  * Returns a verdict if the membership is changing, stuck or split. Votes can be counted only when all quorate nodes see
  * the same members.
  */
-function agreeOnMembership(
+function requireStableMembership(
   all: readonly VoterView[],
   partition: Partition,
 ): StopVerdict | undefined {
@@ -170,7 +176,7 @@ function agreeOnMembership(
   const changing: StopVerdict = {
     code: "membership-changing",
     reason: "nodes are joining or leaving.",
-    advice: ASK_AGAIN,
+    advice: ASK_AGAIN_ADVICE,
   };
   const split: StopVerdict = {
     code: "split-brain",
@@ -179,14 +185,14 @@ function agreeOnMembership(
   // If any node has quorum, ignore the others: an isolated node can stay blocked without affecting the quorate ones.
   const relevant = views.length > 0 ? views : all;
   if (relevant.some(({ quorum }) => quorum.blockedSince !== null)) {
-    const advice = `${ASK_AGAIN} If it lasts, run "votequorum-exporter why".`;
+    const advice = `${ASK_AGAIN_ADVICE} If it lasts, run "votequorum-exporter why".`;
     return { ...changing, reason: "cluster membership is stuck.", advice };
   }
   const isSyncing = all.some(
     ({ quorum }) => quorum.syncInProgress && quorum.blockedSince === null,
   );
   // A link that is down explains more than the sync does, so it is reported first.
-  if (isSyncing) return requireLinks(partition) ?? changing;
+  if (isSyncing) return requireMemberLinksUp(partition) ?? changing;
 
   const memberships = views.map(({ quorum }) => memberIds(quorum));
   const overlap = (a: readonly number[], b: readonly number[]) =>
@@ -228,12 +234,12 @@ function requireQuorum(
   const silent = missing.filter((node) => !hasNode(answering, node));
   const elsewhere = silent.filter((node) => !stopping.includes(node));
   if (couldBeQuorate(partition, elsewhere)) {
-    const reason = `no quorum here, and no answer from ${listAbsent(partition, silent)}.`;
+    const reason = `no quorum here, and no answer from ${listAbsentNodes(partition, silent)}.`;
     return { code: "maybe-quorum-elsewhere", reason };
   }
   const where =
     silent.length > 0 ? " here, and too few votes would remain elsewhere" : "";
-  const reason = `there is no quorum${where}. Missing: ${listAbsent(partition, missing) || "no node"}.`;
+  const reason = `there is no quorum${where}. Missing: ${listAbsentNodes(partition, missing) || "no node"}.`;
   return { code: "no-quorum", reason };
 }
 
@@ -241,7 +247,10 @@ function requireQuorum(
  * Returns "ring-failing" if all links to a member are down. corosync still counts a failed node's votes until the token
  * and consensus timeouts expire, but its links go down earlier.
  */
-function requireLinks({ nodes, views }: Partition): StopVerdict | undefined {
+function requireMemberLinksUp({
+  nodes,
+  views,
+}: Partition): StopVerdict | undefined {
   for (const view of views) {
     const lost = nodes.filter(
       (node) => node.isMember && linkState(view, [node]) === "down",
@@ -251,7 +260,7 @@ function requireLinks({ nodes, views }: Partition): StopVerdict | undefined {
     return {
       code: "ring-failing",
       reason,
-      advice: `A node may be about to leave. ${ASK_AGAIN}`,
+      advice: `A node may be about to leave. ${ASK_AGAIN_ADVICE}`,
     };
   }
   return undefined;
@@ -261,7 +270,9 @@ function requireLinks({ nodes, views }: Partition): StopVerdict | undefined {
  * Returns "ring-failing" if the token is overdue on any quorate node. One is enough, because at first only the node that
  * follows the fault in the ring misses the token.
  */
-function requireToken({ views }: Partition): StopVerdict | undefined {
+function requireCirculatingToken({
+  views,
+}: Partition): StopVerdict | undefined {
   const waiting = views.filter(
     ({ quorum: { token } }) => token && token.state !== "circulating",
   );
@@ -270,7 +281,7 @@ function requireToken({ views }: Partition): StopVerdict | undefined {
   return {
     code: "ring-failing",
     reason,
-    advice: `A node may have failed. ${ASK_AGAIN}`,
+    advice: `A node may have failed. ${ASK_AGAIN_ADVICE}`,
   };
 }
 
@@ -278,17 +289,17 @@ function requireToken({ views }: Partition): StopVerdict | undefined {
  * Returns "ring-failing" if a node reports a retransmit storm or an outage. Stopping a node requires a new membership,
  * which cannot form while messages are lost, even if the token still circulates.
  */
-function requireDelivery({ views }: Partition): StopVerdict | undefined {
+function requireMessageDelivery({ views }: Partition): StopVerdict | undefined {
   for (const { name, status } of views) {
     const obstacle = status.findings.find(
       (each) =>
         hasCode(each, "retransmit-storm") ||
-        meaningOf(each).effect === "outage",
+        findingDefinitionOf(each).effect === "outage",
     );
     if (obstacle === undefined) continue;
     return {
       code: "ring-failing",
-      reason: `${meaningOf(obstacle).headline}, as seen on ${name}.`,
+      reason: `${findingDefinitionOf(obstacle).headline}, as seen on ${name}.`,
       advice: `${obstacle.message} Run "votequorum-exporter status --cluster".`,
     };
   }
@@ -310,7 +321,7 @@ function linkState(
   return links.some(({ connected }) => connected) ? "up" : "down";
 }
 
-function judgeNonMembers(
+function verdictForNonMembers(
   views: readonly VoterView[],
   { nodes }: Partition,
   stopping: readonly Voter[],
@@ -320,7 +331,7 @@ function judgeNonMembers(
   const joining = running.filter((view) => mayBeJoining(view, members));
   if (joining.length > 0) {
     const reason = `${listNames(joining)} may be joining.`;
-    return { code: "membership-changing", reason, advice: ASK_AGAIN };
+    return { code: "membership-changing", reason, advice: ASK_AGAIN_ADVICE };
   }
   const reason = `the cluster runs without ${listNames(stopping)} already.`;
   if (running.length === 0) return { code: "not-a-member", reason };
@@ -338,7 +349,7 @@ function mayBeJoining(view: VoterView, members: readonly Voter[]): boolean {
   return links === "up" || observedSeconds < joinSeconds;
 }
 
-function judgeVotes(
+function verdictFromRemainingVotes(
   reports: readonly NodeReport[],
   partition: Partition,
   stopping: readonly Voter[],
@@ -356,7 +367,7 @@ function judgeVotes(
     return {
       code: "too-few-votes",
       reason,
-      advice: adviseOnNo(partition, stopping),
+      advice: adviceForTooFewVotes(partition, stopping),
     };
   }
   if (confirmedVotes < neededVotes) {
@@ -378,7 +389,7 @@ function judgeVotes(
 function explainUncertainVotes(
   reports: readonly NodeReport[],
   partition: Partition,
-  count: VoteCount,
+  count: RemainingVotes,
 ): string {
   if (count.unconfirmed.length > 0) {
     const states = reports
@@ -394,11 +405,11 @@ function explainUncertainVotes(
   if (count.leastNeededVotes < count.neededVotes) {
     return "It depends on the auto_tie_breaker_node that corosync was started with, which cannot be read after a reload or from an older exporter.";
   }
-  if (mayHoldLastVote(partition)) {
+  if (mayDeviceVoteBeStale(partition)) {
     return 'With lms and wait_for_all, the quorum device keeps its last vote even if qnetd is gone. Check that "corosync-qnetd-tool -l" on the qnetd host lists the remaining nodes.';
   }
   const rivals = partition.nodes.filter(
     ({ isMember, isStopped }) => !isMember && !isStopped,
   );
-  return `qnetd may vote for ${listAbsent(partition, rivals)}.`;
+  return `qnetd may vote for ${listAbsentNodes(partition, rivals)}.`;
 }

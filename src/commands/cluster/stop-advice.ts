@@ -9,20 +9,20 @@ import {
   type Voter,
 } from "./stop-votes.ts";
 
-interface Remedy {
+interface VoteShortageRemedy {
   readonly returning?: readonly Voter[];
   /** Votes that would return too: they are part of expected votes, but belong to nodes that corosync has never seen. */
   readonly unknownVotes?: number;
   readonly repairsDevice?: boolean;
 }
 
-export function adviseOnNo(
+export function adviceForTooFewVotes(
   partition: Partition,
   stopping: readonly Voter[],
 ): string {
   const leaving = stopping.filter(({ isMember }) => isMember);
   const { nodes, quorum } = partition;
-  const helps = (remedy: Remedy) =>
+  const helps = (remedy: VoteShortageRemedy) =>
     leavesEnoughVotes(partition, leaving, remedy);
   const missing = nodes.filter(
     (node) => !node.isMember && !stopping.includes(node),
@@ -34,7 +34,7 @@ export function adviseOnNo(
     returning: missing,
     unknownVotes: quorum.unknownVotes ?? 0,
   };
-  const bringBack = `First bring back ${listAbsent(partition, missing)}`;
+  const bringBack = `First bring back ${listAbsentNodes(partition, missing)}`;
   const withoutDevice = listNames(nodes.filter((node) => node.lacksDeviceVote));
   if (helps(allBack)) return `${bringBack}.`;
   if (helps({ repairsDevice: true }))
@@ -51,7 +51,7 @@ export function adviseOnNo(
 /**
  * Lists the names of these nodes, plus "the nodes that have not joined yet" if some expected votes have no known node.
  */
-export function listAbsent(
+export function listAbsentNodes(
   { quorum }: Partition,
   nodes: readonly Voter[],
 ): string {
@@ -64,7 +64,11 @@ export function listAbsent(
 function leavesEnoughVotes(
   partition: Partition,
   leaving: readonly Voter[],
-  { returning = [], unknownVotes = 0, repairsDevice = false }: Remedy,
+  {
+    returning = [],
+    unknownVotes = 0,
+    repairsDevice = false,
+  }: VoteShortageRemedy,
 ): boolean {
   const { quorum } = partition;
   const nodes = partition.nodes.map((node) => ({

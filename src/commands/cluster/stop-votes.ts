@@ -38,7 +38,7 @@ export interface Partition {
   readonly settings: StatusConfig["quorum"];
 }
 
-export interface VoteCount {
+export interface RemainingVotes {
   /** The votes of members that report quorum themselves, and of the quorum device if it is sure to vote for them. */
   readonly confirmedVotes: number;
   /** The votes that remain if everything that is unknown turns out well. */
@@ -62,7 +62,7 @@ const ATB_LIST = 3;
 export function countRemainingVotes(
   partition: Partition,
   leaving: readonly Voter[],
-): VoteCount {
+): RemainingVotes {
   const { nodes, quorum, views } = partition;
   const remaining = nodes.filter(
     (node) => node.isMember && !leaving.includes(node),
@@ -85,7 +85,7 @@ export function countRemainingVotes(
     nodeCount(partition) - leaving.length - confirmed.length - stopped.length;
   const isDeviceSure =
     !remaining.some((node) => node.lacksDeviceVote) &&
-    !mayHoldLastVote(partition) &&
+    !mayDeviceVoteBeStale(partition) &&
     winsDeviceVote(partition, confirmed.length, rivals);
   const isDevicePossible = winsDeviceVote(partition, remaining.length, 0);
   const confirmedDeviceVotes = isDeviceSure ? deviceVotes : 0;
@@ -105,12 +105,12 @@ export function countRemainingVotes(
  * Whether the quorum device's vote may be stale. With lms and wait_for_all, corosync-qdevice keeps voting without qnetd,
  * but only until the membership changes.
  */
-export function mayHoldLastVote(partition: Partition): boolean {
+export function mayDeviceVoteBeStale(partition: Partition): boolean {
   const { quorum, settings } = partition;
   const waitsForAll =
     quorum.flags.includes("wait_for_all") ||
     Number(settings["quorum.wait_for_all"]) > 0;
-  return algorithmOf(partition) === "lms" && waitsForAll;
+  return qdeviceAlgorithm(partition) === "lms" && waitsForAll;
 }
 
 /**
@@ -157,7 +157,7 @@ function winsDeviceVote(
   size: number,
   rivalSize: number,
 ): boolean {
-  return algorithmOf(partition) === "ffsplit"
+  return qdeviceAlgorithm(partition) === "ffsplit"
     ? size * 2 >= nodeCount(partition)
     : size > rivalSize;
 }
@@ -167,7 +167,7 @@ function nodeCount({ nodes, quorum }: Partition): number {
   return nodes.length + (quorum.unknownVotes ?? 0);
 }
 
-function algorithmOf({ settings }: Partition): string {
+function qdeviceAlgorithm({ settings }: Partition): string {
   return String(settings["quorum.device.net.algorithm"] ?? "ffsplit");
 }
 
@@ -175,7 +175,7 @@ function countNeededVotes(
   { nodes, quorum }: Partition,
   deciding: readonly VoterView[],
   remaining: readonly Voter[],
-): Pick<VoteCount, "neededVotes" | "leastNeededVotes"> {
+): Pick<RemainingVotes, "neededVotes" | "leastNeededVotes"> {
   if (deciding.every((view) => view.quorum.flags.includes("two_node"))) {
     return { neededVotes: 1, leastNeededVotes: 1 };
   }

@@ -3,8 +3,8 @@
 // every node.
 import * as v from "valibot";
 import type { StatusDocument } from "../../api/status.ts";
-import { type Check, warning } from "./check.ts";
-import type { Host } from "./host.ts";
+import { type CheckResult, warning } from "./check.ts";
+import type { HostAccess } from "./host.ts";
 
 /** An item of `ip -json -details address`. */
 const deviceSchema = v.object({
@@ -33,13 +33,13 @@ const devicesSchema = v.pipe(v.string(), v.parseJson(), v.array(deviceSchema));
 
 type Device = v.InferOutput<typeof deviceSchema>;
 
-const RISK =
+const BOND_RISK_TEXT =
   "If one of its ports stops sending while its link stays up, the nodes reach each other only in part";
 
 export async function checkBonds(
-  host: Host,
+  host: HostAccess,
   { config }: StatusDocument,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const ringAddresses = config?.boundAddresses ?? [];
   if (ringAddresses.length === 0) return [];
   const devices = await readDevices(host);
@@ -53,7 +53,7 @@ export async function checkBonds(
 }
 
 /** The network devices; empty if `ip` is not installed, or too old to print JSON. */
-async function readDevices(host: Host): Promise<readonly Device[]> {
+async function readDevices(host: HostAccess): Promise<readonly Device[]> {
   const result = await host.run("ip", ["-json", "-details", "address"]);
   if (result.state !== "succeeded") return [];
   const parsed = v.safeParse(devicesSchema, result.output);
@@ -82,17 +82,17 @@ function portsOf(
   return devices.filter(({ master }) => master === ifname);
 }
 
-function checkBond({ ifname, linkinfo }: Device): Check | undefined {
+function checkBond({ ifname, linkinfo }: Device): CheckResult | undefined {
   const { mode, ad_lacp_rate: lacpRate } = linkinfo?.info_data ?? {};
   if (typeof mode === "string" && mode.startsWith("balance-")) {
     return warning(
       "bond",
-      `The ring runs over ${ifname} in mode ${mode}. ${RISK}, and the whole cluster can be fenced. Give corosync a link on an interface of its own, or use active-backup.`,
+      `The ring runs over ${ifname} in mode ${mode}. ${BOND_RISK_TEXT}, and the whole cluster can be fenced. Give corosync a link on an interface of its own, or use active-backup.`,
     );
   }
   if (mode !== "802.3ad" || lacpRate !== "slow") return undefined;
   return warning(
     "bond",
-    `The ring runs over ${ifname} with the slow LACP rate. ${RISK} for 90 s, and the whole cluster can be fenced. Set the LACP rate to fast on the node and on the switch.`,
+    `The ring runs over ${ifname} with the slow LACP rate. ${BOND_RISK_TEXT} for 90 s, and the whole cluster can be fenced. Set the LACP rate to fast on the node and on the switch.`,
   );
 }

@@ -1,7 +1,7 @@
 /** A warning does not fail `doctor`, because the cluster works, and may be set up like that on purpose. */
 export type CheckOutcome = "passed" | "warning" | "failed";
 
-export interface Check {
+export interface CheckResult {
   /** An identifier of the check, such as "node-list". */
   readonly code: string;
   readonly outcome: CheckOutcome;
@@ -9,14 +9,14 @@ export interface Check {
   readonly text: string;
 }
 
-export function passed(code: string, text: string): Check {
+export function passed(code: string, text: string): CheckResult {
   return { code, outcome: "passed", text };
 }
 
-export function warning(code: string, text: string): Check {
+export function warning(code: string, text: string): CheckResult {
   return { code, outcome: "warning", text };
 }
 
-export function failed(code: string, text: string): Check {
+export function failed(code: string, text: string): CheckResult {
   return { code, outcome: "failed", text };
 }

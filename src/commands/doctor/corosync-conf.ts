@@ -7,10 +7,10 @@ interface CorosyncConf {
   /** The value of config_version, or 0 if it is not set. */
   readonly configVersion: number;
   readonly logFile: string | undefined;
-  readonly nodes: readonly ListedNode[];
+  readonly nodes: readonly NodelistEntry[];
 }
 
-export interface ListedNode {
+export interface NodelistEntry {
   /** The ID can be undefined, because the udpu transport does not require one. */
   readonly nodeId: number | undefined;
   readonly name: string | undefined;
@@ -20,20 +20,20 @@ export interface ListedNode {
 export function parseCorosyncConf(text: string): CorosyncConf {
   const sections = text.matchAll(/^[ \t]*node\s*\{([^]*?)^[ \t]*\}/gm);
   return {
-    clusterName: valuesOf(text, "cluster_name").at(-1),
-    configVersion: Number(valuesOf(text, "config_version").at(-1)) || 0,
-    logFile: valuesOf(text, "logfile")[0],
+    clusterName: valuesOfKey(text, "cluster_name").at(-1),
+    configVersion: Number(valuesOfKey(text, "config_version").at(-1)) || 0,
+    logFile: valuesOfKey(text, "logfile")[0],
     nodes: [...sections].map(([, section = ""]) => ({
-      nodeId: valuesOf(section, "nodeid")
+      nodeId: valuesOfKey(section, "nodeid")
         .map((id) => Number.parseInt(id, 10))
         .at(-1),
-      name: valuesOf(section, "name").at(-1),
-      addresses: valuesOf(section, "ring\\d_addr"),
+      name: valuesOfKey(section, "name").at(-1),
+      addresses: valuesOfKey(section, "ring\\d_addr"),
     })),
   };
 }
 
-function valuesOf(text: string, keyPattern: string): readonly string[] {
+function valuesOfKey(text: string, keyPattern: string): readonly string[] {
   const lines = text.matchAll(
     new RegExp(`^[ \\t]*${keyPattern}[ \\t]*:(.*)`, "gm"),
   );

@@ -1,23 +1,27 @@
 // Checks corosync's configuration file and shared memory on this host.
 import type { StatusDocument } from "../../api/status.ts";
 import { listNames } from "../../text.ts";
-import { type NodeStatus, type NodeView, viewsOf } from "../cluster/compare.ts";
-import { type Check, failed, passed, warning } from "./check.ts";
+import {
+  type NodeStatus,
+  type NodeView,
+  availableNodeViews,
+} from "../cluster/compare.ts";
+import { type CheckResult, failed, passed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
-import type { Host } from "./host.ts";
-import { whyStandalone } from "./standalone.ts";
+import type { HostAccess } from "./host.ts";
+import { standaloneReason } from "./standalone.ts";
 
 const MIB = 1024 * 1024;
 /** libqb creates three ring buffers of just over 1 MiB for each connection. */
-const CONNECTION_BYTES = 3.1 * MIB;
+const SHM_BYTES_PER_CONNECTION = 3.1 * MIB;
 
 /** Finds out why corosync does not answer. */
 export async function checkCorosyncStart(
-  host: Host,
+  host: HostAccess,
   nodes: readonly NodeStatus[] = [],
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const file = await host.read(COROSYNC_CONF);
-  const standalone = whyStandalone(file);
+  const standalone = standaloneReason(file);
   if (standalone !== undefined)
     return [failed("corosync-conf", `${standalone}.`)];
   const { logFile } = parseCorosyncConf(file.text);
@@ -34,11 +38,11 @@ export async function checkCorosyncStart(
  * change. corosync then exits at its first contact with them, which looks like a clean stop.
  */
 export async function checkConfigVersion(
-  host: Host,
+  host: HostAccess,
   nodes: readonly NodeStatus[],
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
-  const peers = viewsOf(nodes).filter(
+  const peers = availableNodeViews(nodes).filter(
     ({ status }) => status.clusterName === conf.clusterName,
   );
   const versionOf = ({ status }: NodeView) => status.config?.version ?? 0;
@@ -54,7 +58,9 @@ export async function checkConfigVersion(
   ];
 }
 
-async function testConfiguration(host: Host): Promise<readonly Check[]> {
+async function testConfiguration(
+  host: HostAccess,
+): Promise<readonly CheckResult[]> {
   const result = await host.run("corosync", ["-t"]);
   switch (result.state) {
     case "succeeded":
@@ -82,9 +88,9 @@ async function testConfiguration(host: Host): Promise<readonly Check[]> {
  * the cluster, because the other nodes do not make it reload.
  */
 export async function checkNodeList(
-  host: Host,
+  host: HostAccess,
   { clusterName, config }: StatusDocument,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const conf = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
   // Skip a file with another cluster name: in a container, it may not belong to the monitored corosync.
   if (config === null || conf.clusterName !== clusterName) return [];
@@ -105,9 +111,12 @@ export async function checkNodeList(
  * Checks the free space in /dev/shm. Connected clients keep working when it is full, so the exporter would notice only
  * when it reconnects.
  */
-export async function checkSharedMemory(host: Host): Promise<readonly Check[]> {
+export async function checkSharedMemory(
+  host: HostAccess,
+): Promise<readonly CheckResult[]> {
   const freeBytes = await host.freeBytes("/dev/shm");
-  if (freeBytes === undefined || freeBytes >= CONNECTION_BYTES) return [];
+  if (freeBytes === undefined || freeBytes >= SHM_BYTES_PER_CONNECTION)
+    return [];
   return [
     failed(
       "shared-memory",

@@ -4,27 +4,29 @@ import type {
   StatusDocument,
   StatusQuorum,
 } from "../../api/status.ts";
-import { type Check, warning } from "./check.ts";
+import { type CheckResult, warning } from "./check.ts";
 
 /** The default cluster names of Debian's package and of crmsh. */
-const DEFAULT_NAMES = ["debian", "hacluster"];
+const DEFAULT_CLUSTER_NAMES = ["debian", "hacluster"];
 
-export function checkDesign({
+export function checkClusterDesign({
   clusterName,
   config,
   quorum,
-}: StatusDocument): readonly Check[] {
+}: StatusDocument): readonly CheckResult[] {
   if (config === null || quorum === null) return [];
   return [
-    duplicateName(config),
-    defaultClusterName(clusterName),
-    singleLink(config),
-    evenSplit(quorum),
-    noAuthentication(config, quorum),
+    checkDuplicateNodeName(config),
+    checkDefaultClusterName(clusterName),
+    checkSingleLink(config),
+    checkEvenSplit(quorum),
+    checkAuthentication(config, quorum),
   ].filter((check) => check !== undefined);
 }
 
-function duplicateName({ nodes }: StatusConfig): Check | undefined {
+function checkDuplicateNodeName({
+  nodes,
+}: StatusConfig): CheckResult | undefined {
   const names = nodes.map(({ name }) => name);
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate === undefined) return undefined;
@@ -34,15 +36,15 @@ function duplicateName({ nodes }: StatusConfig): Check | undefined {
   );
 }
 
-function defaultClusterName(name: string | null): Check | undefined {
-  if (name === null || !DEFAULT_NAMES.includes(name)) return undefined;
+function checkDefaultClusterName(name: string | null): CheckResult | undefined {
+  if (name === null || !DEFAULT_CLUSTER_NAMES.includes(name)) return undefined;
   return warning(
     "default-cluster-name",
     `"${name}" is a default cluster name, and Prometheus cannot tell clusters with the same name apart.`,
   );
 }
 
-function singleLink(config: StatusConfig): Check | undefined {
+function checkSingleLink(config: StatusConfig): CheckResult | undefined {
   const nodes = config.discoveredNodes ?? config.nodes;
   if (nodes.length < 2 || nodes.some(({ addresses }) => addresses.length !== 1))
     return undefined;
@@ -52,13 +54,13 @@ function singleLink(config: StatusConfig): Check | undefined {
   );
 }
 
-function evenSplit({
+function checkEvenSplit({
   nodes,
   flags,
   qdevice,
   quorumVotes,
   unknownVotes = 0,
-}: StatusQuorum): Check | undefined {
+}: StatusQuorum): CheckResult | undefined {
   const votes = nodes.reduce(
     (sum, node) => sum + (node.votes ?? 1),
     unknownVotes,
@@ -75,10 +77,10 @@ function evenSplit({
   );
 }
 
-function noAuthentication(
+function checkAuthentication(
   { totem }: StatusConfig,
   { nodes }: StatusQuorum,
-): Check | undefined {
+): CheckResult | undefined {
   if (totem?.authenticated !== false || nodes.length < 2) return undefined;
   return warning(
     "no-authentication",

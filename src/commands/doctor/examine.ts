@@ -2,26 +2,26 @@
 import type { StatusDocument } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
 import { failureText } from "../../peers/failure.ts";
-import type { ExporterSearch } from "../../peers/find-exporter.ts";
-import { askNodes } from "../../peers/peers.ts";
+import type { FindExporterResult } from "../../peers/find-exporter.ts";
+import { fetchAllNodeStatuses } from "../../peers/peers.ts";
 import { nodeUnit } from "../../config/flags/environment-file.ts";
-import { askConfig } from "../service-config.ts";
+import { fetchConfigReport } from "../service-config.ts";
 import { checkBonds } from "./bonds.ts";
-import { type Check, failed, passed } from "./check.ts";
+import { type CheckResult, failed, passed } from "./check.ts";
 import {
   checkCorosyncStart,
   checkNodeList,
   checkSharedMemory,
 } from "./corosync.ts";
-import { checkDesign } from "./design.ts";
+import { checkClusterDesign } from "./design.ts";
 import {
   checkCertificates,
   checkExporter,
   checkQuorum,
   checkReceivers,
 } from "./exporter.ts";
-import type { Host } from "./host.ts";
-import { checkOtherNetwork } from "./other-network.ts";
+import type { HostAccess } from "./host.ts";
+import { checkPeersOutsideRing } from "./other-network.ts";
 import { checkPeers } from "./peers.ts";
 import { checkQnetd, isOnlyQnetdHost } from "./qnetd.ts";
 import { checkQnetdRoute } from "./qnetd-route.ts";
@@ -33,11 +33,11 @@ import { checkWatchdogs } from "./watchdogs.ts";
  * Runs the checks that apply to this host and exporter.
  * @param host undefined to skip the checks of the local host, because the exporter may run elsewhere
  */
-export async function examine(
-  { exporter, failures }: ExporterSearch,
-  host: Host | undefined,
+export async function runAllChecks(
+  { exporter, failures }: FindExporterResult,
+  host: HostAccess | undefined,
   addonDirectory: string,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   if (host && !exporter?.status.up && (await isOnlyQnetdHost(host)))
     return checkQnetd(host);
   if (exporter === undefined) {
@@ -52,26 +52,26 @@ export async function examine(
     ];
   }
   const { status, target } = exporter;
-  const nodes = await askNodes(exporter);
+  const nodes = await fetchAllNodeStatuses(exporter);
   return [
     passed("exporter", `The exporter answers at ${target.name}`),
     ...checkQuorum(status, nodes),
     ...checkExporter(status),
     ...(host === undefined ? [] : await checkHost(host, status, nodes)),
     ...checkPeers(status, nodes),
-    ...(host ? await checkOtherNetwork(host, exporter, nodes) : []),
+    ...(host ? await checkPeersOutsideRing(host, exporter, nodes) : []),
     ...checkReceivers(status),
     ...checkCertificates(status),
-    ...checkDesign(status),
+    ...checkClusterDesign(status),
   ];
 }
 
 async function checkHost(
-  host: Host,
+  host: HostAccess,
   status: StatusDocument | undefined,
   nodes: readonly NodeStatus[],
-): Promise<readonly Check[]> {
-  const configReport = status && (await askConfig(host.env));
+): Promise<readonly CheckResult[]> {
+  const configReport = status && (await fetchConfigReport(host.env));
   const checks = await Promise.all([
     checkRingAddresses(host, status, nodes),
     checkSharedMemory(host),

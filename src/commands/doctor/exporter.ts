@@ -1,31 +1,31 @@
 // Checks based on the status of the running exporter. Unlike a test run as root, it shows whether corosync and the
 // receivers can be reached with the service's user and sandbox.
-import { isWorking } from "../../api/health.ts";
+import { isClusterWorking } from "../../api/health.ts";
 import type {
   AlertmanagerStatus,
   ReceiverStatus,
   StatusDocument,
 } from "../../api/status.ts";
 import type { NodeStatus } from "../cluster/compare.ts";
-import { findingsNotRuledOut } from "../cluster/findings.ts";
+import { withoutSupersededFindings } from "../cluster/findings.ts";
 import { type Finding, findingText } from "../../state/health/finding.ts";
 import {
-  type Effect,
+  type FindingEffect,
   hasCode,
   isAboutExporter,
-  meaningOf,
+  findingDefinitionOf,
 } from "../../state/health/table.ts";
 import { isDueForRenewal } from "../../state/health/exporter-findings.ts";
 import { durationText } from "../../text.ts";
 import {
-  type Check,
+  type CheckResult,
   failed,
   type CheckOutcome,
   passed,
   warning,
 } from "./check.ts";
 
-const outcomes: Readonly<Record<Effect, CheckOutcome>> = {
+const outcomeByEffect: Readonly<Record<FindingEffect, CheckOutcome>> = {
   outage: "failed",
   fault: "failed",
   risk: "warning",
@@ -37,11 +37,11 @@ const outcomes: Readonly<Record<Effect, CheckOutcome>> = {
 export function checkQuorum(
   status: StatusDocument,
   nodes: readonly NodeStatus[] = [],
-): readonly Check[] {
+): readonly CheckResult[] {
   const { quorum, summary } = status;
   if (quorum === null)
     return [failed("quorum", `The quorum state is unknown: ${summary}.`)];
-  const works = isWorking(status);
+  const works = isClusterWorking(status);
   return [
     works
       ? passed("quorum", `corosync answers: ${summary}`)
@@ -49,12 +49,14 @@ export function checkQuorum(
           "quorum",
           `The cluster is not working on this node: ${summary}. To see what happened, run "votequorum-exporter why".`,
         ),
-    ...findingsNotRuledOut(status, nodes)
+    ...withoutSupersededFindings(status, nodes)
       .filter((each) => !isAboutExporter(each))
       .map((finding) => ({
         code: finding.code,
         // During an outage, report every finding as a failure, because any of them may be the cause.
-        outcome: works ? outcomes[meaningOf(finding).effect] : "failed",
+        outcome: works
+          ? outcomeByEffect[findingDefinitionOf(finding).effect]
+          : "failed",
         text: findingText(finding),
       })),
   ];
@@ -68,7 +70,7 @@ export function checkExporter({
   problems,
   findings,
   receivers,
-}: StatusDocument): readonly Check[] {
+}: StatusDocument): readonly CheckResult[] {
   const hasOwnCheck = (finding: Finding) =>
     problems.includes(finding.message) ||
     (hasCode(finding, "receiver-failing") &&
@@ -110,7 +112,7 @@ export function checkExporter({
 export function checkCertificates({
   certificates = [],
   time,
-}: StatusDocument): readonly Check[] {
+}: StatusDocument): readonly CheckResult[] {
   return certificates
     .map(({ name, notBefore, notAfter }) => ({
       name,
@@ -130,7 +132,7 @@ export function checkReceivers({
   alertmanagers,
   receivers,
   findings,
-}: StatusDocument): readonly Check[] {
+}: StatusDocument): readonly CheckResult[] {
   // Alertmanagers are checked from the field `alertmanagers`, which also has their clock skew.
   const others = receivers.filter(({ kind }) => kind !== "alertmanager");
   const checks = [
@@ -156,7 +158,7 @@ function checkAlertmanager({
   url,
   error,
   clockSkewSeconds,
-}: AlertmanagerStatus): Check {
+}: AlertmanagerStatus): CheckResult {
   const title = `Alertmanager ${url}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
   if (clockSkewSeconds === null) return passed("receiver", title);
@@ -166,7 +168,12 @@ function checkAlertmanager({
   );
 }
 
-function checkReceiver({ kind, name, error, sent }: ReceiverStatus): Check {
+function checkReceiver({
+  kind,
+  name,
+  error,
+  sent,
+}: ReceiverStatus): CheckResult {
   const title = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${name}`;
   if (error !== null) return failed("receiver", `${title}: ${error}`);
   if (sent > 0) return passed("receiver", title);

@@ -4,10 +4,10 @@ import { lookup } from "node:dns/promises";
 import { readFile, statfs } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
 import type { Environment } from "../../config/flags/command-line.ts";
-import { toolRunner } from "../subprocess.ts";
-import { codeOf } from "../../text.ts";
+import { createToolRunner } from "../subprocess.ts";
+import { errorCodeOf } from "../../text.ts";
 
-export interface Host {
+export interface HostAccess {
   readonly env: Environment;
   readonly name: string;
   readonly read: (path: string) => Promise<FileContent>;
@@ -41,33 +41,34 @@ const TIMEOUT_MS = 3_000;
  */
 const RUN_TIMEOUT_MS = 10_000;
 
-export function thisHost(env: Environment): Host {
+export function createHostAccess(env: Environment): HostAccess {
   return {
     env,
     name: hostname(),
-    read: (path) => orElse(read(path), { state: "timeout", text: "" }),
-    run: (program, args) => run(program, args, env),
-    freeBytes: (path) => orElse(freeBytes(path), undefined),
-    resolve: (name) => orElse(resolve(name), []),
-    addresses,
+    read: (path) =>
+      withFallback(readHostFile(path), { state: "timeout", text: "" }),
+    run: (program, args) => runProgram(program, args, env),
+    freeBytes: (path) => withFallback(freeBytes(path), undefined),
+    resolve: (name) => withFallback(resolveHostName(name), []),
+    addresses: localIpAddresses,
   };
 }
 
-async function read(path: string): Promise<FileContent> {
+async function readHostFile(path: string): Promise<FileContent> {
   try {
     return { state: "read", text: await readFile(path, "utf8") };
   } catch (error) {
-    const state = codeOf(error) === "ENOENT" ? "missing" : "unreadable";
+    const state = errorCodeOf(error) === "ENOENT" ? "missing" : "unreadable";
     return { state, text: "" };
   }
 }
 
-async function run(
+async function runProgram(
   program: string,
   args: readonly string[],
   env: Environment,
 ): Promise<ProgramResult> {
-  const runTool = toolRunner(env, RUN_TIMEOUT_MS);
+  const runTool = createToolRunner(env, RUN_TIMEOUT_MS);
   const { stdout, stderr, failure } = await runTool(program, args);
   switch (failure) {
     case undefined:
@@ -89,12 +90,12 @@ async function freeBytes(path: string): Promise<number | undefined> {
   return blocks === 0 ? undefined : bavail * bsize;
 }
 
-async function resolve(name: string): Promise<readonly string[]> {
+async function resolveHostName(name: string): Promise<readonly string[]> {
   const found = await lookup(name, { all: true });
   return found.map(({ address }) => address);
 }
 
-function addresses(): readonly string[] | undefined {
+function localIpAddresses(): readonly string[] | undefined {
   try {
     return Object.values(networkInterfaces()).flatMap((entries = []) =>
       entries.map(({ address }) => address),
@@ -105,7 +106,10 @@ function addresses(): readonly string[] | undefined {
 }
 
 /** Resolves with `fallback` if the work fails or takes too long. */
-function orElse<Value>(work: Promise<Value>, fallback: Value): Promise<Value> {
+function withFallback<Value>(
+  work: Promise<Value>,
+  fallback: Value,
+): Promise<Value> {
   return new Promise((done) => {
     const giveUp = () => done(fallback);
     setTimeout(giveUp, TIMEOUT_MS).unref();

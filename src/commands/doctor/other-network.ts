@@ -1,23 +1,23 @@
 // Checks that the exporters can reach each other outside the ring network, because they need to most when it is down.
 import type { NamedNode } from "../../api/node-names.ts";
 import type { FirstExporter } from "../../peers/find-exporter.ts";
-import { type NodeAnswer, reachPeer } from "../../peers/peers.ts";
+import { type NodeStatusResult, fetchPeerStatus } from "../../peers/peers.ts";
 import { listNames } from "../../text.ts";
-import { type Check, warning } from "./check.ts";
-import type { Host } from "./host.ts";
-import { shareAddress } from "./ring-addresses.ts";
+import { type CheckResult, warning } from "./check.ts";
+import type { HostAccess } from "./host.ts";
+import { haveCommonAddress } from "./ring-addresses.ts";
 
-export async function checkOtherNetwork(
-  host: Host,
+export async function checkPeersOutsideRing(
+  host: HostAccess,
   first: FirstExporter,
-  nodes: readonly NodeAnswer[],
-): Promise<readonly Check[]> {
+  nodes: readonly NodeStatusResult[],
+): Promise<readonly CheckResult[]> {
   const ringAddresses = first.status.config?.boundAddresses ?? [];
   if (!(await isRingDedicated(host, ringAddresses))) return [];
   // Other checks report the nodes that cannot be queried at all.
   const peers = nodes.filter(({ status }) => status && status !== first.status);
   const isReached = await Promise.all(
-    peers.map((peer) => isReachedBesideRing(host, first, peer)),
+    peers.map((peer) => isReachableOutsideRing(host, first, peer)),
   );
   const ringOnly = peers.filter((_peer, index) => !isReached[index]);
   if (ringOnly.length === 0) return [];
@@ -34,7 +34,7 @@ export async function checkOtherNetwork(
  * there is none, because the other interfaces may only be bridges for guests.
  */
 async function isRingDedicated(
-  host: Host,
+  host: HostAccess,
   ringAddresses: readonly string[],
 ): Promise<boolean> {
   const ip = async (words: string) => {
@@ -44,7 +44,7 @@ async function isRingDedicated(
   const listed = await ip("-oneline address show scope global");
   const interfaces = [...listed.matchAll(/^\d+: (\S+) +inet6? ([^\s/]+)/gm)];
   const rings = interfaces
-    .filter(([, , address = ""]) => shareAddress([address], ringAddresses))
+    .filter(([, , address = ""]) => haveCommonAddress([address], ringAddresses))
     .map(([, name]) => name);
   const routes = `${await ip("-4 route show default")} ${await ip("-6 route show default")}`;
   const gateways = [...routes.matchAll(/\bdev (\S+)/g)].map(([, name]) => name);
@@ -59,14 +59,14 @@ async function isRingDedicated(
  * Whether a peer's exporter answers at an address outside the ring: the one under `peers` in the client file, or else the
  * one that its name resolves to.
  */
-async function isReachedBesideRing(
-  host: Host,
+async function isReachableOutsideRing(
+  host: HostAccess,
   first: FirstExporter,
   peer: NamedNode,
 ): Promise<boolean> {
-  const { value } = await reachPeer(first, { ...peer, addresses: [] });
+  const { value } = await fetchPeerStatus(first, { ...peer, addresses: [] });
   if (value?.target.kind !== "port") return false;
   const used = await host.resolve(value.target.address.host);
   const ring = (await Promise.all(peer.addresses.map(host.resolve))).flat();
-  return used.some((address) => !shareAddress([address], ring));
+  return used.some((address) => !haveCommonAddress([address], ring));
 }

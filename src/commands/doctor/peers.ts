@@ -1,19 +1,22 @@
 // Checks the exporters of the other nodes, which `status --cluster`, `why`, `ok-to-stop` and molly-guard depend on.
-import { isWorking } from "../../api/health.ts";
+import { isClusterWorking } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
 import { compareSettings } from "../cluster/compare-settings.ts";
-import { differentMembers, splitBrain } from "../cluster/compare-views.ts";
+import {
+  detectMembershipMismatch,
+  detectSplitBrain,
+} from "../cluster/compare-views.ts";
 import {
   conclusionText,
-  explainMissingViews,
-  viewsOf,
+  explainUnreadableCorosync,
+  availableNodeViews,
 } from "../cluster/compare.ts";
 import { explainFailures, type FailureCode } from "../../peers/failure.ts";
-import { findingNotes } from "../cluster/findings.ts";
+import { formatFindingNotes } from "../cluster/findings.ts";
 import { isAboutExporter } from "../../state/health/table.ts";
 import { listNames } from "../../text.ts";
-import type { NodeAnswer } from "../../peers/peers.ts";
-import { type Check, failed, passed, warning } from "./check.ts";
+import type { NodeStatusResult } from "../../peers/peers.ts";
+import { type CheckResult, failed, passed, warning } from "./check.ts";
 
 /**
  * These failures are only warnings, because the node may be off, have no exporter yet, or be firewalled on purpose. Any
@@ -30,14 +33,14 @@ const NO_ANSWER_CODES: readonly FailureCode[] = [
 
 export function checkPeers(
   status: StatusDocument,
-  nodes: readonly NodeAnswer[],
-): readonly Check[] {
+  nodes: readonly NodeStatusResult[],
+): readonly CheckResult[] {
   const peers = nodes.filter((node) => node.status !== status);
-  const report = isWorking(status) ? warning : failed;
-  const views = viewsOf(nodes);
-  const split = splitBrain(views);
+  const report = isClusterWorking(status) ? warning : failed;
+  const views = availableNodeViews(nodes);
+  const split = detectSplitBrain(views);
   const differences = [
-    differentMembers(views) ?? [],
+    detectMembershipMismatch(views) ?? [],
     compareSettings(nodes),
   ].flat();
   const aboutExporters = peers.flatMap(({ name, status }) =>
@@ -47,10 +50,12 @@ export function checkPeers(
   );
   return [
     ...checkConnections(peers),
-    ...findingNotes(aboutExporters).map((text) =>
+    ...formatFindingNotes(aboutExporters).map((text) =>
       warning("peer-exporter", text),
     ),
-    ...explainMissingViews(peers).map((text) => warning("peer-corosync", text)),
+    ...explainUnreadableCorosync(peers).map((text) =>
+      warning("peer-corosync", text),
+    ),
     ...(split ? [failed(split.code, conclusionText(split))] : []),
     ...differences.map((difference) =>
       report(difference.code, conclusionText(difference)),
@@ -58,7 +63,9 @@ export function checkPeers(
   ];
 }
 
-function checkConnections(peers: readonly NodeAnswer[]): readonly Check[] {
+function checkConnections(
+  peers: readonly NodeStatusResult[],
+): readonly CheckResult[] {
   const reached = peers.filter(({ failure }) => failure === null);
   const absent = peers.filter(
     ({ failure }) => failure && NO_ANSWER_CODES.includes(failure.code),

@@ -3,8 +3,8 @@
 import * as v from "valibot";
 import { ownNodeId } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { type Check, warning } from "./check.ts";
-import type { Host } from "./host.ts";
+import { type CheckResult, warning } from "./check.ts";
+import type { HostAccess } from "./host.ts";
 
 /** The output of `ip -json route get`. */
 const routesSchema = v.pipe(
@@ -14,9 +14,9 @@ const routesSchema = v.pipe(
 );
 
 export async function checkQnetdRoute(
-  host: Host,
+  host: HostAccess,
   status: StatusDocument,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const qnetd = status.config?.quorum["quorum.device.net.host"];
   const peer = status.config?.nodes.find(
     ({ nodeId }) => nodeId !== ownNodeId(status),
@@ -29,8 +29,8 @@ export async function checkQnetdRoute(
   )
     return [];
   const [toQnetd, toPeer] = await Promise.all([
-    interfaceTo(host, String(qnetd)),
-    interfaceTo(host, ringAddress),
+    outgoingInterfaceTo(host, String(qnetd)),
+    outgoingInterfaceTo(host, ringAddress),
   ]);
   if (toQnetd === undefined || toQnetd !== toPeer) return [];
   return [
@@ -45,8 +45,8 @@ export async function checkQnetdRoute(
  * Looks up the interface that routes to a host, without sending to that host. Returns undefined if there is no route, or
  * `ip` cannot print JSON.
  */
-async function interfaceTo(
-  host: Host,
+async function outgoingInterfaceTo(
+  host: HostAccess,
   name: string,
 ): Promise<string | undefined> {
   const [address] = await host.resolve(name);

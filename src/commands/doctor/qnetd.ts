@@ -2,10 +2,10 @@
 import * as v from "valibot";
 import { controlSocketPath } from "../../config/control-socket.ts";
 import { nodeUnit, qnetdUnit } from "../../config/flags/environment-file.ts";
-import { ask, socketTarget } from "../../peers/ask.ts";
+import { queryExporter, socketTarget } from "../../peers/ask.ts";
 import { failureText } from "../../peers/failure.ts";
-import { type Check, failed, passed } from "./check.ts";
-import type { Host } from "./host.ts";
+import { type CheckResult, failed, passed } from "./check.ts";
+import type { HostAccess } from "./host.ts";
 import { checkServiceFiles, checkUnit } from "./service.ts";
 
 const statusSchema = v.object({ up: v.boolean(), summary: v.string() });
@@ -14,7 +14,7 @@ const statusSchema = v.object({ up: v.boolean(), summary: v.string() });
  * Whether this host only serves as a quorum device: corosync-qnetd is installed, and either corosync is not, or the unit
  * votequorum-exporter is disabled.
  */
-export async function isOnlyQnetdHost(host: Host): Promise<boolean> {
+export async function isOnlyQnetdHost(host: HostAccess): Promise<boolean> {
   async function has(unit: string, setting: RegExp): Promise<boolean> {
     const shown = await host.run("systemctl", [
       "show",
@@ -30,11 +30,13 @@ export async function isOnlyQnetdHost(host: Host): Promise<boolean> {
   );
 }
 
-export async function checkQnetd(host: Host): Promise<readonly Check[]> {
+export async function checkQnetd(
+  host: HostAccess,
+): Promise<readonly CheckResult[]> {
   const socket = controlSocketPath({
     RUNTIME_DIRECTORY: `/run/${qnetdUnit.name}`,
   });
-  const { value, failure } = await ask(socketTarget(socket), {
+  const { value, failure } = await queryExporter(socketTarget(socket), {
     path: "/-/status",
     schema: statusSchema,
   });

@@ -3,24 +3,31 @@ import { isIP, isIPv6, SocketAddress } from "node:net";
 import { hasFinding } from "../../api/health.ts";
 import { ownNodeId, withoutDomain } from "../../api/node-names.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { type NodeStatus, type NodeView, viewsOf } from "../cluster/compare.ts";
+import {
+  type NodeStatus,
+  type NodeView,
+  availableNodeViews,
+} from "../cluster/compare.ts";
 import { memberIds } from "../../api/members.ts";
-import { type Check, failed, warning } from "./check.ts";
+import { type CheckResult, failed, warning } from "./check.ts";
 import { COROSYNC_CONF, parseCorosyncConf } from "./corosync-conf.ts";
-import type { Host } from "./host.ts";
+import type { HostAccess } from "./host.ts";
 
 export async function checkRingAddresses(
-  host: Host,
+  host: HostAccess,
   status: StatusDocument | undefined,
   nodes: readonly NodeStatus[],
-): Promise<readonly Check[]> {
-  if (!status?.quorum || status.config === null) return checkFile(host);
+): Promise<readonly CheckResult[]> {
+  if (!status?.quorum || status.config === null)
+    return checkAddressesInConfFile(host);
   const listed = status.config.nodes;
   if (listed.length < 2) return [];
   const addressesOf = (id: number | undefined) =>
     listed.find(({ nodeId }) => nodeId === id)?.addresses ?? [];
   const ownId = ownNodeId(status);
-  const peers = viewsOf(nodes).filter(({ nodeId }) => nodeId !== ownId);
+  const peers = availableNodeViews(nodes).filter(
+    ({ nodeId }) => nodeId !== ownId,
+  );
   const found = await Promise.all([
     ...addressesOf(ownId).map((address) => checkOwnAddress(host, address)),
     ...peers.flatMap((peer) =>
@@ -44,7 +51,9 @@ export async function checkRingAddresses(
 }
 
 /** Finds this node in corosync.conf as corosync does: by its host name, or else by its addresses. */
-async function checkFile(host: Host): Promise<readonly Check[]> {
+async function checkAddressesInConfFile(
+  host: HostAccess,
+): Promise<readonly CheckResult[]> {
   const { nodes } = parseCorosyncConf((await host.read(COROSYNC_CONF)).text);
   if (nodes.length < 2) return [];
   const named = (matches: (name: string) => boolean) =>
@@ -74,11 +83,11 @@ async function checkFile(host: Host): Promise<readonly Check[]> {
 }
 
 async function checkOwnAddress(
-  host: Host,
+  host: HostAccess,
   address: string,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const resolved = await host.resolve(address);
-  if (resolved.length === 0) return [unresolved(address)];
+  if (resolved.length === 0) return [unresolvedAddressFailure(address)];
   const shown = isIP(address) ? address : `${address} (${resolved.join(", ")})`;
   if (resolved.some(isLoopback)) {
     const file = isIP(address) ? "corosync.conf" : "/etc/hosts";
@@ -90,7 +99,7 @@ async function checkOwnAddress(
     ];
   }
   const local = host.addresses();
-  if (local === undefined || shareAddress(resolved, local)) return [];
+  if (local === undefined || haveCommonAddress(resolved, local)) return [];
   return [
     failed(
       "ring-address-not-local",
@@ -103,18 +112,18 @@ async function checkOwnAddress(
  * Checks that a peer's ring name resolves here to an address that the peer has bound. Hosts can resolve it differently.
  */
 async function checkPeerAddress(
-  host: Host,
+  host: HostAccess,
   peer: NodeView,
   address: string,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   if (isIP(address)) return [];
   const resolved = await host.resolve(address);
-  if (resolved.length === 0) return [unresolved(address)];
+  if (resolved.length === 0) return [unresolvedAddressFailure(address)];
   const bound = peer.status.config?.boundAddresses ?? [];
   // Skip the check if the peer has fewer bound addresses than links. corosync records them when the node joins, so a link
   // that was added later has none.
   const linkCount = peer.status.config?.totem?.links.length ?? 1;
-  if (bound.length < linkCount || shareAddress(resolved, bound)) return [];
+  if (bound.length < linkCount || haveCommonAddress(resolved, bound)) return [];
   return [
     failed(
       "ring-address-differs",
@@ -123,7 +132,7 @@ async function checkPeerAddress(
   ];
 }
 
-function unresolved(name: string): Check {
+function unresolvedAddressFailure(name: string): CheckResult {
   return failed(
     "ring-address-unresolved",
     `The ring address ${name} does not resolve on this host. Add it to /etc/hosts.`,
@@ -135,7 +144,7 @@ function isLoopback(address: string): boolean {
 }
 
 /** Whether two lists of hosts have an IP address in common. */
-export function shareAddress(
+export function haveCommonAddress(
   some: readonly string[],
   others: readonly string[],
 ): boolean {

@@ -2,24 +2,30 @@
 import type { ConfigReport } from "../../api/config.ts";
 import {
   nodeUnit,
-  SERVICE,
-  type Unit,
+  SERVICE_NAME,
+  type SystemdUnit,
 } from "../../config/flags/environment-file.ts";
 import { loadAddon } from "../../corosync/addon.ts";
-import { explainFailure, loadFailure } from "../../corosync/errors.ts";
-import { cannotLoad, NOT_RELOADED } from "../service-config.ts";
-import { type Check, failed, passed, warning } from "./check.ts";
-import type { Host } from "./host.ts";
+import {
+  explainConnectionFailure,
+  addonLoadFailure,
+} from "../../corosync/errors.ts";
+import {
+  configLoadErrorText,
+  NOT_RELOADED_WARNING,
+} from "../service-config.ts";
+import { type CheckResult, failed, passed, warning } from "./check.ts";
+import type { HostAccess } from "./host.ts";
 
 /** Finds out why the exporter does not answer. */
 export async function checkServiceStart(
-  host: Host,
+  host: HostAccess,
   addonDirectory: string,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   return [
     ...(await checkUnit(host, nodeUnit)),
-    ...checkLibrary(addonDirectory),
-    await checkAccess(host),
+    ...checkAddonLoads(addonDirectory),
+    await checkCorosyncAccess(host),
   ];
 }
 
@@ -28,30 +34,30 @@ export async function checkServiceStart(
  * @param report what the running service says about its files
  */
 export async function checkServiceFiles(
-  host: Host,
+  host: HostAccess,
   unit = nodeUnit,
   report?: ConfigReport,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const checks = await Promise.all([
-    checkDisk(host, unit),
-    ...unit.environmentFiles.map((path) => checkFlagFile(host, path)),
+    checkStateDiskSpace(host, unit),
+    ...unit.environmentFiles.map((path) => checkEnvironmentFile(host, path)),
     // If the running service reports an error, show it and skip --config.check, which could contradict it: only the
     // service knows for sure what it can read.
     report?.error === undefined
       ? checkConfiguration(host, unit)
-      : [failed("config", cannotLoad(report.error))],
+      : [failed("config", configLoadErrorText(report.error))],
   ]);
   const warnings = [
-    ...(report?.needsReload ? [NOT_RELOADED] : []),
+    ...(report?.needsReload ? [NOT_RELOADED_WARNING] : []),
     ...(report?.warnings ?? []),
   ];
   return [...checks.flat(), ...warnings.map((text) => warning("config", text))];
 }
 
 export async function checkUnit(
-  host: Host,
-  unit: Unit,
-): Promise<readonly Check[]> {
+  host: HostAccess,
+  unit: SystemdUnit,
+): Promise<readonly CheckResult[]> {
   const shown = await host.run("systemctl", [
     "show",
     "--property=LoadState,ActiveState,ExecMainStatus",
@@ -80,7 +86,7 @@ export async function checkUnit(
   const log = await host.run("journalctl", [
     `_SYSTEMD_UNIT=${unit.name}.service`,
     // Filter by identifier, or the last line would be that of the script that waits to restart the exporter.
-    `--identifier=${SERVICE}`,
+    `--identifier=${SERVICE_NAME}`,
     "--lines=1",
     "--output=cat",
   ]);
@@ -92,7 +98,7 @@ export async function checkUnit(
 }
 
 function unitAdvice(
-  { name, environmentFiles }: Unit,
+  { name, environmentFiles }: SystemdUnit,
   state: string,
   exitCode: string,
 ): string {
@@ -104,27 +110,29 @@ function unitAdvice(
     : "check its log";
 }
 
-function checkLibrary(directory: string): readonly Check[] {
+function checkAddonLoads(directory: string): readonly CheckResult[] {
   try {
     loadAddon(directory, "votequorum");
     return [];
   } catch (error) {
-    return [failed("library", explainFailure(loadFailure(error)))];
+    return [
+      failed("library", explainConnectionFailure(addonLoadFailure(error))),
+    ];
   }
 }
 
 /** Connects to corosync as the user of the service, because corosync always accepts root. */
-async function checkAccess(host: Host): Promise<Check> {
-  const user = await host.run("id", ["-u", SERVICE]);
+async function checkCorosyncAccess(host: HostAccess): Promise<CheckResult> {
+  const user = await host.run("id", ["-u", SERVICE_NAME]);
   if (user.state !== "succeeded") {
     return failed(
       "access",
-      `There is no user ${SERVICE}: install the package.`,
+      `There is no user ${SERVICE_NAME}: install the package.`,
     );
   }
   const answer = await host.run("runuser", [
     "-u",
-    SERVICE,
+    SERVICE_NAME,
     "--",
     // Kill corosync-cmapctl after 1 s: a request during a sync makes corosync busy-loop until the client exits. The
     // timeout of `host.run` would kill only runuser.
@@ -140,17 +148,17 @@ async function checkAccess(host: Host): Promise<Check> {
     "access",
     code === undefined
       ? `Cannot check whether corosync accepts the service: ${answer.error}`
-      : explainFailure(
+      : explainConnectionFailure(
           { call: "votequorum_initialize", code },
           Number(user.output),
         ),
   );
 }
 
-async function checkDisk(
-  host: Host,
-  { name }: Unit,
-): Promise<readonly Check[]> {
+async function checkStateDiskSpace(
+  host: HostAccess,
+  { name }: SystemdUnit,
+): Promise<readonly CheckResult[]> {
   const folder = host.env["STATE_DIRECTORY"] ?? `/var/lib/${name}`;
   if ((await host.freeBytes(folder)) !== 0) return [];
   return [
@@ -163,20 +171,20 @@ async function checkDisk(
  * `doctor` runs as root, because other users cannot read the service's files.
  */
 async function checkConfiguration(
-  host: Host,
-  { command, environmentFiles }: Unit,
-): Promise<readonly Check[]> {
+  host: HostAccess,
+  { command, environmentFiles }: SystemdUnit,
+): Promise<readonly CheckResult[]> {
   const files = await Promise.all(environmentFiles.map(host.read));
   if (files.every(({ state }) => state === "missing")) return [];
   const user = await host.run("id", ["-u"]);
   if (user.state !== "succeeded" || user.output !== "0") return [];
-  const result = await host.run(SERVICE, [...command, "--config.check"]);
+  const result = await host.run(SERVICE_NAME, [...command, "--config.check"]);
   switch (result.state) {
     case "succeeded":
       return [passed("config", "The flags and files of the service are valid")];
     case "failed": {
-      const reason = result.error.replace(`${SERVICE}: `, "");
-      return [failed("config", cannotLoad(reason))];
+      const reason = result.error.replace(`${SERVICE_NAME}: `, "");
+      return [failed("config", configLoadErrorText(reason))];
     }
     case "not-run":
       return [
@@ -189,13 +197,13 @@ async function checkConfiguration(
 }
 
 /** Checks the ARGS= lines of an environment file. The messages never quote them, because flags can contain secrets. */
-async function checkFlagFile(
-  host: Host,
+async function checkEnvironmentFile(
+  host: HostAccess,
   path: string,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const { text } = await host.read(path);
   const assignments = text.match(/^[^#;\n]*\bARGS\s*=/gm) ?? [];
-  const checks: Check[] = [];
+  const checks: CheckResult[] = [];
   if (assignments.some((line) => !/^[ \t]*ARGS\s*=$/.test(line))) {
     checks.push(
       failed(

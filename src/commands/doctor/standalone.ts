@@ -3,18 +3,18 @@
 import type { Environment } from "../../config/flags/command-line.ts";
 import type { FirstExporter } from "../../peers/find-exporter.ts";
 import { COROSYNC_CONF } from "./corosync-conf.ts";
-import { type FileContent, thisHost } from "./host.ts";
+import { type FileContent, createHostAccess } from "./host.ts";
 
 /** Returns an explanation if the exporter runs on this host and this host is in no cluster, and otherwise undefined. */
-export async function findStandalone(
+export async function detectStandaloneHost(
   { isLocal, status }: FirstExporter,
   env: Environment,
 ): Promise<string | undefined> {
   if (!isLocal || status.up) return undefined;
-  return whyStandalone(await thisHost(env).read(COROSYNC_CONF));
+  return standaloneReason(await createHostAccess(env).read(COROSYNC_CONF));
 }
 
-export function whyStandalone({
+export function standaloneReason({
   state,
   text,
 }: FileContent): string | undefined {

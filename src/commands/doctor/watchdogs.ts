@@ -1,7 +1,7 @@
 // Checks that corosync can form a new membership, and that pmxcfs answers, before a watchdog resets the node.
 import type { StatusDocument } from "../../api/status.ts";
-import { type Check, passed, warning } from "./check.ts";
-import type { Host } from "./host.ts";
+import { type CheckResult, passed, warning } from "./check.ts";
+import type { HostAccess } from "./host.ts";
 
 const PROXMOX_WATCHDOG_SECONDS = 60;
 /** The longest token plus consensus timeout that Proxmox VE allows for with HA. */
@@ -13,26 +13,28 @@ const DEFAULT_SYNC_TIMEOUT_MS = 30_000;
 const SBD_MARGIN_SECONDS = 5;
 
 /** A hanging pmxcfs (Proxmox VE's /etc/pve) needs its own warning, because corosync looks healthy meanwhile. */
-const pmxcfsHangs = warning(
+const pmxcfsHangWarning = warning(
   "proxmox-files",
   '/etc/pve hangs: pmxcfs does not answer, and nodes with active HA can be reset. The cause can be on another node, so check "systemctl status pve-cluster" and "journalctl -eu pve-cluster" on all of them.',
 );
 
 export async function checkWatchdogs(
-  host: Host,
+  host: HostAccess,
   status: StatusDocument,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   const { state } = await host.read("/etc/pve");
   return [
-    ...(state === "timeout" ? [pmxcfsHangs] : []),
-    ...(state === "missing" ? [] : checkProxmox(status)),
+    ...(state === "timeout" ? [pmxcfsHangWarning] : []),
+    ...(state === "missing" ? [] : checkProxmoxTimeouts(status)),
     ...checkPingTimeout(status),
     ...(await checkSbd(host, status)),
   ];
 }
 
 /** Long timeouts are checked on Proxmox VE only: the guides for Pacemaker in a cloud ask for 66 s on purpose. */
-function checkProxmox({ config }: StatusDocument): readonly Check[] {
+function checkProxmoxTimeouts({
+  config,
+}: StatusDocument): readonly CheckResult[] {
   if (!config?.totem) return [];
   const { tokenTimeoutSeconds, consensusTimeoutSeconds } = config.totem;
   const seconds = Number(
@@ -59,7 +61,7 @@ function checkProxmox({ config }: StatusDocument): readonly Check[] {
  * Warns if knet's ping timeout exceeds the token timeout. That can follow a reload, which derives the ping timeout from
  * the previous token timeout, except in Proxmox VE's builds since 3.1.10-pve1.
  */
-function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
+function checkPingTimeout({ config }: StatusDocument): readonly CheckResult[] {
   if (!config?.totem) return [];
   const { knetPingTimeoutSeconds = 0, tokenTimeoutSeconds } = config.totem;
   if (knetPingTimeoutSeconds <= tokenTimeoutSeconds) return [];
@@ -72,9 +74,9 @@ function checkPingTimeout({ config }: StatusDocument): readonly Check[] {
 }
 
 async function checkSbd(
-  host: Host,
+  host: HostAccess,
   { config, quorum }: StatusDocument,
-): Promise<readonly Check[]> {
+): Promise<readonly CheckResult[]> {
   if (config === null || !quorum?.qdevice) return [];
   const watchdogSeconds = await sbdWatchdogSeconds(host);
   const syncSeconds =
@@ -93,7 +95,9 @@ async function checkSbd(
 }
 
 /** SBD's watchdog timeout, or undefined if SBD is not running, or uses disks, which have their own timeout. */
-async function sbdWatchdogSeconds(host: Host): Promise<number | undefined> {
+async function sbdWatchdogSeconds(
+  host: HostAccess,
+): Promise<number | undefined> {
   if ((await host.read("/run/sbd.pid")).text === "") return undefined;
   const files = await Promise.all(
     ["/etc/default/sbd", "/etc/sysconfig/sbd"].map(host.read),

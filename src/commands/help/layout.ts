@@ -6,7 +6,7 @@ const WIDTH = 80;
 export type Row = readonly (string | number)[];
 
 /** Formats rows as a table. Each column is as wide as its longest cell, with two spaces between columns. */
-export function table(rows: readonly Row[]): readonly string[] {
+export function formatTable(rows: readonly Row[]): readonly string[] {
   const texts = rows.map((row) => row.map((cell) => printable(String(cell))));
   const widths: number[] = [];
   for (const row of texts) {
@@ -24,7 +24,7 @@ export function table(rows: readonly Row[]): readonly string[] {
 }
 
 /** Wraps `words`, indented by `label`. A quoted command stays on one line, so that it can be copied. */
-export function paragraph(label: string, words: string): readonly string[] {
+export function wrapParagraph(label: string, words: string): readonly string[] {
   const lines: string[] = [];
   let line = label;
   for (const word of printable(words).match(/"[^"]*"\S*|\S+/g) ?? []) {
@@ -37,6 +37,6 @@ export function paragraph(label: string, words: string): readonly string[] {
   return [...lines, line.trimEnd()];
 }
 
-export function bullets(items: readonly string[]): readonly string[] {
-  return items.flatMap((text) => paragraph("- ", text));
+export function formatBullets(items: readonly string[]): readonly string[] {
+  return items.flatMap((text) => wrapParagraph("- ", text));
 }

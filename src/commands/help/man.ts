@@ -17,59 +17,62 @@ import {
 
 export function manPage(version: string): string {
   return [
-    `.TH ${roff(PROGRAM.toUpperCase())} 1 "" "${roff(PROGRAM)} ${version}"`,
+    `.TH ${toRoff(PROGRAM.toUpperCase())} 1 "" "${toRoff(PROGRAM)} ${version}"`,
     // Turn off hyphenation and justification, which would break up paths and flags.
     ".nh",
     ".ad l",
     ".nr HY 0",
     ".ds AD l",
     ".SH NAME",
-    roff(`${PROGRAM} - ${topics.exporter.summary}`),
+    toRoff(`${PROGRAM} - ${topics.exporter.summary}`),
     ".SH SYNOPSIS",
     ".nf",
-    roff(synopsis("exporter")),
-    ...commandNames.map((name) => roff(synopsis(name))),
+    toRoff(synopsis("exporter")),
+    ...commandNames.map((name) => toRoff(synopsis(name))),
     ".fi",
     ".SH DESCRIPTION",
-    ...section("exporter"),
+    ...commandSection("exporter"),
     ".SH COMMANDS",
-    ...commandNames.flatMap((name) => [`.SS ${roff(name)}`, ...section(name)]),
+    ...commandNames.flatMap((name) => [
+      `.SS ${toRoff(name)}`,
+      ...commandSection(name),
+    ]),
     ".SH GENERAL FLAGS",
     ...generalFlags.flatMap(flagEntry),
     ".SH SEE ALSO",
-    roff("`votequorum`(5), `corosync.conf`(5), `corosync-quorumtool`(8)"),
+    toRoff("`votequorum`(5), `corosync.conf`(5), `corosync-quorumtool`(8)"),
     ".PP",
-    roff(`The manual and the runbooks are in \`${DOCS_FOLDER}\`.`),
+    toRoff(`The manual and the runbooks are in \`${DOCS_FOLDER}\`.`),
   ].join("\n");
 }
 
-function section(mode: ProgramMode): readonly string[] {
+function commandSection(mode: ProgramMode): readonly string[] {
   const { description, exitCodes, example } = topics[mode];
   return [
-    roff(description),
+    toRoff(description),
     ...flagTable[mode].flags.flatMap(flagEntry),
     ".PP",
     "Exit codes:",
     ...Object.entries(exitCodes).flatMap(([code, meaning]) =>
-      entry(code, meaning),
+      taggedParagraph(code, meaning),
     ),
     ".PP",
-    roff(`${example.purpose}:`),
+    toRoff(`${example.purpose}:`),
     ".IP",
-    roff(`\`${PROGRAM} ${example.arguments}\``),
+    toRoff(`\`${PROGRAM} ${example.arguments}\``),
   ];
 }
 
 function flagEntry(flag: Flag): readonly string[] {
-  return entry(flagSyntax(flag), flagDescription(flag));
+  return taggedParagraph(flagSyntax(flag), flagDescription(flag));
 }
 
-function entry(term: string, text: string): readonly string[] {
-  return [".TP", `.B ${roff(term)}`, roff(text)];
+function taggedParagraph(term: string, text: string): readonly string[] {
+  return [".TP", `.B ${toRoff(term)}`, toRoff(text)];
 }
 
 /** Converts a line to roff. Text in backticks becomes bold, and hyphens stay ASCII so that flags can be copied. */
-function roff(text: string): string {
+function toRoff(text: string): string {
   return text
     .replaceAll("\\", "\\e")
     .replaceAll("-", "\\-")

@@ -28,12 +28,12 @@ export function referencePage(): string {
     "Write a flag as `--name=value` or `--name value`. Unless it is repeatable, the last value wins. These work with every command:",
     "",
     ...flagRows(generalFlags),
-    ...section("The exporter", "exporter"),
-    ...commandNames.flatMap((name) => section(name, name)),
+    ...commandSection("The exporter", "exporter"),
+    ...commandNames.flatMap((name) => commandSection(name, name)),
   ].join("\n");
 }
 
-function section(title: string, mode: ProgramMode): readonly string[] {
+function commandSection(title: string, mode: ProgramMode): readonly string[] {
   const { description, exitCodes, example, page } = topics[mode];
   return [
     "",

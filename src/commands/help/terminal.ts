@@ -5,7 +5,7 @@ import {
   commandNames,
   flagTable,
 } from "../../config/flags/flag-table.ts";
-import { paragraph } from "./layout.ts";
+import { wrapParagraph } from "./layout.ts";
 import {
   DOCS_FOLDER,
   flagDescription,
@@ -22,7 +22,7 @@ interface Definition {
 }
 
 /** The commands and the flags of the exporter, on one screen. */
-export function overview(): string {
+export function overviewHelp(): string {
   const flags = [...flagTable.exporter.flags, ...generalFlags];
   return [
     `usage: ${synopsis("exporter")}`,
@@ -31,13 +31,16 @@ export function overview(): string {
     `${topics.exporter.summary}.`,
     "",
     "Commands:",
-    ...definitions(
+    ...formatDefinitions(
       commandNames.map((name) => ({ term: name, text: topics[name].summary })),
     ),
     "",
     "Flags of the exporter, which runs when no command is given:",
-    ...definitions(
-      flags.map((flag) => ({ term: withDefault(flag), text: flag.summary })),
+    ...formatDefinitions(
+      flags.map((flag) => ({
+        term: flagSyntaxWithDefault(flag),
+        text: flag.summary,
+      })),
     ),
     "",
     `For more, see "${PROGRAM} COMMAND --help" or "man ${PROGRAM}".`,
@@ -53,11 +56,11 @@ export function commandHelp(name: CommandName): string {
   return [
     `usage: ${synopsis(name)}`,
     "",
-    ...paragraph("", withoutBackticks(description)),
-    ...(flags.length > 0 ? ["", "Flags:", ...definitions(flags)] : []),
+    ...wrapParagraph("", withoutBackticks(description)),
+    ...(flags.length > 0 ? ["", "Flags:", ...formatDefinitions(flags)] : []),
     "",
     "Exit codes:",
-    ...definitions(
+    ...formatDefinitions(
       Object.entries(exitCodes).map(([term, text]) => ({ term, text })),
     ),
     "",
@@ -70,16 +73,16 @@ export function commandHelp(name: CommandName): string {
 }
 
 /** Shows the default in place of the value, as Prometheus does. */
-function withDefault(flag: Flag): string {
+function flagSyntaxWithDefault(flag: Flag): string {
   return flag.default === undefined
     ? flagSyntax(flag)
     : `--${flag.name}=${flag.default}`;
 }
 
-function definitions(list: readonly Definition[]): readonly string[] {
+function formatDefinitions(list: readonly Definition[]): readonly string[] {
   const width = Math.max(...list.map(({ term }) => term.length));
   return list.flatMap(({ term, text }) =>
-    paragraph(`  ${term.padEnd(width)}  `, withoutBackticks(text)),
+    wrapParagraph(`  ${term.padEnd(width)}  `, withoutBackticks(text)),
   );
 }
 

@@ -1,5 +1,5 @@
 // The help text of each command, except for its flags. Backticks mark literal text, as in Markdown.
-import type { Flag, Syntax } from "../../config/flags/command-line.ts";
+import type { Flag, CommandSyntax } from "../../config/flags/command-line.ts";
 import { flagTable, type ProgramMode } from "../../config/flags/flag-table.ts";
 
 export const PROGRAM = "votequorum-exporter";
@@ -153,7 +153,7 @@ export const generalFlags: readonly Flag[] = [
 /** For example "votequorum-exporter why [FLAGS] [NODE]". */
 export function synopsis(mode: ProgramMode): string {
   const command = mode === "exporter" ? PROGRAM : `${PROGRAM} ${mode}`;
-  const { flags, words = "" }: Syntax = flagTable[mode];
+  const { flags, words = "" }: CommandSyntax = flagTable[mode];
   return `${command} ${flags.length > 0 ? "[FLAGS]" : ""} ${words}`.trimEnd();
 }
 

@@ -24,7 +24,7 @@ const bytesAsText = v.pipe(
   v.array(v.number()),
   v.transform((bytes) => Buffer.from(bytes).toString()),
 );
-const safeText = v.pipe(
+const printableLineSchema = v.pipe(
   v.union([v.string(), bytesAsText]),
   // Keep only the first line, because drivers append register dumps.
   v.transform((text) => text.trim().replace(/\n.*/s, "")),
@@ -36,8 +36,8 @@ const lineSchema = v.pipe(
   v.object({
     __REALTIME_TIMESTAMP: microsecondsAsMs,
     __MONOTONIC_TIMESTAMP: microsecondsAsMs,
-    SYSLOG_IDENTIFIER: safeText,
-    MESSAGE: safeText,
+    SYSLOG_IDENTIFIER: printableLineSchema,
+    MESSAGE: printableLineSchema,
   }),
 );
 
@@ -59,20 +59,20 @@ export function parseEntries(text: string): readonly LogEntry[] {
  * A pattern for one program's log messages. Anchor it at the start, because a message can quote untrusted text that
  * imitates another message.
  */
-export interface EntryKind {
+export interface LogPattern {
   readonly identifier: string;
   readonly pattern: RegExp;
 }
 
-export interface Match extends LogEntry {
+export interface MatchedLogEntry extends LogEntry {
   /** The named groups of the pattern. */
   readonly fields: Readonly<Record<string, string | undefined>>;
 }
 
-export function findAll(
+export function findMatchingEntries(
   entries: readonly LogEntry[],
-  { identifier, pattern }: EntryKind,
-): readonly Match[] {
+  { identifier, pattern }: LogPattern,
+): readonly MatchedLogEntry[] {
   return entries.flatMap((entry) => {
     const found =
       entry.identifier === identifier && pattern.exec(entry.message);
@@ -81,7 +81,11 @@ export function findAll(
 }
 
 /** Formats a log entry as "12:00:00 sbd: …", in UTC. */
-export function quote({ timeMs, identifier, message }: LogEntry): string {
+export function formatLogEntry({
+  timeMs,
+  identifier,
+  message,
+}: LogEntry): string {
   const time = dateText(timeMs).slice("YYYY-MM-DD ".length);
   return `${time} ${identifier}: ${message}`;
 }

@@ -3,20 +3,20 @@
 import { printable } from "../../text.ts";
 import { ringInterfaces } from "./interfaces.ts";
 import { readSystemLog, type SystemLog } from "./journalctl.ts";
-import { interfaceFailures, oomKills } from "./kernel.ts";
-import { pacemakerFencing } from "./pacemaker.ts";
-import { type RunTool, toolRunner } from "../subprocess.ts";
+import { findInterfaceFailures, findOomKills } from "./kernel.ts";
+import { findPacemakerFencing } from "./pacemaker.ts";
+import { type RunTool, createToolRunner } from "../subprocess.ts";
 import type { Evidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
-import { ownFencing, proxmoxAcknowledgements } from "./watchdog.ts";
+import { findLocalNodeFencing, findProxmoxFencingAcks } from "./watchdog.ts";
 
 const TIMEOUT_MS = 5000;
-const MAX_NODES_TO_ASK = 3;
+const MAX_SUGGESTED_NODES = 3;
 
 /** Collects evidence about the affected nodes. Never rejects: a failure to read the log is reported in `notes`. */
 export async function readEvidence(
   query: EvidenceQuery,
   env: NodeJS.ProcessEnv = process.env,
-  run: RunTool = toolRunner(env, TIMEOUT_MS),
+  run: RunTool = createToolRunner(env, TIMEOUT_MS),
 ): Promise<LogReport> {
   const nodes = query.nodes.map((node): LogNode => ({
     ...node,
@@ -35,11 +35,11 @@ export async function readEvidence(
   ]);
   const { entries } = log;
   const evidence = [
-    ...affected.flatMap((node) => pacemakerFencing(entries, node, local)),
-    ...affected.flatMap((node) => proxmoxAcknowledgements(entries, node)),
-    ...ownFencing(entries, local, query),
-    ...oomKills(entries, local),
-    ...interfaceFailures(entries, local, interfaces),
+    ...affected.flatMap((node) => findPacemakerFencing(entries, node, local)),
+    ...affected.flatMap((node) => findProxmoxFencingAcks(entries, node)),
+    ...findLocalNodeFencing(entries, local, query),
+    ...findOomKills(entries, local),
+    ...findInterfaceFailures(entries, local, interfaces),
   ]
     .filter(({ nodeId }) => query.affectedNodeIds.includes(nodeId))
     .sort((a, b) => a.timeMs - b.timeMs);
@@ -49,7 +49,7 @@ export async function readEvidence(
   const isUsable = log.failure === undefined && !log.isEmpty;
   const notes = [
     ...(gap === undefined ? [] : [`The system log of ${local.name} ${gap}.`]),
-    ...(isUsable ? whereToAsk(evidence, affected, local) : []),
+    ...(isUsable ? suggestOtherNodeLogs(evidence, affected, local) : []),
   ];
   return { evidence, notes };
 }
@@ -82,7 +82,7 @@ function describeLogGap(
   }
 }
 
-function whereToAsk(
+function suggestOtherNodeLogs(
   evidence: readonly Evidence[],
   affected: readonly LogNode[],
   local: LogNode,
@@ -90,7 +90,7 @@ function whereToAsk(
   const withReason = evidence.flatMap(({ reasonOn }) => reasonOn ?? []);
   if (withReason.length > 0) {
     return [
-      `To see the reason for the fencing, run "why" on ${listOf(withReason)}.`,
+      `To see the reason for the fencing, run "why" on ${abbreviatedNameList(withReason)}.`,
     ];
   }
   const unexplained = affected.filter(
@@ -103,13 +103,14 @@ function whereToAsk(
   const others = unexplained
     .filter((node) => node !== local)
     .map(({ name }) => name);
-  const where = others.length > 0 ? listOf(others) : "a node that stayed up";
+  const where =
+    others.length > 0 ? abbreviatedNameList(others) : "a node that stayed up";
   return [`Other system logs may say more: run "why" on ${where}.`];
 }
 
-function listOf(names: readonly string[]): string {
+function abbreviatedNameList(names: readonly string[]): string {
   const unique = [...new Set(names)];
-  const shown = unique.slice(0, MAX_NODES_TO_ASK).join(", ");
-  const more = unique.length - MAX_NODES_TO_ASK;
+  const shown = unique.slice(0, MAX_SUGGESTED_NODES).join(", ");
+  const more = unique.length - MAX_SUGGESTED_NODES;
   return more > 0 ? `${shown} and ${more} more` : shown;
 }

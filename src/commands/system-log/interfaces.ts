@@ -16,7 +16,7 @@ const interfaceSchema = v.object({
     [],
   ),
 });
-const outputSchema = v.pipe(
+const ipAddressOutputSchema = v.pipe(
   v.string(),
   v.parseJson(),
   v.array(interfaceSchema),
@@ -32,10 +32,10 @@ export async function ringInterfaces(
   run: RunTool,
 ): Promise<readonly string[]> {
   const { stdout } = await run("ip", ["-json", "-details", "address"]);
-  const { success, output: all } = v.safeParse(outputSchema, stdout);
+  const { success, output: all } = v.safeParse(ipAddressOutputSchema, stdout);
   if (!success) return [];
   const resolved = await Promise.all(
-    ringAddresses.map((address) => resolve(address, run)),
+    ringAddresses.map((address) => resolveWithGetent(address, run)),
   );
   const addresses = resolved.flat();
   const found = new Set(
@@ -47,12 +47,12 @@ export async function ringInterfaces(
   );
   // The loop also visits the interfaces that it adds to the set.
   for (const upper of found) {
-    for (const lower of directlyBelow(upper, all)) found.add(lower);
+    for (const lower of lowerInterfacesOf(upper, all)) found.add(lower);
   }
   return [...found].map(({ ifname }) => ifname);
 }
 
-function directlyBelow(
+function lowerInterfacesOf(
   upper: Interface,
   all: readonly Interface[],
 ): readonly Interface[] {
@@ -69,7 +69,7 @@ function directlyBelow(
 }
 
 /** Resolves a name with getent, because a lookup in this process could not be cancelled. */
-async function resolve(
+async function resolveWithGetent(
   address: string,
   run: RunTool,
 ): Promise<readonly string[]> {

@@ -1,26 +1,26 @@
 // What the kernel of this node logged about corosync and its network.
 import {
   type LogEntry,
-  type EntryKind,
-  findAll,
-  type Match,
-  quote,
+  type LogPattern,
+  findMatchingEntries,
+  type MatchedLogEntry,
+  formatLogEntry,
 } from "./entry.ts";
 import type { Evidence, LogNode } from "./types.ts";
 
 // The pattern requires UID 0, because any user can name a process corosync.
-const COROSYNC_OOM_KILLED: EntryKind = {
+const COROSYNC_OOM_KILLED: LogPattern = {
   identifier: "kernel",
   pattern:
     /^(?:Memory cgroup out|Out) of memory[^:]*: Killed process \d+ \(corosync\) total-vm:.* UID:0\b/,
 };
-const CARRIER_LOST: readonly EntryKind[] = [
+const CARRIER_LOST: readonly LogPattern[] = [
   // The optional parts are for the igb driver, which repeats its name and the interface, and bnx2, which adds the medium.
-  fromDriver(
+  driverLogPattern(
     /(?:igb: \S+ )?(?:NIC (?:(?:Remote )?Copper |SerDes )?)?Link (?:is )?Down/,
   ),
-  fromDriver(/carrier off/),
-  fromDriver(/atlantic: link change old [1-9]\d* new 0/),
+  driverLogPattern(/carrier off/),
+  driverLogPattern(/atlantic: link change old [1-9]\d* new 0/),
   {
     identifier: "kernel",
     pattern: /^\[qede_\w+:\d+\((?<device>[^\s)]+)\)\]Link is down$/,
@@ -30,38 +30,40 @@ const CARRIER_LOST: readonly EntryKind[] = [
     pattern: /^(?<device>[^\s:]+): now running without any active interface!/,
   },
 ];
-const CARD_HUNG = fromDriver(/Detected (?:Hardware|Tx) Unit Hang:? ?/);
+const NETWORK_CARD_HUNG = driverLogPattern(
+  /Detected (?:Hardware|Tx) Unit Hang:? ?/,
+);
 
 /** Ignore carrier losses for this long after boot, because some drivers report a link as down while they bring it up. */
-const BOOTING_MS = 120_000;
+const BOOT_GRACE_MS = 120_000;
 const BURST_GAP_MS = 30_000;
 const MAX_BURSTS = 5;
 
-export function oomKills(
+export function findOomKills(
   entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
-  return findAll(entries, COROSYNC_OOM_KILLED).map((entry) => ({
+  return findMatchingEntries(entries, COROSYNC_OOM_KILLED).map((entry) => ({
     kind: "oom-kill",
     nodeId: local.nodeId,
     timeMs: entry.timeMs,
     isCause: true,
     message: `corosync on ${local.name} was killed by the kernel's out-of-memory killer.`,
-    quotes: [quote(entry)],
+    quotes: [formatLogEntry(entry)],
   }));
 }
 
-export function interfaceFailures(
+export function findInterfaceFailures(
   entries: readonly LogEntry[],
   local: LogNode,
   ringInterfaces: readonly string[],
 ): readonly Evidence[] {
-  const losses = CARRIER_LOST.flatMap((kind) => findAll(entries, kind)).filter(
-    ({ uptimeMs }) => uptimeMs > BOOTING_MS,
-  );
-  const hangs = findAll(entries, CARD_HUNG);
+  const losses = CARRIER_LOST.flatMap((kind) =>
+    findMatchingEntries(entries, kind),
+  ).filter(({ uptimeMs }) => uptimeMs > BOOT_GRACE_MS);
+  const hangs = findMatchingEntries(entries, NETWORK_CARD_HUNG);
   return ringInterfaces.flatMap((device) => {
-    const report = (matches: readonly Match[], message: string) =>
+    const report = (matches: readonly MatchedLogEntry[], message: string) =>
       firstOfEachBurst(
         matches.filter(({ fields }) => fields["device"] === device),
       ).map((entry): Evidence => ({
@@ -70,7 +72,7 @@ export function interfaceFailures(
         timeMs: entry.timeMs,
         isCause: true,
         message,
-        quotes: [quote(entry)],
+        quotes: [formatLogEntry(entry)],
       }));
     return [
       ...report(
@@ -89,7 +91,7 @@ export function interfaceFailures(
  * Matches a driver's message, which begins with driver, bus address and interface. Drivers differ in their use of upper
  * case.
  */
-function fromDriver(text: RegExp): EntryKind {
+function driverLogPattern(text: RegExp): LogPattern {
   const prefix = /^[\w-]+:? (?:\S+ )??(?<device>[^\s:]+):? /;
   return {
     identifier: "kernel",

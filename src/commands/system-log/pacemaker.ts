@@ -2,63 +2,63 @@
 // controller (DC) logs the reason.
 import {
   type LogEntry,
-  type EntryKind,
-  findAll,
-  type Match,
-  quote,
+  type LogPattern,
+  findMatchingEntries,
+  type MatchedLogEntry,
+  formatLogEntry,
 } from "./entry.ts";
-import { isNameOf } from "./node-name.ts";
+import { matchesNodeName } from "./node-name.ts";
 import type { Evidence, LogNode } from "./types.ts";
 
 // The pattern excludes failures, unfencing ('on'), duplicates ("(merged)") and manual confirmations ("by a human").
-const FENCING_SUCCEEDED: EntryKind = {
+const FENCING_SUCCEEDED: LogPattern = {
   identifier: "pacemaker-fenced",
   pattern:
     /^notice: Operation '(?:reboot|off)' targeting (?<victim>\S+)(?: by (?<executor>\S+))? for (?<client>[^\s@]+?)(?:\.\d+)?@(?<origin>\S+): OK\b/,
 };
-const WATCHDOG_ASSUMED: EntryKind = {
+const SELF_FENCING_ASSUMED: LogPattern = {
   identifier: "pacemaker-fenced",
   pattern:
     /^notice: Self-fencing \(\w+\) by (?<victim>\S+) for \S+ assumed complete/,
 };
 // This entry does not prove that fencing happened: a partition without quorum logs it too.
-const FENCING_PLANNED: EntryKind = {
+const FENCING_PLANNED: LogPattern = {
   identifier: "pacemaker-schedulerd",
   pattern:
     /^warning: Cluster node (?<victim>\S+) will be fenced: (?<reason>(?<resource>\S+) failed there|.+)/,
 };
-const STOP_FAILED: EntryKind = {
+const STOP_FAILED: LogPattern = {
   identifier: "pacemaker-schedulerd",
   pattern:
     /^warning: Unexpected result \(.*\) was recorded for stop of (?<resource>\S+) on (?<victim>\S+) /,
 };
-const FENCED_BUT_RUNNING: EntryKind = {
+const FENCED_BUT_RUNNING: LogPattern = {
   identifier: "pacemaker-controld",
   pattern: /^crit: We were allegedly just fenced by (?<executor>\S+) for /,
 };
 
-interface Reason {
+interface FencingReason {
   /** The text that is appended to "node2 was fenced by node1". */
   readonly clause: string;
   readonly isCause: boolean;
   readonly entries: readonly LogEntry[];
 }
 
-export function pacemakerFencing(
+export function findPacemakerFencing(
   entries: readonly LogEntry[],
   victim: LogNode,
   local: LogNode,
 ): readonly Evidence[] {
-  const about = (kind: EntryKind) =>
-    findAll(entries, kind).filter(({ fields }) =>
-      isNameOf(victim, fields["victim"]),
+  const about = (kind: LogPattern) =>
+    findMatchingEntries(entries, kind).filter(({ fields }) =>
+      matchesNodeName(victim, fields["victim"]),
     );
   const results = about(FENCING_SUCCEEDED);
   if (results.length === 0 && victim === local)
-    return fencedButRunning(entries, local);
+    return findFencedButRunning(entries, local);
   const plans = about(FENCING_PLANNED);
   const failedStops = about(STOP_FAILED);
-  const assumptions = about(WATCHDOG_ASSUMED);
+  const assumptions = about(SELF_FENCING_ASSUMED);
 
   return results.map((result, index) => {
     const previousMs = results[index - 1]?.timeMs ?? -Infinity;
@@ -67,8 +67,11 @@ export function pacemakerFencing(
     const { client = "", origin = "", executor } = result.fields;
     const reason =
       client === "pacemaker-controld"
-        ? schedulerReason(plans.filter(ledToIt), failedStops.filter(ledToIt))
-        : clientReason(client, origin);
+        ? schedulerFencingReason(
+            plans.filter(ledToIt),
+            failedStops.filter(ledToIt),
+          )
+        : clientFencingReason(client, origin);
     const assumed = assumptions.filter(ledToIt);
     const action =
       assumed.length > 0
@@ -81,26 +84,31 @@ export function pacemakerFencing(
       timeMs: result.timeMs,
       isCause: reason?.isCause ?? false,
       message: `${victim.name} ${action}${clause}.`,
-      quotes: [...(reason?.entries ?? []), ...assumed, result].map(quote),
+      quotes: [...(reason?.entries ?? []), ...assumed, result].map(
+        formatLogEntry,
+      ),
       // If the reason is not in the local log, point to the requesting node. For Pacemaker's own requests, that is the
       // DC.
       ...(reason === undefined &&
-        !isNameOf(local, origin) && { reasonOn: origin }),
+        !matchesNodeName(local, origin) && { reasonOn: origin }),
     };
   });
 }
 
-function schedulerReason(
-  plans: readonly Match[],
-  failedStops: readonly Match[],
-): Reason | undefined {
-  const reasons = plans.map((plan) => reasonOfPlan(plan, failedStops));
+function schedulerFencingReason(
+  plans: readonly MatchedLogEntry[],
+  failedStops: readonly MatchedLogEntry[],
+): FencingReason | undefined {
+  const reasons = plans.map((plan) => plannedFencingReason(plan, failedStops));
   // Prefer a root cause to the latest reason: fencing makes the node leave, which the scheduler may then log as the
   // reason.
   return reasons.findLast(({ isCause }) => isCause) ?? reasons.at(-1);
 }
 
-function reasonOfPlan(plan: Match, failedStops: readonly Match[]): Reason {
+function plannedFencingReason(
+  plan: MatchedLogEntry,
+  failedStops: readonly MatchedLogEntry[],
+): FencingReason {
   const { reason = "", resource } = plan.fields;
   const entries = [plan];
   if (resource !== undefined) {
@@ -139,7 +147,7 @@ function reasonOfPlan(plan: Match, failedStops: readonly Match[]): Reason {
   }
 }
 
-function clientReason(client: string, origin: string): Reason {
+function clientFencingReason(client: string, origin: string): FencingReason {
   // Only a request by stonith_admin counts as a root cause. Other clients, such as dlm, react to an earlier failure.
   const isManual = client === "stonith_admin";
   const clause = isManual
@@ -148,11 +156,11 @@ function clientReason(client: string, origin: string): Reason {
   return { clause, isCause: isManual, entries: [] };
 }
 
-function fencedButRunning(
+function findFencedButRunning(
   entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
-  return findAll(entries, FENCED_BUT_RUNNING).map((entry) => {
+  return findMatchingEntries(entries, FENCED_BUT_RUNNING).map((entry) => {
     const { executor = "" } = entry.fields;
     return {
       kind: "fenced",
@@ -160,7 +168,7 @@ function fencedButRunning(
       timeMs: entry.timeMs,
       isCause: false,
       message: `${local.name} was fenced by ${executor}, but was still running afterwards.`,
-      quotes: [quote(entry)],
+      quotes: [formatLogEntry(entry)],
       reasonOn: executor,
     };
   });

@@ -1,29 +1,34 @@
 // Finds log entries which show that a node reset itself, through SBD or the watchdog of Proxmox VE.
-import { type LogEntry, type EntryKind, findAll, quote } from "./entry.ts";
-import { isNameOf } from "./node-name.ts";
+import {
+  type LogEntry,
+  type LogPattern,
+  findMatchingEntries,
+  formatLogEntry,
+} from "./entry.ts";
+import { matchesNodeName } from "./node-name.ts";
 import type { Evidence, EvidenceQuery, LogNode } from "./types.ts";
 
 // The patterns skip sbd's prefixes: the name of the servant process (if any), the log level and the function name.
-const SBD_COMMAND: EntryKind = {
+const SBD_COMMAND: LogPattern = {
   identifier: "sbd",
   pattern:
     /^(?:\S+: +)*Received command (?:reset|off|crashdump) from (?<sender>\S+) on disk /,
 };
-const SBD_RESET: EntryKind = {
+const SBD_RESET: LogPattern = {
   identifier: "sbd",
   pattern: /^(?:\S+: +)*Rebooting system: /,
 };
-const PROXMOX_WATCHDOG_EXPIRED: EntryKind = {
+const PROXMOX_WATCHDOG_EXPIRED: LogPattern = {
   identifier: "watchdog-mux",
   pattern:
     /^client (?:\(PID \d+\) )?watchdog expired - disable watchdog updates/,
 };
-const PROXMOX_WATCHDOG_ABANDONED: EntryKind = {
+const PROXMOX_WATCHDOG_ABANDONED: LogPattern = {
   identifier: "watchdog-mux",
   pattern:
     /^client (?:\(PID \d+\) )?did not stop watchdog - disable watchdog updates/,
 };
-const PROXMOX_FENCING_ACKNOWLEDGED: EntryKind = {
+const PROXMOX_FENCING_ACKNOWLEDGED: LogPattern = {
   identifier: "pve-ha-crm",
   pattern:
     /^fencing: acknowledged - got agent lock for node '(?<victim>[^']+)'/,
@@ -33,11 +38,11 @@ const PROXMOX_FENCING_ACKNOWLEDGED: EntryKind = {
  * A pattern for a watchdog's warning and for its all-clear. The group `subject` captures what is being watched, and the
  * group `recovered` matches only in the all-clear.
  */
-interface WatchdogWarning extends EntryKind {
+interface WatchdogWarning extends LogPattern {
   readonly text: string;
 }
 
-const WARNINGS: readonly WatchdogWarning[] = [
+const WATCHDOG_WARNINGS: readonly WatchdogWarning[] = [
   {
     identifier: "sbd",
     pattern:
@@ -53,17 +58,17 @@ const WARNINGS: readonly WatchdogWarning[] = [
 ];
 
 /** sbd executes a fencing command at once, so a reset more than this long after a command was not caused by it. */
-const SBD_OBEYS_WITHIN_MS = 10_000;
+const MAX_SBD_RESET_DELAY_MS = 10_000;
 
 /** Finds the entries with which this node announced its own reset. No other node's log has them. */
-export function ownFencing(
+export function findLocalNodeFencing(
   entries: readonly LogEntry[],
   local: LogNode,
   { wasReset, fromMs }: EvidenceQuery,
 ): readonly Evidence[] {
   const certain = [
-    ...sbdFencing(entries, local),
-    ...proxmoxFencing(entries, local),
+    ...findSbdFencing(entries, local),
+    ...findProxmoxFencing(entries, local),
   ];
   if (certain.length > 0 || wasReset !== true) return certain;
   // Fall back to watchdog warnings from before the reset. The final entry seldom reaches the disk, but a warning some
@@ -71,8 +76,8 @@ export function ownFencing(
   const beforeReset = entries.filter(
     ({ timeMs, uptimeMs }) => timeMs - uptimeMs < fromMs,
   );
-  return WARNINGS.flatMap((warning) =>
-    standingWarning(beforeReset, warning, local),
+  return WATCHDOG_WARNINGS.flatMap((warning) =>
+    findUnresolvedWarnings(beforeReset, warning, local),
   );
 }
 
@@ -80,29 +85,32 @@ export function ownFencing(
  * Finds where Proxmox VE acknowledged a fencing. The HA master logs that once the node's lock has expired, without
  * knowing what happened to the node.
  */
-export function proxmoxAcknowledgements(
+export function findProxmoxFencingAcks(
   entries: readonly LogEntry[],
   victim: LogNode,
 ): readonly Evidence[] {
-  return findAll(entries, PROXMOX_FENCING_ACKNOWLEDGED)
-    .filter(({ fields }) => isNameOf(victim, fields["victim"]))
+  return findMatchingEntries(entries, PROXMOX_FENCING_ACKNOWLEDGED)
+    .filter(({ fields }) => matchesNodeName(victim, fields["victim"]))
     .map((entry) => ({
       kind: "fenced",
       nodeId: victim.nodeId,
       timeMs: entry.timeMs,
       isCause: false,
       message: `The HA manager of Proxmox VE declared ${victim.name} fenced.`,
-      quotes: [quote(entry)],
+      quotes: [formatLogEntry(entry)],
     }));
 }
 
-function standingWarning(
+function findUnresolvedWarnings(
   entries: readonly LogEntry[],
   warning: WatchdogWarning,
   local: LogNode,
 ): readonly Evidence[] {
   const latest = new Map(
-    findAll(entries, warning).map((match) => [match.fields["subject"], match]),
+    findMatchingEntries(entries, warning).map((match) => [
+      match.fields["subject"],
+      match,
+    ]),
   );
   return [...latest.values()]
     .filter(({ fields }) => fields["recovered"] === undefined)
@@ -112,17 +120,19 @@ function standingWarning(
       timeMs: entry.timeMs,
       isCause: false,
       message: `${local.name} was reset, probably ${warning.text}.`,
-      quotes: [quote(entry)],
+      quotes: [formatLogEntry(entry)],
     }));
 }
 
-function sbdFencing(
+function findSbdFencing(
   entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
-  const commands = findAll(entries, SBD_COMMAND)
+  const commands = findMatchingEntries(entries, SBD_COMMAND)
     // Drop duplicates: with several SBD disks, the same command is logged once for each.
-    .filter((command, index, all) => !follows(command, all[index - 1]));
+    .filter(
+      (command, index, all) => !isNearSbdCommand(command, all[index - 1]),
+    );
   const fencings = commands.map((command): Evidence => {
     const { sender = "" } = command.fields;
     return {
@@ -131,26 +141,34 @@ function sbdFencing(
       timeMs: command.timeMs,
       isCause: false,
       message: `${local.name} was fenced by ${sender} through SBD.`,
-      quotes: [quote(command)],
+      quotes: [formatLogEntry(command)],
       reasonOn: sender,
     };
   });
-  const ownResets = findAll(entries, SBD_RESET)
-    .filter((reset) => !commands.some((command) => follows(reset, command)))
-    .map((reset) => selfFencing(reset, local, "SBD took the host down"));
+  const ownResets = findMatchingEntries(entries, SBD_RESET)
+    .filter(
+      (reset) => !commands.some((command) => isNearSbdCommand(reset, command)),
+    )
+    .map((reset) =>
+      selfFencingEvidence(reset, local, "SBD took the host down"),
+    );
   return [...fencings, ...ownResets];
 }
 
-function proxmoxFencing(
+function findProxmoxFencing(
   entries: readonly LogEntry[],
   local: LogNode,
 ): readonly Evidence[] {
   return [
-    ...findAll(entries, PROXMOX_WATCHDOG_EXPIRED).map((entry) =>
-      selfFencing(entry, local, "the HA watchdog of Proxmox VE expired"),
+    ...findMatchingEntries(entries, PROXMOX_WATCHDOG_EXPIRED).map((entry) =>
+      selfFencingEvidence(
+        entry,
+        local,
+        "the HA watchdog of Proxmox VE expired",
+      ),
     ),
-    ...findAll(entries, PROXMOX_WATCHDOG_ABANDONED).map((entry) =>
-      selfFencing(
+    ...findMatchingEntries(entries, PROXMOX_WATCHDOG_ABANDONED).map((entry) =>
+      selfFencingEvidence(
         entry,
         local,
         "an HA service of Proxmox VE exited without stopping its watchdog",
@@ -159,20 +177,27 @@ function proxmoxFencing(
   ];
 }
 
-function follows(entry: LogEntry, command: LogEntry | undefined): boolean {
+function isNearSbdCommand(
+  entry: LogEntry,
+  command: LogEntry | undefined,
+): boolean {
   return (
     command !== undefined &&
-    Math.abs(entry.timeMs - command.timeMs) <= SBD_OBEYS_WITHIN_MS
+    Math.abs(entry.timeMs - command.timeMs) <= MAX_SBD_RESET_DELAY_MS
   );
 }
 
-function selfFencing(entry: LogEntry, local: LogNode, how: string): Evidence {
+function selfFencingEvidence(
+  entry: LogEntry,
+  local: LogNode,
+  how: string,
+): Evidence {
   return {
     kind: "watchdog",
     nodeId: local.nodeId,
     timeMs: entry.timeMs,
     isCause: false,
     message: `${local.name} fenced itself: ${how}.`,
-    quotes: [quote(entry)],
+    quotes: [formatLogEntry(entry)],
   };
 }

@@ -7,11 +7,11 @@ import {
   readHttpClient,
 } from "./http-client.ts";
 import {
-  entriesOf,
-  type Item,
-  keysOf,
+  readMapEntries,
+  type YamlItem,
+  readKnownKeys,
   invalidItemError,
-  textOf,
+  readString,
 } from "../files/item.ts";
 import { UsageError } from "../usage-error.ts";
 import { readYaml } from "../files/yaml.ts";
@@ -43,7 +43,7 @@ export interface PeerAddress {
 export class ClientFileError extends UsageError {}
 
 /** The timeout is short and redirects are off, because exporters answer from memory and never redirect. */
-const defaults = { timeoutMs: 3_000, followRedirects: false };
+const peerClientDefaults = { timeoutMs: 3_000, followRedirects: false };
 
 /** Reads the file that `--http.config.file` names (`chosen`), or else the default file if it exists. */
 export async function readClientFile(
@@ -53,11 +53,11 @@ export async function readClientFile(
   try {
     const isUsed = chosen !== undefined || (await exists(path));
     const root = isUsed ? await readYaml(path) : undefined;
-    const map = keysOf(root, [...httpClientKeys, "peers"]);
-    const peers = [...entriesOf(map.peers, "a map of NODE: HOST")];
+    const map = readKnownKeys(root, [...httpClientKeys, "peers"]);
+    const peers = [...readMapEntries(map.peers, "a map of NODE: HOST")];
     return {
       path,
-      client: await readHttpClient(map, defaults),
+      client: await readHttpClient(map, peerClientDefaults),
       hasTlsConfig: map.tls_config !== undefined,
       peers: new Map(peers.map(([node, item]) => [node, readPeer(item)])),
     };
@@ -87,8 +87,8 @@ export function addressOfUrl(text: string): Required<PeerAddress> | undefined {
   };
 }
 
-function readPeer(item: Item): PeerAddress {
-  const text = textOf(item).trim();
+function readPeer(item: YamlItem): PeerAddress {
+  const text = readString(item).trim();
   const address = /[@?#\s,]/.test(text) ? undefined : parsePeer(text);
   // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
   const isMisread =

@@ -3,7 +3,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Environment } from "../flags/command-line.ts";
 import { readBytes } from "../files/read.ts";
-import { basicLogin } from "./http-client.ts";
+import { basicAuthHeader } from "./http-client.ts";
 
 interface NetrcEntry {
   /** The host name, or undefined for `default`. */
@@ -15,7 +15,7 @@ interface NetrcEntry {
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
 
 /** The header `Authorization` from the first entry that applies to `host`. */
-export async function netrcLogin(
+export async function netrcAuthHeader(
   host: string,
   env: Environment,
 ): Promise<string | undefined> {
@@ -23,7 +23,7 @@ export async function netrcLogin(
     ({ machine = host }) => machine.toLowerCase() === host.toLowerCase(),
   );
   if (entry?.login === undefined) return undefined;
-  return basicLogin(entry.login, entry.password ?? "");
+  return basicAuthHeader(entry.login, entry.password ?? "");
 }
 
 async function readNetrc({ HOME }: Environment): Promise<string> {
@@ -43,7 +43,7 @@ function parseNetrc(text: string): readonly NetrcEntry[] {
   for (const line of withoutMacros(text).split("\n")) {
     for (const word of line.match(/"(?:\\.|[^"\\])*"|[^ \t\r]+/g) ?? []) {
       if (keyword !== undefined) {
-        addValue(entries, keyword, unquote(word));
+        applyNetrcKeyword(entries, keyword, unquote(word));
         keyword = undefined;
       } else if (word.startsWith("#")) {
         break;
@@ -57,7 +57,11 @@ function parseNetrc(text: string): readonly NetrcEntry[] {
   return entries;
 }
 
-function addValue(entries: NetrcEntry[], keyword: string, value: string): void {
+function applyNetrcKeyword(
+  entries: NetrcEntry[],
+  keyword: string,
+  value: string,
+): void {
   const entry = entries.at(-1);
   if (keyword === "machine") entries.push({ machine: value });
   if (entry && (keyword === "login" || keyword === "password")) {

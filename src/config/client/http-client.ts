@@ -3,18 +3,18 @@ import type { OutgoingHttpHeaders } from "node:http";
 import { unescape } from "node:querystring";
 import type { ConnectionOptions } from "node:tls";
 import {
-  contentOf,
-  durationOf,
-  entriesOf,
-  headerOf,
-  isOn,
-  type Item,
-  type Items,
-  keysOf,
-  listOf,
+  readReferencedFile,
+  readDurationMs,
+  readMapEntries,
+  readHeaderValue,
+  readBoolean,
+  type YamlItem,
+  type YamlFields,
+  readKnownKeys,
+  readList,
   invalidItemError,
-  textOf,
-  choiceOf,
+  readString,
+  readChoice,
 } from "../files/item.ts";
 import { loadOnce } from "../files/load-once.ts";
 
@@ -46,7 +46,7 @@ export const httpClientKeys = [
   "tls_config",
 ] as const;
 
-type ClientItems = Items<(typeof httpClientKeys)[number]>;
+type HttpClientYamlFields = YamlFields<(typeof httpClientKeys)[number]>;
 
 /** The client of a receiver without any settings. */
 export const defaultClient: HttpClient = {
@@ -66,13 +66,13 @@ const MAX_TIMEOUT_MS = 600_000;
 
 /** Reads the client settings, and the files that they name. */
 export async function readHttpClient(
-  map: ClientItems,
+  map: HttpClientYamlFields,
   defaults: Pick<HttpClient, "timeoutMs" | "followRedirects"> = defaultClient,
 ): Promise<HttpClient> {
   // enable_http2 is checked, but without effect.
-  isOn(map.enable_http2, true);
-  const timeoutMs = durationOf(map.timeout) || defaults.timeoutMs;
-  const authorization = await readLogin(map);
+  readBoolean(map.enable_http2, true);
+  const timeoutMs = readDurationMs(map.timeout) || defaults.timeoutMs;
+  const authorization = await readAuthHeader(map);
   return {
     headers: {
       ...(await readHeaders(map.http_headers)),
@@ -80,13 +80,18 @@ export async function readHttpClient(
     },
     tls: await readTls(map.tls_config),
     proxy: readProxy(map.proxy_url),
-    followRedirects: isOn(map.follow_redirects, defaults.followRedirects),
+    followRedirects: readBoolean(
+      map.follow_redirects,
+      defaults.followRedirects,
+    ),
     timeoutMs: Math.min(timeoutMs, MAX_TIMEOUT_MS),
   };
 }
 
 /** Returns the value of the header `Authorization`. */
-async function readLogin(map: ClientItems): Promise<string | undefined> {
+async function readAuthHeader(
+  map: HttpClientYamlFields,
+): Promise<string | undefined> {
   const { basic_auth, authorization, bearer_token, bearer_token_file } = map;
   const all = [basic_auth, authorization, bearer_token, bearer_token_file];
   const [first, second] = all.filter((item) => item !== undefined);
@@ -97,7 +102,7 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
       "either basic_auth, authorization or bearer_token",
     );
   }
-  const basic = keysOf(basic_auth, [
+  const basic = readKnownKeys(basic_auth, [
     "username",
     "username_file",
     "password",
@@ -106,8 +111,8 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
   const user = await readSecret(basic.username, basic.username_file);
   const password = await readSecret(basic.password, basic.password_file);
   // User or password may be empty: ntfy takes a token as the password alone, and other services as the user alone.
-  if (user || password) return basicLogin(user ?? "", password ?? "");
-  const { type, credentials, credentials_file } = keysOf(authorization, [
+  if (user || password) return basicAuthHeader(user ?? "", password ?? "");
+  const { type, credentials, credentials_file } = readKnownKeys(authorization, [
     "type",
     "credentials",
     "credentials_file",
@@ -117,7 +122,10 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
     bearer_token_file ?? credentials_file,
   );
   if (token)
-    return oneLine(first, `${textOf(type).trim() || "Bearer"} ${token}`);
+    return requireSingleLine(
+      first,
+      `${readString(type).trim() || "Bearer"} ${token}`,
+    );
   const accepted = basic_auth ? "username and password" : "credentials";
   throw invalidItemError(first, `${accepted}, each as text or as file`);
 }
@@ -125,23 +133,26 @@ async function readLogin(map: ClientItems): Promise<string | undefined> {
 /**
  * Refuses a text that is not a valid header value. Trailing newlines, which YAML's block style adds, are removed first.
  */
-function oneLine(item: Item, text: string): string {
+function requireSingleLine(item: YamlItem, text: string): string {
   const line = text.replace(/\n+$/, "");
   if (/^[\t\x20-\x7e\x80-\xff]*$/.test(line)) return line;
   throw invalidItemError(item, "credentials in one line");
 }
 
 /** The header `Authorization` for USER:PASSWORD@ in a URL. */
-export function loginOfUrl({ username, password }: URL): string | undefined {
+export function authHeaderFromUrl({
+  username,
+  password,
+}: URL): string | undefined {
   if (username === "" && password === "") return undefined;
-  return basicLogin(
+  return basicAuthHeader(
     toByteString(unescape(username)),
     toByteString(unescape(password)),
   );
 }
 
 /** Builds the `Authorization` header for basic authentication. Both arguments are byte strings (latin1). */
-export function basicLogin(user: string, password: string): string {
+export function basicAuthHeader(user: string, password: string): string {
   const bytes = Buffer.from(`${user}:${password}`, "latin1");
   return `Basic ${bytes.toString("base64")}`;
 }
@@ -153,14 +164,14 @@ function toByteString(text: string): string {
 
 /** Reads a secret that is given either inline or as a file, such as `password` or `password_file`. */
 async function readSecret(
-  text: Item | undefined,
-  file: Item | undefined,
+  text: YamlItem | undefined,
+  file: YamlItem | undefined,
 ): Promise<string | undefined> {
-  const content = await contentOf(file);
+  const content = await readReferencedFile(file);
   if (file === undefined || content === undefined) {
-    return text && toByteString(textOf(text));
+    return text && toByteString(readString(text));
   }
-  if (textOf(text) !== "")
+  if (readString(text) !== "")
     throw invalidItemError(file, "either the text or its file");
   return content.toString("latin1").replace(/^[\t-\r ]+|[\t-\r ]+$/g, "");
 }
@@ -169,24 +180,27 @@ async function readSecret(
  * Matches the header names that `http_headers` may set. As in Prometheus, it excludes headers that the HTTP client
  * manages, or that have a setting of their own.
  */
-const headerName =
+const ALLOWED_HEADER_NAME =
   /^(?!(?:authorization|host|user-agent|connection|keep-alive|transfer-encoding|content-\w+|proxy-\w+|accept-encoding)$)[\w!#$%&'*+.^`|~-]+$/i;
 
 async function readHeaders(
-  item: Item | undefined,
+  item: YamlItem | undefined,
 ): Promise<HttpClient["headers"]> {
   const headers: Record<string, string[]> = {};
-  for (const [name, header] of entriesOf(item, "HEADER: { values: [TEXT] }")) {
-    if (!headerName.test(name)) {
+  for (const [name, header] of readMapEntries(
+    item,
+    "HEADER: { values: [TEXT] }",
+  )) {
+    if (!ALLOWED_HEADER_NAME.test(name)) {
       throw invalidItemError(header, "the name of a header that can be set");
     }
-    const { values, secrets, files } = keysOf(header, [
+    const { values, secrets, files } = readKnownKeys(header, [
       "values",
       "secrets",
       "files",
     ]);
-    const lines = [values, secrets].flatMap(listOf).map(headerOf);
-    for (const file of listOf(files)) {
+    const lines = [values, secrets].flatMap(readList).map(readHeaderValue);
+    for (const file of readList(files)) {
       lines.push((await readSecret(undefined, file)) ?? "");
     }
     headers[name] = lines;
@@ -194,25 +208,29 @@ async function readHeaders(
   return headers;
 }
 
-function readProxy(item: Item | undefined): HttpClient["proxy"] {
-  const text = textOf(item);
+function readProxy(item: YamlItem | undefined): HttpClient["proxy"] {
+  const text = readString(item);
   if (item === undefined || text === "") return undefined;
   if (!/^http:\/\/[^/]/i.test(text) || !URL.canParse(text)) {
     throw invalidItemError(item, "http://HOST:PORT");
   }
   const url = new URL(text);
-  const login = loginOfUrl(url);
+  const login = authHeaderFromUrl(url);
   const headers = login ? { "Proxy-Authorization": login } : {};
   return { origin: url.origin, headers };
 }
 
 /** Load the PEM parser lazily, so that setups with plain HTTP never load TLS. */
-const loadPem = loadOnce(() => import("../files/pem.ts"));
+const loadPemModule = loadOnce(() => import("../files/pem.ts"));
 
-async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
+async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
   if (item === undefined) return {};
-  const { readAuthorities, readKeyPair, tlsVersions } = await loadPem();
-  const map = keysOf(item, [
+  const {
+    readCaCertificates: readAuthorities,
+    readKeyPair,
+    tlsVersions,
+  } = await loadPemModule();
+  const map = readKnownKeys(item, [
     "ca",
     "ca_file",
     "cert",
@@ -224,13 +242,13 @@ async function readTls(item: Item | undefined): Promise<HttpClient["tls"]> {
     "min_version",
     "max_version",
   ]);
-  const rejectUnauthorized = !isOn(map.insecure_skip_verify, false);
+  const rejectUnauthorized = !readBoolean(map.insecure_skip_verify, false);
   return {
     ca: await readAuthorities(map.ca, map.ca_file, rejectUnauthorized),
     ...(await readKeyPair(item, map)),
-    servername: textOf(map.server_name) || undefined,
+    servername: readString(map.server_name) || undefined,
     rejectUnauthorized,
-    minVersion: choiceOf(map.min_version, tlsVersions),
-    maxVersion: choiceOf(map.max_version, tlsVersions),
+    minVersion: readChoice(map.min_version, tlsVersions),
+    maxVersion: readChoice(map.max_version, tlsVersions),
   };
 }

@@ -2,7 +2,7 @@
 // by default.
 import { readBytes } from "../files/read.ts";
 
-const bundles = [
+const caBundlePaths = [
   // Debian, Ubuntu
   "/etc/ssl/certs/ca-certificates.crt",
   // RHEL, Fedora
@@ -12,14 +12,14 @@ const bundles = [
 ];
 
 /** The authorities in PEM format. Resolves with undefined if there are none: then Node.js uses its own. */
-export async function systemAuthorities(): Promise<Buffer[] | undefined> {
+export async function readSystemCaBundles(): Promise<Buffer[] | undefined> {
   const { SSL_CERT_FILE: chosen, NODE_EXTRA_CA_CERTS: extra } = process.env;
-  const found = await readAll(chosen ? [chosen] : bundles);
+  const found = await readAvailableFiles(chosen ? [chosen] : caBundlePaths);
   if (found.length === 0) return undefined;
-  return [...found, ...(await readAll(extra ? [extra] : []))];
+  return [...found, ...(await readAvailableFiles(extra ? [extra] : []))];
 }
 
-async function readAll(paths: readonly string[]): Promise<Buffer[]> {
+async function readAvailableFiles(paths: readonly string[]): Promise<Buffer[]> {
   const all = paths.map((path) => readBytes(path).catch(() => []));
   return (await Promise.all(all)).flat();
 }

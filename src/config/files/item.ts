@@ -3,11 +3,11 @@
 import { dirname, resolve } from "node:path";
 import { closestName } from "../flags/command-line.ts";
 import { parseDuration } from "../duration.ts";
-import { decode, readFailure, type ReadFile } from "./read.ts";
+import { decodeText, readErrorText, type ReadFile } from "./read.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** A value of a configuration file, with its position. The functions below accept undefined for a missing key. */
-export interface Item {
+export interface YamlItem {
   readonly path: string;
   /** The contents of the configuration file and of the files that it refers to, by path. */
   readonly files: Map<string, Buffer>;
@@ -17,7 +17,7 @@ export interface Item {
   /** The nearest recognized key above this value, for error messages. Unknown keys are not used: they can be secrets. */
   readonly name: string;
   /** The value, or undefined for a key without a value. */
-  readonly value: string | Item[] | Map<string, Item> | undefined;
+  readonly value: string | YamlItem[] | Map<string, YamlItem> | undefined;
 }
 
 /**
@@ -25,7 +25,7 @@ export interface Item {
  * @param shown the value to quote; pass it only if it cannot be a secret and helps to find the mistake
  */
 export function invalidItemError(
-  { path, files, line, name }: Item,
+  { path, files, line, name }: YamlItem,
   accepted: string,
   shown?: string,
 ): UsageError {
@@ -45,29 +45,31 @@ export function invalidItemError(
  * file, and the resulting error would be about something that looks right, often in another line.
  */
 function lineWithNoBreakSpace(file: Buffer | undefined): number | undefined {
-  const lines = file === undefined ? [] : decode(file).split("\n");
+  const lines = file === undefined ? [] : decodeText(file).split("\n");
   const index = lines.findIndex((line) =>
     /^[ -]*(?:[\w-]+: *)?[\u00a0\u2007\u202f]/.test(line),
   );
   return index < 0 ? undefined : index + 1;
 }
 
-export type Items<Key extends string> = Readonly<Partial<Record<Key, Item>>>;
+export type YamlFields<Key extends string> = Readonly<
+  Partial<Record<Key, YamlItem>>
+>;
 
 /**
  * Returns the values of a map by key, and throws on an unknown key. Keys without a value are left out.
  * @param names the allowed keys; the first one serves as the example in error messages
  * @param ignored keys that are accepted as well, but neither returned nor suggested
  */
-export function keysOf<const Key extends string>(
-  item: Item | undefined,
+export function readKnownKeys<const Key extends string>(
+  item: YamlItem | undefined,
   names: readonly Key[],
   ignored: readonly string[] = [],
-): Items<Key> {
+): YamlFields<Key> {
   const accepted = names.join(", ");
-  const found: Partial<Record<Key, Item>> = {};
+  const found: Partial<Record<Key, YamlItem>> = {};
   const shape = `a map with ${names[0] ?? ""} or other keys, each written as "KEY: VALUE"`;
-  for (const [key, value] of entriesOf(item, shape)) {
+  for (const [key, value] of readMapEntries(item, shape)) {
     if (ignored.includes(key)) continue;
     const name = names.find((each) => each === key);
     if (name === undefined) {
@@ -87,17 +89,17 @@ export function keysOf<const Key extends string>(
 }
 
 /** The values of a map with any keys. */
-export function entriesOf(
-  item: Item | undefined,
+export function readMapEntries(
+  item: YamlItem | undefined,
   accepted = "a map",
-): ReadonlyMap<string, Item> {
+): ReadonlyMap<string, YamlItem> {
   if (item?.value === undefined) return new Map();
   const { value, name } = item;
   if (!(value instanceof Map)) throw invalidItemError(item, accepted);
   return new Map([...value].map(([key, child]) => [key, { ...child, name }]));
 }
 
-export function listOf(item: Item | undefined): readonly Item[] {
+export function readList(item: YamlItem | undefined): readonly YamlItem[] {
   if (item?.value === undefined) return [];
   const { value, name } = item;
   if (!Array.isArray(value))
@@ -106,7 +108,7 @@ export function listOf(item: Item | undefined): readonly Item[] {
 }
 
 /** The text of a value, or "" if it is missing. */
-export function textOf(item: Item | undefined): string {
+export function readString(item: YamlItem | undefined): string {
   if (item?.value === undefined) return "";
   if (typeof item.value !== "string") {
     throw invalidItemError(
@@ -122,8 +124,8 @@ export function textOf(item: Item | undefined): string {
 }
 
 /** Reads the value of an HTTP header. Several lines are joined with spaces, as in YAML's folded style. */
-export function headerOf(item: Item): string {
-  const text = textOf(item)
+export function readHeaderValue(item: YamlItem): string {
+  const text = readString(item)
     .trim()
     .replace(/\s*\n\s*/g, " ");
   if (/^[\t\x20-\x7e]*$/.test(text)) return text;
@@ -131,18 +133,21 @@ export function headerOf(item: Item): string {
 }
 
 /** Looks up a word of the file in a table of accepted words. Returns undefined if the key is missing. */
-export function choiceOf<Value>(
-  item: Item | undefined,
+export function readChoice<Value>(
+  item: YamlItem | undefined,
   words: Readonly<Record<string, Value>>,
 ): Value | undefined {
-  const word = textOf(item).trim();
+  const word = readString(item).trim();
   if (item === undefined || word === "") return undefined;
   if (Object.hasOwn(words, word)) return words[word];
   throw invalidItemError(item, Object.keys(words).join(", "), word);
 }
 
-export function isOn(item: Item | undefined, byDefault: boolean): boolean {
-  const word = textOf(item);
+export function readBoolean(
+  item: YamlItem | undefined,
+  byDefault: boolean,
+): boolean {
+  const word = readString(item);
   if (item === undefined || word === "") return byDefault;
   if (/^(?:true|yes|on)$/i.test(word)) return true;
   if (/^(?:false|no|off)$/i.test(word)) return false;
@@ -150,18 +155,18 @@ export function isOn(item: Item | undefined, byDefault: boolean): boolean {
 }
 
 /** A duration in milliseconds; 0 if it is missing. */
-export function durationOf(item: Item | undefined): number {
-  const text = textOf(item) || "0";
+export function readDurationMs(item: YamlItem | undefined): number {
+  const text = readString(item) || "0";
   const duration = text === "0" ? 0 : parseDuration(text);
   if (item === undefined || duration !== undefined) return duration ?? 0;
   throw invalidItemError(item, "a duration such as 100ms or 5s", text);
 }
 
 /** Reads the file whose path is this value, relative to the configuration file. Returns undefined if no path is given. */
-export async function contentOf(
-  item: Item | undefined,
+export async function readReferencedFile(
+  item: YamlItem | undefined,
 ): Promise<Buffer | undefined> {
-  const name = textOf(item);
+  const name = readString(item);
   if (item === undefined || name === "") return undefined;
   const path = resolve(dirname(item.path), name);
   try {
@@ -172,7 +177,7 @@ export async function contentOf(
   } catch (error) {
     throw invalidItemError(
       item,
-      `a file that can be read (${readFailure(error)})`,
+      `a file that can be read (${readErrorText(error)})`,
     );
   }
   throw invalidItemError(item, "a file that is not empty");

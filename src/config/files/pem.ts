@@ -3,13 +3,13 @@
 import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { errorText } from "../../text.ts";
-import { decode } from "./read.ts";
+import { decodeText } from "./read.ts";
 import {
-  contentOf,
-  type Item,
-  type Items,
+  readReferencedFile,
+  type YamlItem,
+  type YamlFields,
   invalidItemError,
-  textOf,
+  readString,
 } from "./item.ts";
 
 export const tlsVersions = {
@@ -20,13 +20,13 @@ export const tlsVersions = {
 } as const;
 
 /** Reads PEM text, or "" if neither text nor file is given. The file takes precedence, as in exporter-toolkit. */
-async function readPem(inline?: Item, file?: Item): Promise<string> {
-  const content = await contentOf(file);
-  return content === undefined ? textOf(inline) : decode(content);
+async function readPem(inline?: YamlItem, file?: YamlItem): Promise<string> {
+  const content = await readReferencedFile(file);
+  return content === undefined ? readString(inline) : decodeText(content);
 }
 
 /** Parses a certificate, or throws. Node.js itself would accept any text as a CA, and then trust no peer. */
-function certificateOf(item: Item, text: string): X509Certificate {
+function parseCertificate(item: YamlItem, text: string): X509Certificate {
   try {
     return new X509Certificate(text);
   } catch {
@@ -35,29 +35,28 @@ function certificateOf(item: Item, text: string): X509Certificate {
 }
 
 /** Before versions 20.18 and 22.9, Node.js trusts only root CAs, unlike Go. */
-const trustsOnlyRoots = /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(
-  process.versions.node,
-);
+const runtimeTrustsOnlyRootCas =
+  /^(?:1\d|20\.(?:\d|1[0-7])|21|22\.[0-8])\./.test(process.versions.node);
 
 /**
  * Reads and validates CA certificates.
  * @param isNeeded whether peers are verified against them, for which older versions of Node.js need a root CA
  */
-export async function readAuthorities(
-  inline: Item | undefined,
-  file: Item | undefined,
+export async function readCaCertificates(
+  inline: YamlItem | undefined,
+  file: YamlItem | undefined,
   isNeeded: boolean,
 ): Promise<string | undefined> {
   const text = await readPem(inline, file);
   const item = file ?? inline;
   if (item === undefined || text === "") return undefined;
-  certificateOf(item, text);
+  parseCertificate(item, text);
   const isRoot = (pem: string) => {
-    const certificate = certificateOf(item, pem);
+    const certificate = parseCertificate(item, pem);
     return certificate.checkIssued(certificate);
   };
   const all = text.match(/-----BEGIN [^-]*CERT[^]+?-----END .*/g) ?? [];
-  if (isNeeded && trustsOnlyRoots && !all.some(isRoot)) {
+  if (isNeeded && runtimeTrustsOnlyRootCas && !all.some(isRoot)) {
     const { version } = process;
     throw invalidItemError(
       item,
@@ -69,8 +68,8 @@ export async function readAuthorities(
 
 /** A certificate with its private key. */
 export async function readKeyPair(
-  item: Item,
-  map: Items<"cert" | "cert_file" | "key" | "key_file">,
+  item: YamlItem,
+  map: YamlFields<"cert" | "cert_file" | "key" | "key_file">,
 ): Promise<{ readonly cert: string; readonly key: string } | undefined> {
   const cert = await readPem(map.cert, map.cert_file);
   const key = await readPem(map.key, map.key_file);
@@ -78,7 +77,7 @@ export async function readKeyPair(
   if (cert === "") throw invalidItemError(item, "cert or cert_file");
   if (key === "") throw invalidItemError(item, "key or key_file");
   const place = map.cert_file ?? map.cert ?? item;
-  certificateOf(place, cert);
+  parseCertificate(place, cert);
   if (key.includes("ENCRYPTED")) {
     throw invalidItemError(
       map.key_file ?? item,

@@ -6,18 +6,21 @@ import { dirname } from "node:path";
  * Describes owner and mode of the file, or of the folder that blocks access to it. The path is left out, because somebody
  * may have typed a password in its place.
  */
-export async function whyDenied(path: string): Promise<string> {
-  const user = await nameOf("/etc/passwd", process.geteuid?.() ?? 0);
+export async function explainPermissionDenied(path: string): Promise<string> {
+  const user = await userOrGroupName("/etc/passwd", process.geteuid?.() ?? 0);
   const denied = `permission denied for user ${user}`;
   for (let place = path; place !== dirname(place); place = dirname(place)) {
     const found = await stat(place).catch(() => undefined);
     if (found === undefined) continue;
-    const owner = await nameOf("/etc/passwd", found.uid);
-    const group = await nameOf("/etc/group", found.gid);
+    const owner = await userOrGroupName("/etc/passwd", found.uid);
+    const group = await userOrGroupName("/etc/group", found.gid);
     const mode = (found.mode & 0o777).toString(8).padStart(3, "0");
     const facts = `has owner ${owner}:${group} and mode ${mode}`;
     if (place !== path) return `${denied}: a folder on its path ${facts}`;
-    const ownGroup = await nameOf("/etc/group", process.getegid?.() ?? 0);
+    const ownGroup = await userOrGroupName(
+      "/etc/group",
+      process.getegid?.() ?? 0,
+    );
     return `${denied}: it ${facts}; give it group ${ownGroup} and mode 640`;
   }
   return denied;
@@ -27,7 +30,7 @@ export async function whyDenied(path: string): Promise<string> {
  * Looks up an ID in /etc/passwd or /etc/group, because Node.js has no API for that. An ID that is not listed there, such
  * as one from LDAP, is returned as a number.
  */
-async function nameOf(database: string, id: number): Promise<string> {
+async function userOrGroupName(database: string, id: number): Promise<string> {
   const text = await readFile(database, "utf8").catch(() => "");
   const [, name] =
     new RegExp(`^([^:\n]+):[^:\n]*:${id}:`, "m").exec(text) ?? [];

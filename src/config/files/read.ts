@@ -1,37 +1,39 @@
 // Reads configuration files, certificates and passwords, with a size limit so that no file can exhaust the memory.
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
-import { codeOf, errorText } from "../../text.ts";
-import { whyDenied } from "./permissions.ts";
-import { whyHiddenHere } from "./sandbox.ts";
+import { errorCodeOf, errorText } from "../../text.ts";
+import { explainPermissionDenied } from "./permissions.ts";
+import { explainHiddenByOwnSandbox } from "./sandbox.ts";
 
 /** This size is enough for the certificate authorities of a whole system. */
-const MAX_KIB = 1_024;
+const MAX_FILE_KIB = 1_024;
 
 export type ReadFile = (path: string, maxKib?: number) => Promise<Buffer>;
 
 export async function readBytes(
   path: string,
-  maxKib = MAX_KIB,
+  maxKib = MAX_FILE_KIB,
 ): Promise<Buffer> {
   // `end` is inclusive, so a file that is too large yields one byte more than the limit.
   const stream = createReadStream(path, { end: maxKib * 1_024 });
   const bytes = await buffer(stream).catch(async (error: unknown) => {
-    const hidden = await whyHiddenHere(path);
+    const hidden = await explainHiddenByOwnSandbox(path);
     if (hidden !== undefined) throw new Error(hidden);
-    throw codeOf(error) === "EACCES" ? new Error(await whyDenied(path)) : error;
+    throw errorCodeOf(error) === "EACCES"
+      ? new Error(await explainPermissionDenied(path))
+      : error;
   });
   if (bytes.length <= maxKib * 1_024) return bytes;
   throw new Error(`it is larger than ${maxKib} KiB`);
 }
 
 /** Says why a file cannot be read. Its name is left out, because somebody may have typed a password in its place. */
-export function readFailure(error: unknown): string {
+export function readErrorText(error: unknown): string {
   return errorText(error).replace(/, \w+(?: '.*')?$/s, "");
 }
 
 /** Decodes UTF-8 or UTF-16, and normalizes line breaks. Bytes in another encoding become U+FFFD. */
-export function decode(bytes: Buffer): string {
+export function decodeText(bytes: Buffer): string {
   return new TextDecoder(encodingOf(bytes))
     .decode(bytes)
     .replace(/\r\n?|[\x85\u2028\u2029]/g, "\n");

@@ -24,7 +24,7 @@ export const sandboxRules: readonly SandboxRule[] = [
 ];
 
 /** Explains which sandbox rule hides the file or its symlink target. Returns undefined if none does. */
-export async function whyHidden(
+export async function explainHiddenBySandbox(
   path: string,
   rules: readonly SandboxRule[],
 ): Promise<string | undefined> {
@@ -41,9 +41,11 @@ export async function whyHidden(
 }
 
 /** Explains how the sandbox of this process hides the file. Returns undefined if it does not. */
-export async function whyHiddenHere(path: string): Promise<string | undefined> {
+export async function explainHiddenByOwnSandbox(
+  path: string,
+): Promise<string | undefined> {
   const mounts = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
-  return whyHidden(
+  return explainHiddenBySandbox(
     path,
     sandboxRules.filter(({ mount }) => mount.test(mounts)),
   );

@@ -1,45 +1,46 @@
 // Parses YAML files. Scalars are kept as strings for the caller to interpret, because `00123` can be a user name, and
 // `True` a password.
 import type { ErrorCode, Node, Pair } from "yaml";
-import { decode, readBytes, readFailure, type ReadFile } from "./read.ts";
+import { decodeText, readBytes, readErrorText, type ReadFile } from "./read.ts";
 import {
-  entriesOf,
-  type Item,
-  listOf,
+  readMapEntries,
+  type YamlItem,
+  readList,
   invalidItemError,
-  textOf,
+  readString,
 } from "./item.ts";
 import { loadOnce } from "./load-once.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** Parsing a file of this size takes 0.2 s, during which a running exporter does nothing else. */
-const MAX_KIB = 256;
+const MAX_YAML_FILE_KIB = 256;
 /** YAML's merge key `<<` may copy at most this many keys. */
 const MAX_MERGED_KEYS = 10_000;
 
-const INDENTATION = "the same indentation for all entries of a list or map";
-const QUOTES = "'quotes' around a value with special characters";
+const INDENTATION_ADVICE =
+  "the same indentation for all entries of a list or map";
+const QUOTING_ADVICE = "'quotes' around a value with special characters";
 
 /**
  * Advice for common mistakes in YAML. The library's own messages are not shown, because they can quote a secret from the
  * file.
  */
-const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
+const adviceByErrorCode: Readonly<Partial<Record<ErrorCode, string>>> = {
   TAB_AS_INDENT: "spaces instead of a tab",
-  BAD_INDENT: INDENTATION,
+  BAD_INDENT: INDENTATION_ADVICE,
   MULTILINE_IMPLICIT_KEY:
     'a line like "KEY: VALUE", with a space after the colon',
-  BLOCK_AS_IMPLICIT_KEY: `${INDENTATION}, and 'quotes' around a value with ": "`,
-  BAD_SCALAR_START: QUOTES,
-  TAG_RESOLVE_FAILED: QUOTES,
+  BLOCK_AS_IMPLICIT_KEY: `${INDENTATION_ADVICE}, and 'quotes' around a value with ": "`,
+  BAD_SCALAR_START: QUOTING_ADVICE,
+  TAG_RESOLVE_FAILED: QUOTING_ADVICE,
   BAD_DQ_ESCAPE: "'single quotes' around a value with a backslash",
 };
 
-const loadYaml = loadOnce(() => import("yaml"));
+const loadYamlModule = loadOnce(() => import("yaml"));
 
 function expectedSyntax(code: ErrorCode): string {
   const reason = code.toLowerCase().replaceAll("_", " ");
-  return remedies[code] ?? `valid YAML (${reason})`;
+  return adviceByErrorCode[code] ?? `valid YAML (${reason})`;
 }
 
 export interface ReadOptions {
@@ -53,9 +54,9 @@ export interface ReadOptions {
 export async function readYaml(
   path: string,
   { read = readBytes, skipsMistakes = false }: ReadOptions = {},
-): Promise<Item> {
+): Promise<YamlItem> {
   const files = new Map<string, Buffer>();
-  const start: Item = {
+  const start: YamlItem = {
     path,
     files,
     read,
@@ -65,31 +66,31 @@ export async function readYaml(
   };
   let text: string;
   try {
-    const bytes = await read(path, MAX_KIB);
+    const bytes = await read(path, MAX_YAML_FILE_KIB);
     files.set(path, bytes);
-    text = decode(bytes);
+    text = decodeText(bytes);
   } catch (error) {
-    throw new UsageError(`Cannot read ${path}: ${readFailure(error)}`);
+    throw new UsageError(`Cannot read ${path}: ${readErrorText(error)}`);
   }
   // Load the parser lazily, because it takes memory that a setup without files does not need.
-  const yaml = await loadYaml();
+  const yaml = await loadYamlModule();
   const lineCounter = new yaml.LineCounter();
   const options = { lineCounter, prettyErrors: false, uniqueKeys: false };
-  const anchors = new Map<string, Item["value"]>();
+  const anchors = new Map<string, YamlItem["value"]>();
   let copied = 0;
 
-  function at(offset = 0): Item {
+  function at(offset = 0): YamlItem {
     return { ...start, line: lineCounter.linePos(offset).line };
   }
 
-  function itemOf(node: Node | null): Item {
+  function itemOf(node: Node | null): YamlItem {
     const item = at(node?.range?.[0]);
     if (yaml.isAlias(node)) {
       const value = anchors.get(node.source);
       if (value !== undefined) return { ...item, value };
       throw invalidItemError(item, "a text that starts with * in 'quotes'");
     }
-    let value: Item["value"];
+    let value: YamlItem["value"];
     if (yaml.isScalar(node) && node.value !== null) value = node.source ?? "";
     if (yaml.isSeq<Node>(node)) value = node.items.map(itemOf);
     if (yaml.isMap<Node, Node | null>(node)) value = mapOf(node.items);
@@ -97,12 +98,14 @@ export async function readYaml(
     return { ...item, value };
   }
 
-  function mapOf(pairs: readonly Pair<Node, Node | null>[]): Map<string, Item> {
-    const map = new Map<string, Item>();
-    const sources: Item[] = [];
+  function mapOf(
+    pairs: readonly Pair<Node, Node | null>[],
+  ): Map<string, YamlItem> {
+    const map = new Map<string, YamlItem>();
+    const sources: YamlItem[] = [];
     for (const pair of pairs) {
       const key = itemOf(pair.key);
-      const name = textOf(key);
+      const name = readString(key);
       const item = { ...itemOf(pair.value), line: key.line };
       const earlier = map.get(name);
       if (skipsMistakes && earlier?.value !== undefined) continue;
@@ -112,11 +115,11 @@ export async function readYaml(
           `each key once, but line ${earlier.line} has it too`,
         );
       if (name !== "<<") map.set(name, item);
-      else if (Array.isArray(item.value)) sources.push(...listOf(item));
+      else if (Array.isArray(item.value)) sources.push(...readList(item));
       else sources.push(item);
     }
     for (const source of sources) {
-      const entries = entriesOf(source);
+      const entries = readMapEntries(source);
       copied += entries.size;
       if (copied > MAX_MERGED_KEYS)
         throw invalidItemError(source, "fewer keys behind <<");

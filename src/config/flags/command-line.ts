@@ -1,20 +1,20 @@
 // The syntax of the command line, in the style of Prometheus' exporters: `--name=value`, and `--no-name` for what is on by
 // default.
-import { Mistake, UsageError } from "../usage-error.ts";
+import { InvalidValueError, UsageError } from "../usage-error.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** How to parse the text of a flag. */
-export interface Format<T> {
+export interface ValueFormat<T> {
   /** A description of the valid values, which error messages print after "expected". */
   readonly accepted: string;
-  /** Returns undefined if the text is not accepted, or throws a `Mistake` to be more specific. */
+  /** Returns undefined if the text is not accepted, or throws a `InvalidValueError` to be more specific. */
   readonly parse: (text: string) => T | undefined;
   /** Whether the value is a secret, of which errors must show no part. */
   readonly isSecret?: boolean;
 }
 
-interface NamedFlag {
+interface FlagBase {
   /** The name of the flag, without the dashes. */
   readonly name: string;
   /** A description in half a line, without a full stop. */
@@ -24,33 +24,35 @@ interface NamedFlag {
 }
 
 /** A flag without a value. One that is called `no-name` is undone by `--name`. */
-interface Switch extends NamedFlag {
+interface BooleanFlag extends FlagBase {
   readonly value?: undefined;
   readonly format?: undefined;
   readonly default?: undefined;
   readonly isRepeatable?: undefined;
 }
 
-interface FlagWithValue extends NamedFlag {
+interface FlagWithValue extends FlagBase {
   /** Placeholder for the value, such as "URL". */
   readonly value: string;
-  readonly format: Format<unknown>;
+  readonly format: ValueFormat<unknown>;
   readonly default?: string;
   /** Whether the flag can be repeated to give a list. Otherwise the last value wins, so appending a flag overrides it. */
   readonly isRepeatable?: true;
 }
 
-export type Flag = Switch | FlagWithValue;
+export type Flag = BooleanFlag | FlagWithValue;
 
 /** The flags and positional arguments that a command accepts. */
-export interface Syntax {
+export interface CommandSyntax {
   readonly flags: readonly Flag[];
   /** The arguments other than flags, such as "[NODE]". If absent, none are accepted. */
   readonly words?: string;
 }
 
 /** The type of a flag's parsed value, derived from its row in the flag table. */
-type ValueOf<Row> = Row extends { readonly format: Format<infer T> }
+type ParsedFlagValue<Row> = Row extends {
+  readonly format: ValueFormat<infer T>;
+}
   ? Row extends { readonly isRepeatable: true }
     ? readonly T[]
     : Row extends { readonly default: string }
@@ -60,7 +62,7 @@ type ValueOf<Row> = Row extends { readonly format: Format<infer T> }
 
 /** The parsed values of a list of flags, by flag name. */
 export type FlagValues<Rows extends readonly Flag[]> = {
-  readonly [Row in Rows[number] as Row["name"]]: ValueOf<Row>;
+  readonly [Row in Rows[number] as Row["name"]]: ParsedFlagValue<Row>;
 };
 
 export interface CommandLine<Values> {
@@ -71,14 +73,14 @@ export interface CommandLine<Values> {
 }
 
 /** Throws a `UsageError` with the flag, its value and what is accepted. */
-export function readCommandLine<Of extends Syntax>(
+export function readCommandLine<Of extends CommandSyntax>(
   argv: readonly string[],
   syntax: Of,
 ): CommandLine<FlagValues<Of["flags"]>> {
   const { flags: texts, words, warnings } = splitArguments(argv, syntax);
   const values = syntax.flags.map((flag) => [
     flag.name,
-    valueOf(flag, texts.get(flag.name)),
+    resolveFlagValue(flag, texts.get(flag.name)),
   ]);
   // The cast is needed because `Object.fromEntries` loses the type of each key's value.
   const flags = Object.fromEntries(values) as FlagValues<Of["flags"]>;
@@ -86,7 +88,10 @@ export function readCommandLine<Of extends Syntax>(
 }
 
 /** Parses a flag's values, or its default. `given` is undefined if the flag is not on the command line. */
-function valueOf(flag: Flag, given: readonly string[] | undefined): unknown {
+function resolveFlagValue(
+  flag: Flag,
+  given: readonly string[] | undefined,
+): unknown {
   if (flag.value === undefined) return given !== undefined;
   const texts = given ?? (flag.default === undefined ? [] : [flag.default]);
   const values = texts.map((text) => parseValue(flag, text));
@@ -95,7 +100,7 @@ function valueOf(flag: Flag, given: readonly string[] | undefined): unknown {
 
 function parseValue({ name, format }: FlagWithValue, text: string): unknown {
   const shown = format.isSecret ? "***" : withoutSecrets(text);
-  return parseOrRefuse(
+  return parseOrThrow(
     format,
     text,
     (expected) => new UsageError(`--${name}=${shown}: expected ${expected}`),
@@ -106,8 +111,8 @@ function parseValue({ name, format }: FlagWithValue, text: string): unknown {
  * Parses a text in the given format, and throws if it is invalid.
  * @param refusal creates the error, which names the flag or line that the text is from
  */
-export function parseOrRefuse<T>(
-  { parse, accepted }: Format<T>,
+export function parseOrThrow<T>(
+  { parse, accepted }: ValueFormat<T>,
   text: string,
   refusal: (expected: string) => UsageError,
 ): T {
@@ -115,7 +120,7 @@ export function parseOrRefuse<T>(
   try {
     value = parse(text);
   } catch (error) {
-    throw error instanceof Mistake ? refusal(error.message) : error;
+    throw error instanceof InvalidValueError ? refusal(error.message) : error;
   }
   if (value === undefined) throw refusal(accepted);
   return value;
@@ -124,20 +129,22 @@ export function parseOrRefuse<T>(
 /** Collects the values of each flag, in the order of the command line. A switch has the value "". */
 function splitArguments(
   argv: readonly string[],
-  syntax: Syntax,
+  syntax: CommandSyntax,
 ): CommandLine<ReadonlyMap<string, readonly string[]>> {
   const flags = new Map<string, string[]>();
   const words: string[] = [];
   const warnings = new Set<string>();
   const rest = [...argv];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (isWord(word) && syntax.words !== undefined) {
+    if (isPositionalArgument(word) && syntax.words !== undefined) {
       words.push(word);
       continue;
     }
     const [, name = "", inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-    const flag = syntax.flags.find((each) => spellings(each).includes(name));
-    if (flag === undefined) throw unknownArgument(word, syntax);
+    const flag = syntax.flags.find((each) =>
+      acceptedFlagNames(each).includes(name),
+    );
+    if (flag === undefined) throw unknownArgumentError(word, syntax);
     const isSwitch = flag.value === undefined;
     if (isSwitch && inline !== undefined) {
       throw new UsageError(
@@ -151,7 +158,7 @@ function splitArguments(
     if (
       flag.format?.isSecret &&
       syntax.words === undefined &&
-      isWord(rest[0])
+      isPositionalArgument(rest[0])
     ) {
       // The next word is probably the rest of a secret with a space, so it must not be quoted as an unknown argument.
       throw new UsageError(
@@ -164,33 +171,36 @@ function splitArguments(
       warnings.add(
         `--${name} is given more than once: only the last one counts`,
       );
-    if (flags.delete(opposite(name)))
-      warnings.add(`--${opposite(name)} is overridden by --${name}`);
+    if (flags.delete(negatedFlagName(name)))
+      warnings.add(`--${negatedFlagName(name)} is overridden by --${name}`);
   }
   return { flags, words, warnings: [...warnings] };
 }
 
-function isWord(argument: string | undefined): boolean {
+function isPositionalArgument(argument: string | undefined): boolean {
   return argument !== undefined && !argument.startsWith("-");
 }
 
-function spellings({ name }: Flag): readonly string[] {
-  return name.startsWith("no-") ? [name, opposite(name)] : [name];
+function acceptedFlagNames({ name }: Flag): readonly string[] {
+  return name.startsWith("no-") ? [name, negatedFlagName(name)] : [name];
 }
 
-function opposite(name: string): string {
+function negatedFlagName(name: string): string {
   return name.startsWith("no-") ? name.slice("no-".length) : `no-${name}`;
 }
 
-function unknownArgument(word: string, { flags }: Syntax): UsageError {
-  if (isWord(word)) {
+function unknownArgumentError(
+  word: string,
+  { flags }: CommandSyntax,
+): UsageError {
+  if (isPositionalArgument(word)) {
     return new UsageError(
       `Unknown argument "${withoutSecrets(word)}": expected flags, see --help`,
     );
   }
   // Name the flag without the value, which can be a secret.
   const [typed = ""] = word.split("=");
-  const names = flags.flatMap(spellings).map((name) => `--${name}`);
+  const names = flags.flatMap(acceptedFlagNames).map((name) => `--${name}`);
   const meant = closestName(typed, names);
   const hint = meant === undefined ? "see --help" : `did you mean ${meant}?`;
   return new UsageError(`Unknown flag ${withoutSecrets(typed)}: ${hint}`);

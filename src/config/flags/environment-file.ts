@@ -1,9 +1,9 @@
 // Where the packaged service gets its flags: ARGS in an EnvironmentFile= of its unit. The syntax is that of systemd.exec(5),
 // which is not the shell's.
 
-export const SERVICE = "votequorum-exporter";
+export const SERVICE_NAME = "votequorum-exporter";
 
-export interface Unit {
+export interface SystemdUnit {
   readonly name: string;
   /** The subcommand in the unit's ExecStart=, such as ["qnetd"]. It is empty for the exporter of a node. */
   readonly command: readonly string[];
@@ -12,10 +12,18 @@ export interface Unit {
   readonly environmentFiles: readonly string[];
 }
 
-export const nodeUnit = unitOf(SERVICE, [], SERVICE);
-export const qnetdUnit = unitOf(`${SERVICE}-qnetd`, ["qnetd"], "coroqnetd");
+export const nodeUnit = defineUnit(SERVICE_NAME, [], SERVICE_NAME);
+export const qnetdUnit = defineUnit(
+  `${SERVICE_NAME}-qnetd`,
+  ["qnetd"],
+  "coroqnetd",
+);
 
-function unitOf(name: string, command: readonly string[], user: string): Unit {
+function defineUnit(
+  name: string,
+  command: readonly string[],
+  user: string,
+): SystemdUnit {
   return {
     name,
     command,
@@ -24,11 +32,11 @@ function unitOf(name: string, command: readonly string[], user: string): Unit {
   };
 }
 
-const QUOTED = /[ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)")/gs;
+const QUOTED_STRING = /[ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)")/gs;
 
 /** Matches NAME=VALUE. Quotes are special only at the start of the value, and a backslash continues a line. */
 const ASSIGNMENT = new RegExp(
-  String.raw`^[ \t]*(?<name>\w+)[ \t]*=(?<quoted>(?:${QUOTED.source})*)(?<rest>(?:[^\\\n]|\\.)*)`,
+  String.raw`^[ \t]*(?<name>\w+)[ \t]*=(?<quoted>(?:${QUOTED_STRING.source})*)(?<rest>(?:[^\\\n]|\\.)*)`,
   "gms",
 );
 
@@ -38,7 +46,7 @@ export function parseEnvironmentFile(
   const assignments = [...text.matchAll(ASSIGNMENT)].map(({ groups = {} }) => {
     const { name = "", quoted = "", rest = "" } = groups;
     const start = quoted.replace(
-      QUOTED,
+      QUOTED_STRING,
       (_match, single?: string, double?: string) =>
         single ?? (double ?? "").replace(/\\(?:\n|(["\\`$]))/g, "$1"),
     );

@@ -1,20 +1,23 @@
 // Declares every flag of the program. The parser, the TypeScript types of the values, --help, the command reference and
 // the man page are all derived from this table.
 import { severities } from "../../state/health/finding.ts";
-import { alertmanagerUrl } from "../receivers/receivers-file.ts";
-import { notifyUrl } from "../receivers/notify-config.ts";
-import { endpointUrl, webhookUrl } from "../receivers/webhook-config.ts";
-import type { Flag, FlagValues, Syntax } from "./command-line.ts";
+import { alertmanagerUrlFormat } from "../receivers/receivers-file.ts";
+import { notifyUrlFormat } from "../receivers/notify-config.ts";
 import {
-  anyText,
-  duration,
-  exporterUrl,
-  externalUrl,
-  interval,
+  endpointUrlFormat,
+  webhookUrlFormat,
+} from "../receivers/webhook-config.ts";
+import type { Flag, FlagValues, CommandSyntax } from "./command-line.ts";
+import {
+  textFormat,
+  durationFormat,
+  exporterUrlFormat,
+  externalUrlFormat,
+  intervalFormat,
   oneOf,
-  telemetryPath,
+  telemetryPathFormat,
 } from "./formats.ts";
-import { listenAddress } from "./listen-address.ts";
+import { listenAddressFormat } from "./listen-address.ts";
 
 export const commandNames = [
   "status",
@@ -44,7 +47,7 @@ function webFlags(defaultAddress: string) {
     {
       name: "web.listen-address",
       value: "ADDRESS",
-      format: listenAddress,
+      format: listenAddressFormat,
       default: defaultAddress,
       summary: "Address to listen on; repeatable",
       isRepeatable: true,
@@ -54,14 +57,14 @@ function webFlags(defaultAddress: string) {
     {
       name: "web.telemetry-path",
       value: "PATH",
-      format: telemetryPath,
+      format: telemetryPathFormat,
       default: "/metrics",
       summary: "Path under which metrics are served",
     },
     {
       name: "web.config.file",
       value: "FILE",
-      format: anyText,
+      format: textFormat,
       summary: "TLS, logins and headers of the web server",
       details: "The format is that of Prometheus' exporter-toolkit.",
     },
@@ -69,11 +72,11 @@ function webFlags(defaultAddress: string) {
   ] as const satisfies readonly Flag[];
 }
 
-function journalPath(summary: string, service: string) {
+function journalPathFlag(summary: string, service: string) {
   return {
     name: "journal.path",
     value: "FILE",
-    format: anyText,
+    format: textFormat,
     summary,
     details: `The default is \`journal.jsonl\` in the state directory of the service, \`/var/lib/${service}\`.`,
   } as const satisfies Flag;
@@ -97,7 +100,7 @@ const logFlags = [
   },
 ] as const satisfies readonly Flag[];
 
-const configCheck = {
+const configCheckFlag = {
   name: "config.check",
   summary: "Check flags and files, then exit",
 } as const satisfies Flag;
@@ -106,14 +109,14 @@ const clientFlags = [
   {
     name: "url",
     value: "URL",
-    format: exporterUrl,
+    format: exporterUrlFormat,
     summary: "Query this exporter instead of the local one",
     details: "For example `http://node2:10064`.",
   },
   {
     name: "http.config.file",
     value: "FILE",
-    format: anyText,
+    format: textFormat,
     summary: "CA, client certificate and login for the exporters",
     details:
       "The format is Prometheus' HTTP client configuration. The default is `/etc/votequorum-exporter/client.yml`, if it exists.",
@@ -126,7 +129,7 @@ export const flagTable = {
       {
         name: "config.file",
         value: "FILE",
-        format: anyText,
+        format: textFormat,
         summary: "File with receivers of any kind",
         details:
           "It keeps URLs private, and also sets logins, TLS, a proxy and external labels. The default is `/etc/votequorum-exporter/config.yml`.",
@@ -135,7 +138,7 @@ export const flagTable = {
       {
         name: "web.external-url",
         value: "URL",
-        format: externalUrl,
+        format: externalUrlFormat,
         summary: "URL of this exporter, for links in alerts",
         details:
           "The default is made of the host name and the port. If it has a path, the reverse proxy must remove that path from requests.",
@@ -143,7 +146,7 @@ export const flagTable = {
       {
         name: "corosync.poll-interval",
         value: "DURATION",
-        format: interval,
+        format: intervalFormat,
         default: "1s",
         summary: "How often to read the votes",
         details: "Changes of quorum and membership are reported immediately.",
@@ -151,7 +154,7 @@ export const flagTable = {
       {
         name: "corosync.timeout",
         value: "DURATION",
-        format: interval,
+        format: intervalFormat,
         default: "2s",
         summary: "How long corosync may take to answer",
         details: "After that, its state is unknown.",
@@ -162,11 +165,14 @@ export const flagTable = {
         details:
           "This turns off their metrics, the early warnings, and the detection of a lost token. `--collector.cmap` undoes it.",
       },
-      journalPath("Where to store events and counters", "votequorum-exporter"),
+      journalPathFlag(
+        "Where to store events and counters",
+        "votequorum-exporter",
+      ),
       {
         name: "notify.url",
         value: "URL",
-        format: notifyUrl,
+        format: notifyUrlFormat,
         summary: "Phone, chat or mailbox to notify; repeatable",
         isRepeatable: true,
         details:
@@ -175,14 +181,14 @@ export const flagTable = {
       {
         name: "alertmanager.url",
         value: "URL",
-        format: alertmanagerUrl,
+        format: alertmanagerUrlFormat,
         summary: "Alertmanager to send alerts to; repeatable",
         isRepeatable: true,
       },
       {
         name: "webhook.url",
         value: "URL",
-        format: webhookUrl,
+        format: webhookUrlFormat,
         summary: "Webhook to send alerts to; repeatable",
         isRepeatable: true,
         details: "The body is in Alertmanager's webhook format.",
@@ -190,7 +196,7 @@ export const flagTable = {
       {
         name: "heartbeat.url",
         value: "URL",
-        format: endpointUrl,
+        format: endpointUrlFormat,
         summary: "Dead man's switch to ping; repeatable",
         isRepeatable: true,
         details:
@@ -199,14 +205,14 @@ export const flagTable = {
       {
         name: "alertmanager.config.file",
         value: "FILE",
-        format: anyText,
+        format: textFormat,
         summary: "Further file with receivers; repeatable",
         isRepeatable: true,
         details: "It has the format of `--config.file`.",
       },
       ...logFlags,
       {
-        ...configCheck,
+        ...configCheckFlag,
         details:
           "Alone, it checks what the service would load: `ARGS` and all files. Otherwise it checks the flags beside it, and the files that they name.",
       },
@@ -229,7 +235,7 @@ export const flagTable = {
       {
         name: "since",
         value: "DURATION",
-        format: duration,
+        format: durationFormat,
         default: "24h",
         summary: "How far to look back, such as 90m or 7d",
       },
@@ -276,16 +282,16 @@ export const flagTable = {
       {
         name: "qnetd.socket",
         value: "FILE",
-        format: anyText,
+        format: textFormat,
         default: "/run/corosync-qnetd/corosync-qnetd.sock",
         summary: "Control socket of corosync-qnetd",
       },
-      journalPath(
+      journalPathFlag(
         "Where to store the known clusters",
         "votequorum-exporter-qnetd",
       ),
       ...logFlags,
-      configCheck,
+      configCheckFlag,
     ],
   },
-} as const satisfies Record<ProgramMode, Syntax>;
+} as const satisfies Record<ProgramMode, CommandSyntax>;

@@ -1,18 +1,18 @@
 // Parses the values of flags. Listen addresses and the URLs of receivers have their own files.
 import { addressOfUrl, type PeerAddress } from "../client/client-file.ts";
-import { loginOfUrl } from "../client/http-client.ts";
+import { authHeaderFromUrl } from "../client/http-client.ts";
 import { parseDuration } from "../duration.ts";
 import { normalizeUrl } from "../receivers/receivers-file.ts";
-import type { Format } from "./command-line.ts";
+import type { ValueFormat } from "./command-line.ts";
 
-export const anyText: Format<string> = {
+export const textFormat: ValueFormat<string> = {
   accepted: "text",
   parse: (text) => text,
 };
 
 export function oneOf<const Word extends string>(
   words: readonly Word[],
-): Format<Word> {
+): ValueFormat<Word> {
   return {
     accepted: words.join(", "),
     parse: (text) => words.find((word) => word === text.toLowerCase()),
@@ -20,13 +20,13 @@ export function oneOf<const Word extends string>(
 }
 
 /** The parsed value is in milliseconds. */
-export const duration: Format<number> = {
+export const durationFormat: ValueFormat<number> = {
   accepted: "a duration like 90m, 24h or 7d",
   parse: parseDuration,
 };
 
 /** The parsed value is in milliseconds. */
-export const interval: Format<number> = {
+export const intervalFormat: ValueFormat<number> = {
   accepted: "a duration from 100ms to 1m, such as 1s",
   parse(text) {
     const ms = parseDuration(text) ?? 0;
@@ -34,7 +34,7 @@ export const interval: Format<number> = {
   },
 };
 
-export const telemetryPath: Format<string> = {
+export const telemetryPathFormat: ValueFormat<string> = {
   accepted: "a path such as /metrics, not below /-/ or /api/",
   parse(text) {
     const isFree = !/^\/(?:-|api)(?:\/|$)/.test(text);
@@ -43,7 +43,7 @@ export const telemetryPath: Format<string> = {
 };
 
 /** The value ends with a slash. */
-export const externalUrl: Format<string> = {
+export const externalUrlFormat: ValueFormat<string> = {
   accepted:
     "a URL such as https://node1.example.com:10064, without login, query or fragment",
   parse: (text) => normalizeUrl(text)?.concat("/"),
@@ -55,11 +55,11 @@ interface ExporterUrl {
   readonly login: string | undefined;
 }
 
-export const exporterUrl: Format<ExporterUrl> = {
+export const exporterUrlFormat: ValueFormat<ExporterUrl> = {
   accepted: "http://HOST:PORT or https://USER:PASSWORD@HOST:PORT",
   isSecret: true,
   parse(text) {
     const address = addressOfUrl(text);
-    return address && { address, login: loginOfUrl(new URL(text)) };
+    return address && { address, login: authHeaderFromUrl(new URL(text)) };
   },
 };

@@ -1,6 +1,6 @@
 // Where the HTTP server listens.
 import { isIP, isIPv6 } from "node:net";
-import type { Environment, Format } from "./command-line.ts";
+import type { Environment, ValueFormat } from "./command-line.ts";
 import { UsageError } from "../usage-error.ts";
 
 export type ListenAddress =
@@ -13,10 +13,10 @@ export type ListenAddress =
 /** The kernel allows no longer path for a Unix socket. */
 const MAX_SOCKET_PATH_BYTES = 107;
 /** The file descriptor of the first socket that systemd passes, see sd_listen_fds(3). */
-const FIRST_FD = 3;
+const FIRST_SYSTEMD_FD = 3;
 
 /** The format of `--web.listen-address`. */
-export const listenAddress: Format<ListenAddress> = {
+export const listenAddressFormat: ValueFormat<ListenAddress> = {
   accepted: ":PORT, HOST:PORT, [IPv6]:PORT or unix:/PATH",
   parse: parseListenAddress,
 };
@@ -65,6 +65,6 @@ export function systemdSockets({
     );
   }
   return Array.from({ length: count }, (_, index) => {
-    return { kind: "systemd", fd: FIRST_FD + index };
+    return { kind: "systemd", fd: FIRST_SYSTEMD_FD + index };
   });
 }

@@ -1,21 +1,21 @@
 // The address and client settings of a receiver. Its URL can be a secret, so no error quotes one.
 import { isIPv4 } from "node:net";
-import { Mistake } from "../usage-error.ts";
-import { type Format, parseOrRefuse } from "../flags/command-line.ts";
+import { InvalidValueError } from "../usage-error.ts";
+import { type ValueFormat, parseOrThrow } from "../flags/command-line.ts";
 import { groupBy } from "../../groups.ts";
-import { decode } from "../files/read.ts";
+import { decodeText } from "../files/read.ts";
 import {
   type HttpClient,
   httpClientKeys,
   readHttpClient,
 } from "../client/http-client.ts";
 import {
-  contentOf,
-  type Item,
-  type Items,
-  keysOf,
+  readReferencedFile,
+  type YamlItem,
+  type YamlFields,
+  readKnownKeys,
   invalidItemError,
-  textOf,
+  readString,
 } from "../files/item.ts";
 
 /** The URL of a receiver, and the settings with which to connect to it. */
@@ -40,19 +40,22 @@ export const endpointKeys = [
   ...httpClientKeys,
 ] as const;
 
-type EndpointItems = Items<(typeof endpointKeys)[number]>;
+type EndpointYamlFields = YamlFields<(typeof endpointKeys)[number]>;
 
 /**
  * Reads a receiver's URL and client settings from its entry in the configuration file.
  * @param format the URL parser, which is shared with the flag for this kind of receiver
  */
 export async function readEndpoint<To extends ReceiverTarget>(
-  item: Item,
-  map: EndpointItems,
-  format: Format<To>,
+  item: YamlItem,
+  map: EndpointYamlFields,
+  format: ValueFormat<To>,
 ): Promise<EndpointConfig<To>> {
   // Accept client settings both under `http_config`, as Alertmanager does, and next to the URL, as Prometheus does.
-  const settings = { ...map, ...keysOf(map.http_config, httpClientKeys) };
+  const settings = {
+    ...map,
+    ...readKnownKeys(map.http_config, httpClientKeys),
+  };
   const reload = async () => ({
     ...(await readUrl(item, map, format)),
     client: await readHttpClient(settings),
@@ -61,33 +64,33 @@ export async function readEndpoint<To extends ReceiverTarget>(
 }
 
 async function readUrl<To>(
-  item: Item,
-  map: EndpointItems,
-  format: Format<To>,
+  item: YamlItem,
+  map: EndpointYamlFields,
+  format: ValueFormat<To>,
 ): Promise<To> {
   const source = map.url_file ?? map.url;
   if (source === undefined || (map.url && map.url_file)) {
     throw invalidItemError(source ?? item, "either url or url_file");
   }
-  const content = await contentOf(map.url_file);
-  return parseOrRefuse(
+  const content = await readReferencedFile(map.url_file);
+  return parseOrThrow(
     format,
-    content ? decode(content) : textOf(map.url),
+    content ? decodeText(content) : readString(map.url),
     (expected) =>
       invalidItemError(source, content ? `a file with ${expected}` : expected),
   );
 }
 
-/** Parses a URL with any scheme. Returns undefined if it has none, and throws a `Mistake` if it is invalid otherwise. */
+/** Parses a URL with any scheme. Returns undefined if it has none, and throws a `InvalidValueError` if it is invalid otherwise. */
 export function parseSecretUrl(input: string): URL | undefined {
   const text = input.trim();
   if (!/^\w+:\/\/[^/]/.test(text)) return undefined;
   if (/[,\s][\w+]+:\/\//.test(text))
-    throw new Mistake("one URL: give each its own entry or flag");
-  if (/\s/.test(text)) throw new Mistake("a URL without spaces");
-  if (text.includes("\ufffd")) throw new Mistake("a URL in UTF-8");
+    throw new InvalidValueError("one URL: give each its own entry or flag");
+  if (/\s/.test(text)) throw new InvalidValueError("a URL without spaces");
+  if (text.includes("\ufffd")) throw new InvalidValueError("a URL in UTF-8");
   if (!URL.canParse(text)) {
-    throw new Mistake(
+    throw new InvalidValueError(
       text.includes("@")
         ? "%2F, %3F and %23 for /, ? and # in the login, and a valid host after it"
         : "a valid host name or address, and a port up to 65535",
@@ -98,10 +101,14 @@ export function parseSecretUrl(input: string): URL | undefined {
   // Refuse an unescaped / in the login: in https://to/ken@example.org, part of the secret would be logged and resolved as
   // the host. A host with a domain is accepted, because Microsoft's webhooks have an @ in their path.
   if (/^[^.:]+$/.test(hostname) && pathname.includes("@"))
-    throw new Mistake("%2F for a / in the login, or %40 for an @ in the path");
+    throw new InvalidValueError(
+      "%2F for a / in the login, or %40 for an @ in the path",
+    );
   // Refuse an IPv4 address that the URL parser changed: it reads a leading zero as octal, so 10.0.0.010 becomes 10.0.0.8.
   if (isIPv4(hostname) && !text.includes(hostname))
-    throw new Mistake("an IPv4 address of four numbers without leading zeros");
+    throw new InvalidValueError(
+      "an IPv4 address of four numbers without leading zeros",
+    );
   return url;
 }
 
@@ -115,10 +122,10 @@ export function mergeReceivers<Config extends EndpointConfig>(
   const byUrl = new Map(
     sources.flatMap((configs) => [...groupBy(configs, ({ url }) => url)]),
   );
-  return withDistinctNames([...byUrl.values()].flatMap(withDistinctHeaders));
+  return withDistinctNames([...byUrl.values()].flatMap(deduplicateByHeaders));
 }
 
-function withDistinctHeaders<Config extends EndpointConfig>(
+function deduplicateByHeaders<Config extends EndpointConfig>(
   configs: readonly Config[],
 ): readonly Config[] {
   const byHeaders = new Map(

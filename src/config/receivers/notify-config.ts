@@ -1,5 +1,5 @@
 // `--notify.url` and the entries of `notify`: a phone, a chat or a mailbox.
-import type { Format } from "../flags/command-line.ts";
+import type { ValueFormat } from "../flags/command-line.ts";
 import {
   type EndpointConfig,
   endpointKeys,
@@ -8,11 +8,15 @@ import {
   type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
-import { type Item, keysOf } from "../files/item.ts";
-import { Mistake } from "../usage-error.ts";
+import { type YamlItem, readKnownKeys } from "../files/item.ts";
+import { InvalidValueError } from "../usage-error.ts";
 import { listText } from "../../text.ts";
-import { hostedService, type WebService, webServices } from "./services.ts";
-import { endpointUrl } from "./webhook-config.ts";
+import {
+  detectServiceFromUrl,
+  type WebService,
+  webServices,
+} from "./services.ts";
+import { endpointUrlFormat } from "./webhook-config.ts";
 
 /** A service that is reached by HTTP. Its URL has no prefix such as `ntfy+`. */
 interface WebTarget extends ReceiverTarget {
@@ -28,22 +32,28 @@ export interface MailTarget extends ReceiverTarget {
 export type NotifyTarget = WebTarget | MailTarget;
 export type NotifierConfig = EndpointConfig<NotifyTarget>;
 
-export const notifyUrl: Format<NotifyTarget> = {
+export const notifyUrlFormat: ValueFormat<NotifyTarget> = {
   accepted: "a URL that starts with https://, http://, smtp:// or smtps://",
   isSecret: true,
   parse: (text) => parseMailUrl(text) ?? parseWebUrl(text),
 };
 
 /** An entry of `notify`. */
-export async function readNotifier(item: Item): Promise<NotifierConfig> {
+export async function readNotifier(item: YamlItem): Promise<NotifierConfig> {
   const config = await readEndpoint(
     item,
-    keysOf(item, endpointKeys),
-    notifyUrl,
+    readKnownKeys(item, endpointKeys),
+    notifyUrlFormat,
   );
   // SMTP has no use for a proxy, a token or headers, so they are refused rather than ignored.
   if (config.service === "mail")
-    keysOf(item, ["url", "url_file", "basic_auth", "tls_config", "timeout"]);
+    readKnownKeys(item, [
+      "url",
+      "url_file",
+      "basic_auth",
+      "tls_config",
+      "timeout",
+    ]);
   return config;
 }
 
@@ -52,29 +62,32 @@ function parseWebUrl(text: string): WebTarget | undefined {
     new RegExp(`^${each}s?://`, "i").test(text.trim()),
   );
   if (scheme !== undefined)
-    throw new Mistake(
+    throw new InvalidValueError(
       `${scheme}+https:// or ${scheme}+http:// before the host`,
     );
   const [, prefix, rest = text] = /^\s*(\w+)\+(.*)$/s.exec(text) ?? [];
-  const target = endpointUrl.parse(rest);
+  const target = endpointUrlFormat.parse(rest);
   if (target === undefined) return undefined;
   const url = new URL(target.url);
   const service =
     prefix === undefined
-      ? hostedService(url)
+      ? detectServiceFromUrl(url)
       : webServices.find((each) => each === prefix.toLowerCase());
   if (service === undefined) {
     const prefixes = webServices.map((each) => `${each}+`);
-    throw new Mistake(
+    throw new InvalidValueError(
       `the name of the service before the URL, as in ntfy+${url.protocol}//HOST/TOPIC: ${listText(prefixes, "or")}`,
     );
   }
-  const missing = missingPart(service, url);
-  if (missing !== undefined) throw new Mistake(missing);
+  const missing = describeMissingUrlPart(service, url);
+  if (missing !== undefined) throw new InvalidValueError(missing);
   return { ...target, service };
 }
 
-function missingPart(service: WebService, url: URL): string | undefined {
+function describeMissingUrlPart(
+  service: WebService,
+  url: URL,
+): string | undefined {
   switch (service) {
     case "ntfy":
       if (/\/[\w-]{1,64}\/*$/.test(url.pathname)) return undefined;
@@ -101,28 +114,33 @@ function parseMailUrl(text: string): MailTarget | undefined {
   const to = query.getAll("to").flatMap((list) => list.split(","));
   const from = query.getAll("from");
   if (url.pathname.length > 1 || url.hash !== "")
-    throw new Mistake("?to=ADDRESS directly after the host, and no #");
+    throw new InvalidValueError(
+      "?to=ADDRESS directly after the host, and no #",
+    );
   if ([...query.keys()].some((key) => key !== "to" && key !== "from"))
-    throw new Mistake("no parameters other than to and from");
-  if (to.length === 0) throw new Mistake("?to=ADDRESS after the host");
-  if (from.length > 1) throw new Mistake("only one from=ADDRESS");
-  if (![...to, ...from].every(isAddress))
-    throw new Mistake("plain addresses, as in to=a@example.com,b@example.com");
+    throw new InvalidValueError("no parameters other than to and from");
+  if (to.length === 0)
+    throw new InvalidValueError("?to=ADDRESS after the host");
+  if (from.length > 1) throw new InvalidValueError("only one from=ADDRESS");
+  if (![...to, ...from].every(isMailAddress))
+    throw new InvalidValueError(
+      "plain addresses, as in to=a@example.com,b@example.com",
+    );
   return {
     service: "mail",
     name: `${url.protocol}//${url.host}`,
     url: url.href,
     client: defaultClient,
-    from: from.map(withDomain)[0],
-    to: to.map(withDomain),
+    from: from.map(withDefaultMailDomain)[0],
+    to: to.map(withDefaultMailDomain),
   };
 }
 
-function isAddress(text: string): boolean {
+function isMailAddress(text: string): boolean {
   return /^[\p{L}\w.!#$%&'*+/=^`{|}~-]+(?:@[\p{L}\d.-]+)?$/u.test(text);
 }
 
 /** SMTP needs a domain in each address, even for a local user such as root. */
-function withDomain(address: string): string {
+function withDefaultMailDomain(address: string): string {
   return address.includes("@") ? address : `${address}@localhost`;
 }

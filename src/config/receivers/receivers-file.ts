@@ -2,9 +2,9 @@
 import { isIPv4 } from "node:net";
 import {
   type Environment,
-  type Format,
+  type ValueFormat,
   closestName,
-  parseOrRefuse,
+  parseOrThrow,
 } from "../flags/command-line.ts";
 import type { EndpointConfig } from "./endpoint-config.ts";
 import {
@@ -13,14 +13,14 @@ import {
   readHttpClient,
 } from "../client/http-client.ts";
 import {
-  entriesOf,
-  type Item,
-  type Items,
-  keysOf,
-  listOf,
+  readMapEntries,
+  type YamlItem,
+  type YamlFields,
+  readKnownKeys,
+  readList,
   invalidItemError,
-  textOf,
-  choiceOf,
+  readString,
+  readChoice,
 } from "../files/item.ts";
 import { type NotifierConfig, readNotifier } from "./notify-config.ts";
 import { readRelabelRules } from "./relabel-config.ts";
@@ -30,7 +30,7 @@ import {
   readWebhook,
   type WebhookConfig,
 } from "./webhook-config.ts";
-import { Mistake, UsageError } from "../usage-error.ts";
+import { InvalidValueError, UsageError } from "../usage-error.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
 
 /** The receivers that a node notifies, by kind. */
@@ -62,12 +62,12 @@ export interface AlertmanagerConfig extends EndpointConfig {
 }
 
 /** The format of `--alertmanager.url`. */
-export const alertmanagerUrl: Format<AlertmanagerConfig> = {
+export const alertmanagerUrlFormat: ValueFormat<AlertmanagerConfig> = {
   accepted:
     "one http://HOST:PORT or https://HOST:PORT, then a path if it has one",
   parse(text) {
     if (!text.includes("@")) return alertmanagerFromUrl(text);
-    throw new Mistake(
+    throw new InvalidValueError(
       "a URL without user and password: put them under basic_auth in the configuration file",
     );
   },
@@ -93,7 +93,7 @@ export function normalizeUrl(text: string): string | undefined {
   return origin + pathname.replace(/\/+$/, "");
 }
 
-const sections = [
+const topLevelKeys = [
   "notify",
   "alertmanagers",
   "webhooks",
@@ -137,21 +137,24 @@ export async function readReceiversFile(
   }
 
   async function entries<Entry>(
-    list: Item | undefined,
-    read: (item: Item) => Promise<Entry>,
+    list: YamlItem | undefined,
+    read: (item: YamlItem) => Promise<Entry>,
   ): Promise<readonly Entry[]> {
-    const items = (await part(() => listOf(list))) ?? [];
+    const items = (await part(() => readList(list))) ?? [];
     const all = await Promise.all(items.map((item) => part(() => read(item))));
     return all.filter((entry) => entry !== undefined);
   }
 
   const root = await readYaml(path, options);
   const unknownKeys = [
-    ...entriesOf(skipsMistakes ? root : undefined).keys(),
-  ].filter((key) => !sections.some((section) => section === key));
-  const map = keysOf(root, sections, [...ignoredKeys, ...unknownKeys]);
+    ...readMapEntries(skipsMistakes ? root : undefined).keys(),
+  ].filter((key) => !topLevelKeys.some((section) => section === key));
+  const map = readKnownKeys(root, topLevelKeys, [
+    ...ignoredKeys,
+    ...unknownKeys,
+  ]);
   const alerting = await part(() =>
-    keysOf(map.alerting, ["alertmanagers", "alert_relabel_configs"]),
+    readKnownKeys(map.alerting, ["alertmanagers", "alert_relabel_configs"]),
   );
   return {
     path,
@@ -187,10 +190,10 @@ export function allReceivers(
  * they look like a misspelt `external_labels`.
  */
 function readGlobalLabels(
-  item: Item | undefined,
+  item: YamlItem | undefined,
   env: Environment,
 ): Readonly<Record<string, string>> {
-  const global = entriesOf(item);
+  const global = readMapEntries(item);
   for (const [key, value] of global) {
     const meant = closestName(key, ["external_labels"]);
     if (meant && meant !== key) throw invalidItemError(value, meant, key);
@@ -200,9 +203,9 @@ function readGlobalLabels(
 
 /** Reads one entry, and returns an Alertmanager for each of its targets. */
 async function readAlertmanager(
-  item: Item,
+  item: YamlItem,
 ): Promise<readonly AlertmanagerConfig[]> {
-  const map = keysOf(item, [
+  const map = readKnownKeys(item, [
     "url",
     "static_configs",
     "scheme",
@@ -211,8 +214,8 @@ async function readAlertmanager(
     "alert_relabel_configs",
     ...httpClientKeys,
   ]);
-  choiceOf(map.api_version, { v2: true });
-  const urls = urlsOf(item, map);
+  readChoice(map.api_version, { v2: true });
+  const urls = readAlertmanagerUrls(item, map);
   const client = await readHttpClient(map);
   const relabelRules = await readRelabelRules(map.alert_relabel_configs);
   return urls.map((url) => ({
@@ -224,9 +227,9 @@ async function readAlertmanager(
   }));
 }
 
-function urlsOf(
-  item: Item,
-  map: Items<"url" | "static_configs" | "scheme" | "path_prefix">,
+function readAlertmanagerUrls(
+  item: YamlItem,
+  map: YamlFields<"url" | "static_configs" | "scheme" | "path_prefix">,
 ): readonly string[] {
   if (map.url !== undefined) {
     const other = map.static_configs ?? map.scheme ?? map.path_prefix;
@@ -234,24 +237,24 @@ function urlsOf(
       throw invalidItemError(other, `either url or ${other.name}, not both`);
     const { url } = map;
     return [
-      parseOrRefuse(alertmanagerUrl, textOf(url), (expected) =>
+      parseOrThrow(alertmanagerUrlFormat, readString(url), (expected) =>
         invalidItemError(url, expected),
       ).url,
     ];
   }
   const scheme =
-    choiceOf(map.scheme, { http: "http", https: "https" }) ?? "http";
-  const prefix = textOf(map.path_prefix).replace(/^\/*/, "/");
-  const groups = listOf(map.static_configs);
+    readChoice(map.scheme, { http: "http", https: "https" }) ?? "http";
+  const prefix = readString(map.path_prefix).replace(/^\/*/, "/");
+  const groups = readList(map.static_configs);
   if (groups.length === 0)
     throw invalidItemError(item, "static_configs or url");
   const targets = groups.flatMap((group) => {
     // A target's `labels` are accepted but ignored, because only target relabelling would use them.
-    const { targets } = keysOf(group, ["targets", "labels"]);
-    return listOf(targets);
+    const { targets } = readKnownKeys(group, ["targets", "labels"]);
+    return readList(targets);
   });
   return targets.map((target) => {
-    const host = textOf(target);
+    const host = readString(target);
     const url = normalizeUrl(`${scheme}://${host}${prefix}`);
     if (url !== undefined && !host.includes("/")) return url;
     throw invalidItemError(target, "HOST:PORT");
@@ -259,14 +262,14 @@ function urlsOf(
 }
 
 function readLabels(
-  item: Item | undefined,
+  item: YamlItem | undefined,
   env: Environment,
 ): Readonly<Record<string, string>> {
-  const labels = [...entriesOf(item, "a map of label names and values")];
+  const labels = [...readMapEntries(item, "a map of label names and values")];
   return Object.fromEntries(
     labels.map(([name, value]) => {
       if (/^[a-zA-Z_]\w*$/.test(name))
-        return [name, expandVariables(textOf(value), env)];
+        return [name, expandVariables(readString(value), env)];
       throw invalidItemError(value, "a label name of letters, digits and _");
     }),
   );

@@ -4,15 +4,15 @@ import { getFips } from "node:crypto";
 import type { RE2JS } from "re2js";
 import { errorText, printable } from "../../text.ts";
 import {
-  entriesOf,
-  type Item,
-  type Items,
-  keysOf,
-  listOf,
+  readMapEntries,
+  type YamlItem,
+  type YamlFields,
+  readKnownKeys,
+  readList,
   invalidItemError,
-  textOf,
+  readString,
 } from "../files/item.ts";
-import { lostLabel } from "./relabel-effects.ts";
+import { findLostIdentifyingLabel } from "./relabel-effects.ts";
 import {
   type LabelSet,
   type RelabelAction,
@@ -30,42 +30,42 @@ const ruleKeys = [
   "replacement",
 ] as const;
 
-type RuleItems = Items<(typeof ruleKeys)[number]>;
-type Compile = (regex: string) => RE2JS;
+type RuleYamlFields = YamlFields<(typeof ruleKeys)[number]>;
+type CompileRegex = (regex: string) => RE2JS;
 
 /**
  * Limits the compiled size of all regular expressions together, because RE2's matching time grows with the length of the
  * text times that size. A plain expression has about one instruction per character.
  */
-const MAX_INSTRUCTIONS = 5_000;
+const MAX_REGEX_INSTRUCTIONS = 5_000;
 /**
  * Limits an expression's length with its repetitions expanded. RE2 compiles x{500} to 500 copies of x, so even a short
  * expression can fill the heap.
  */
-const MAX_EXPANDED_LENGTH = 100_000;
+const MAX_EXPANDED_REGEX_LENGTH = 100_000;
 /** RE2 refuses nested repetitions such as (x{50}){50} if the product of their counts exceeds this value. */
-const MAX_COUNT = 1_000;
+const MAX_REGEX_REPETITIONS = 1_000;
 
 /** Rejects with a `UsageError`. */
 export async function readRelabelRules(
-  item: Item | undefined,
+  item: YamlItem | undefined,
 ): Promise<readonly RelabelRule[]> {
-  const entries = listOf(item);
+  const entries = readList(item);
   if (item === undefined || entries.length === 0) return [];
   // The library is loaded only if there are rules, because it takes memory.
   const { RE2JS } = await import("re2js");
-  const compile: Compile = (regex) => RE2JS.compile(regex, RE2JS.DOTALL);
+  const compile: CompileRegex = (regex) => RE2JS.compile(regex, RE2JS.DOTALL);
   let instructions = 0;
   const rules = entries.map((entry) => {
     const rule = readRule(entry, compile);
     instructions += rule.regex.programSize();
-    if (instructions <= MAX_INSTRUCTIONS) return rule;
+    if (instructions <= MAX_REGEX_INSTRUCTIONS) return rule;
     throw invalidItemError(
       entry,
       "fewer rules, or simpler regular expressions",
     );
   });
-  const lost = lostLabel(rules);
+  const lost = findLostIdentifyingLabel(rules);
   if (lost === undefined) return rules;
   throw invalidItemError(
     item,
@@ -84,34 +84,34 @@ export function externalLabelWarnings(labels: LabelSet): readonly string[] {
     );
 }
 
-function readRule(item: Item, compile: Compile): RelabelRule {
+function readRule(item: YamlItem, compile: CompileRegex): RelabelRule {
   if (item.value === undefined)
     throw invalidItemError(item, "a rule after the dash");
-  const map = keysOf(item, ruleKeys);
+  const map = readKnownKeys(item, ruleKeys);
   // For Prometheus, a key without a value is an empty text, not the default.
-  const textOr = (key: keyof RuleItems, byDefault: string) =>
-    entriesOf(item).has(key) ? textOf(map[key]) : byDefault;
+  const textOr = (key: keyof RuleYamlFields, byDefault: string) =>
+    readMapEntries(item).has(key) ? readString(map[key]) : byDefault;
   const rule: RelabelRule = {
     action: readAction(map.action ?? item, textOr("action", "replace")),
-    sourceLabels: listOf(map.source_labels).map(textOf),
+    sourceLabels: readList(map.source_labels).map(readString),
     separator: textOr("separator", ";"),
     regex: readRegex(map.regex ?? item, textOr("regex", "(.*)"), compile),
     modulus: readModulus(map.modulus),
-    targetLabel: textOf(map.target_label),
+    targetLabel: readString(map.target_label),
     replacement: textOr("replacement", "$1"),
   };
-  assertFitsAction(item, map, rule);
+  assertKeysValidForAction(item, map, rule);
   return rule;
 }
 
-function readAction(item: Item, word: string): RelabelAction {
+function readAction(item: YamlItem, word: string): RelabelAction {
   const action = relabelActions.find((each) => each === word.toLowerCase());
   if (action !== undefined) return action;
   throw invalidItemError(item, relabelActions.join(", "), printable(word));
 }
 
-function readRegex(item: Item, text: string, compile: Compile): RE2JS {
-  if (text.length * repetitions(text) > MAX_EXPANDED_LENGTH)
+function readRegex(item: YamlItem, text: string, compile: CompileRegex): RE2JS {
+  if (text.length * estimateRepetitions(text) > MAX_EXPANDED_REGEX_LENGTH)
     throw invalidItemError(
       item,
       "a shorter regular expression, or smaller counts",
@@ -128,18 +128,18 @@ function readRegex(item: Item, text: string, compile: Compile): RE2JS {
 }
 
 /** Returns an upper bound on how often RE2 copies any part of the expression to expand repetitions such as {500}. */
-function repetitions(regex: string): number {
+function estimateRepetitions(regex: string): number {
   const counts = [...regex.matchAll(/\{(?:\d+,)?(\d+),?\}/g)];
   const product = counts.reduce(
     (soFar, [, count]) => soFar * Math.max(Number(count), 1),
     1,
   );
-  return Math.min(product, MAX_COUNT);
+  return Math.min(product, MAX_REGEX_REPETITIONS);
 }
 
-function readModulus(item: Item | undefined): bigint {
+function readModulus(item: YamlItem | undefined): bigint {
   if (item === undefined) return 0n;
-  const text = textOf(item);
+  const text = readString(item);
   // Refuse a leading zero, because Prometheus would read the number as octal.
   if (/^(?:0|[1-9]\d{0,18})$/.test(text)) return BigInt(text);
   throw invalidItemError(
@@ -150,9 +150,15 @@ function readModulus(item: Item | undefined): bigint {
 }
 
 /** Throws if a rule lacks a key that its action needs, or sets one that it would ignore. Prometheus refuses these too. */
-function assertFitsAction(item: Item, map: RuleItems, rule: RelabelRule): void {
+function assertKeysValidForAction(
+  item: YamlItem,
+  map: RuleYamlFields,
+  rule: RelabelRule,
+): void {
   const { action } = rule;
-  const isSet: Readonly<Record<Exclude<keyof RuleItems, "action">, boolean>> = {
+  const isSet: Readonly<
+    Record<Exclude<keyof RuleYamlFields, "action">, boolean>
+  > = {
     source_labels: map.source_labels !== undefined,
     separator: rule.separator !== ";",
     regex: map.regex !== undefined,

@@ -3,26 +3,30 @@ import { isDeepStrictEqual } from "node:util";
 import { type LabelSet, relabel, type RelabelRule } from "./relabel.ts";
 
 /** corosync supplies the values of these labels, which are not known yet when the rules are read. */
-const nameLabels = ["node_name", "peer_name", "cluster_name"];
+const labelsFromCorosync = ["node_name", "peer_name", "cluster_name"];
 
-const nodeLabels = {
+const sampleNodeLabels = {
   cluster_name: "cluster",
   node_name: "node1",
   source: "node",
 };
-const quorumLost: LabelSet = {
-  ...nodeLabels,
+const sampleQuorumLostAlert: LabelSet = {
+  ...sampleNodeLabels,
   alertname: "CorosyncQuorumLost",
   severity: "critical",
 };
 
 /** The labels of each alert that goes to Alertmanager, before the external labels are added. */
 const sampleAlerts: readonly LabelSet[] = [
-  quorumLost,
-  { ...nodeLabels, alertname: "CorosyncMembershipStuck", severity: "critical" },
-  { ...nodeLabels, alertname: "CorosyncNodeReset", severity: "warning" },
+  sampleQuorumLostAlert,
   {
-    ...nodeLabels,
+    ...sampleNodeLabels,
+    alertname: "CorosyncMembershipStuck",
+    severity: "critical",
+  },
+  { ...sampleNodeLabels, alertname: "CorosyncNodeReset", severity: "warning" },
+  {
+    ...sampleNodeLabels,
     alertname: "CorosyncPeerVanished",
     severity: "warning",
     peer_name: "node2",
@@ -34,7 +38,9 @@ const sampleAlerts: readonly LabelSet[] = [
  * by its labels, and a node resolves each of its own alerts that is no longer true. If two alerts got the same labels,
  * resolving one would resolve the other, even another node's page.
  */
-export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
+export function findLostIdentifyingLabel(
+  rules: readonly RelabelRule[],
+): string | undefined {
   // Ignore keep and drop rules: one that selects by cluster name would drop the sample alerts, but not the real ones.
   const changes = rules.filter((rule) => !isKeepOrDrop(rule));
   const areMerged = (a: LabelSet, b: LabelSet) =>
@@ -53,17 +59,17 @@ export function lostLabel(rules: readonly RelabelRule[]): string | undefined {
 
   if (sampleAlerts.some((a) => sampleAlerts.some((b) => areMerged(a, b))))
     return "alertname";
-  return nameLabels.find((name) =>
+  return labelsFromCorosync.find((name) =>
     sampleAlerts.some((alert) => isLost(name, alert)),
   );
 }
 
 /** Whether these rules drop the alert CorosyncQuorumLost, regardless of the names of cluster and node. */
-export function dropsPage(
+export function dropsQuorumLostAlert(
   rules: readonly RelabelRule[],
   externalLabels: LabelSet,
 ): boolean {
-  const unknown = new Set(nameLabels);
+  const unknown = new Set(labelsFromCorosync);
   const decidable: RelabelRule[] = [];
   for (const rule of rules) {
     const { sourceLabels, targetLabel } = rule;
@@ -73,7 +79,10 @@ export function dropsPage(
     if (!inputs.some((name) => unknown.has(name))) decidable.push(rule);
     else if (!isKeepOrDrop(rule)) unknown.add(targetLabel);
   }
-  return relabel({ ...externalLabels, ...quorumLost }, decidable) === undefined;
+  return (
+    relabel({ ...externalLabels, ...sampleQuorumLostAlert }, decidable) ===
+    undefined
+  );
 }
 
 function isKeepOrDrop({ action }: RelabelRule): boolean {

@@ -35,7 +35,7 @@ export type LabelSet = Readonly<Record<string, string>>;
 type LabelMap = ReadonlyMap<string, string>;
 
 /** Each rule can multiply the size of the labels, so a rule whose result would be longer than this is skipped. */
-const MAX_CHARACTERS = 8_192;
+const MAX_LABEL_SET_CHARACTERS = 8_192;
 
 /** Returns undefined if a rule drops the alert. */
 export function relabel(
@@ -45,14 +45,18 @@ export function relabel(
   if (rules.length === 0) return labels;
   let result = withoutEmptyLabels(new Map(), Object.entries(labels));
   for (const rule of rules) {
-    const next = apply(rule, result);
+    const next = applyRelabelRule(rule, result);
     if (next === undefined) return undefined;
-    if ([...next].flat().join("").length <= MAX_CHARACTERS) result = next;
+    if ([...next].flat().join("").length <= MAX_LABEL_SET_CHARACTERS)
+      result = next;
   }
   return Object.fromEntries(result);
 }
 
-function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
+function applyRelabelRule(
+  rule: RelabelRule,
+  labels: LabelMap,
+): LabelMap | undefined {
   const { action, regex, targetLabel } = rule;
   const valueOf = (name: string) => labels.get(name) ?? "";
   const source = rule.sourceLabels.map(valueOf).join(rule.separator);
@@ -60,7 +64,7 @@ function apply(rule: RelabelRule, labels: LabelMap): LabelMap | undefined {
     withoutEmptyLabels(labels, [[targetLabel, value]]);
   switch (action) {
     case "replace": {
-      const value = substitute(rule, source);
+      const value = expandReplacement(rule, source);
       return value === undefined ? labels : withTarget(value);
     }
     case "keep":
@@ -103,16 +107,17 @@ function mappedLabels(
   return [...labels]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, value]) => {
-      const newName = substitute(rule, name);
+      const newName = expandReplacement(rule, name);
       return newName === undefined ? [] : [[newName, value] as const];
     });
 }
 
 /** In Go's templates, a name is as long as possible: `$1x` means `${1x}`, not `${1}x`. */
-const VARIABLE = /\$(?:\$|\{([\p{L}\p{Nd}_]+)\}|([\p{L}\p{Nd}_]+))/gu;
+const REPLACEMENT_VARIABLE =
+  /\$(?:\$|\{([\p{L}\p{Nd}_]+)\}|([\p{L}\p{Nd}_]+))/gu;
 
 /** The replacement with its variables expanded. Returns undefined if the text does not match. */
-function substitute(
+function expandReplacement(
   { regex, replacement }: RelabelRule,
   text: string,
 ): string | undefined {
@@ -121,10 +126,13 @@ function substitute(
   const groups = new Map(Object.entries(match.getNamedGroups()));
   for (let index = 0; index <= match.groupCount(); index += 1)
     groups.set(String(index), match.group(index));
-  return replacement.replace(VARIABLE, (_, braced?: string, plain?: string) => {
-    const name = braced ?? plain;
-    return name === undefined ? "$" : (groups.get(name) ?? "");
-  });
+  return replacement.replace(
+    REPLACEMENT_VARIABLE,
+    (_, braced?: string, plain?: string) => {
+      const name = braced ?? plain;
+      return name === undefined ? "$" : (groups.get(name) ?? "");
+    },
+  );
 }
 
 /** The last 8 bytes of the MD5 digest. */

@@ -11,9 +11,10 @@ export const webServices = [
 export type WebService = (typeof webServices)[number];
 
 /** Matches the hosts of Microsoft Teams webhooks: connectors, Logic Apps and Power Automate. */
-const TEAMS = /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
+const TEAMS_WEBHOOK_HOST =
+  /\.(?:webhook\.office|logic\.azure|api\.powerplatform)\.com$/;
 
-export function hostedService({
+export function detectServiceFromUrl({
   hostname,
   pathname,
 }: URL): WebService | undefined {
@@ -28,9 +29,9 @@ export function hostedService({
 /** Returns a warning if the URL belongs to a service that does not understand what `--webhook.url` sends. */
 export function webhookFormatWarning(text: string): string | undefined {
   const url = new URL(text);
-  if (TEAMS.test(url.hostname))
+  if (TEAMS_WEBHOOK_HOST.test(url.hostname))
     return "Microsoft Teams posts nothing in Alertmanager's webhook format, unless your workflow converts it";
-  const service = hostedService(url);
+  const service = detectServiceFromUrl(url);
   // ntfy converts Alertmanager's format if the URL has `template=alertmanager`.
   if (service === undefined || service === "ntfy") return undefined;
   return "this service does not take Alertmanager's webhook format: use --notify.url";

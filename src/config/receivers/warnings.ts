@@ -1,14 +1,14 @@
 // Settings that are valid, but will not notify anybody as their author expects.
 import { allReceivers, type ReceiversConfig } from "./receivers-file.ts";
 import { externalLabelWarnings } from "./relabel-config.ts";
-import { dropsPage } from "./relabel-effects.ts";
+import { dropsQuorumLostAlert } from "./relabel-effects.ts";
 import { webhookFormatWarning } from "./services.ts";
 
 export function receiverWarnings(config: ReceiversConfig): readonly string[] {
   return [
     ...formatWarnings(config),
     ...placeholderWarnings(config),
-    ...droppedPageWarnings(config),
+    ...droppedQuorumAlertWarnings(config),
     ...externalLabelWarnings(config.externalLabels),
   ];
 }
@@ -39,14 +39,14 @@ function placeholderWarnings(config: ReceiversConfig): readonly string[] {
  * Warns if relabelling drops the quorum alert for every Alertmanager. Dropping it for only some is fine, because those
  * may be meant for warnings only.
  */
-function droppedPageWarnings({
+function droppedQuorumAlertWarnings({
   alertmanagers,
   externalLabels,
 }: ReceiversConfig): readonly string[] {
   const isDropped =
     alertmanagers.length > 0 &&
     alertmanagers.every(({ relabelRules = [] }) =>
-      dropsPage(relabelRules, externalLabels),
+      dropsQuorumLostAlert(relabelRules, externalLabels),
     );
   return isDropped
     ? [

@@ -1,5 +1,5 @@
 // Webhooks and heartbeats, from flags and from the configuration file.
-import type { Format } from "../flags/command-line.ts";
+import type { ValueFormat } from "../flags/command-line.ts";
 import {
   type EndpointConfig,
   endpointKeys,
@@ -8,14 +8,14 @@ import {
   type ReceiverTarget,
 } from "./endpoint-config.ts";
 import { defaultClient } from "../client/http-client.ts";
-import { isOn, type Item, keysOf } from "../files/item.ts";
+import { readBoolean, type YamlItem, readKnownKeys } from "../files/item.ts";
 
 export interface WebhookConfig extends EndpointConfig {
   readonly sendResolved: boolean;
 }
 
 /** The format of `--heartbeat.url`. */
-export const endpointUrl: Format<ReceiverTarget> = {
+export const endpointUrlFormat: ValueFormat<ReceiverTarget> = {
   accepted: "one URL that starts with http:// or https://",
   isSecret: true,
   parse(text) {
@@ -26,22 +26,29 @@ export const endpointUrl: Format<ReceiverTarget> = {
 };
 
 /** The format of `--webhook.url`. */
-export const webhookUrl: Format<WebhookConfig> = {
-  ...endpointUrl,
+export const webhookUrlFormat: ValueFormat<WebhookConfig> = {
+  ...endpointUrlFormat,
   parse(text) {
-    const target = endpointUrl.parse(text);
+    const target = endpointUrlFormat.parse(text);
     return target && { ...target, sendResolved: true };
   },
 };
 
 /** An entry of `webhooks`. */
-export async function readWebhook(item: Item): Promise<WebhookConfig> {
-  const map = keysOf(item, [...endpointKeys, "send_resolved"]);
-  const sendResolved = isOn(map.send_resolved, true);
-  return { ...(await readEndpoint(item, map, endpointUrl)), sendResolved };
+export async function readWebhook(item: YamlItem): Promise<WebhookConfig> {
+  const map = readKnownKeys(item, [...endpointKeys, "send_resolved"]);
+  const sendResolved = readBoolean(map.send_resolved, true);
+  return {
+    ...(await readEndpoint(item, map, endpointUrlFormat)),
+    sendResolved,
+  };
 }
 
 /** An entry of `heartbeats`. */
-export async function readHeartbeat(item: Item): Promise<EndpointConfig> {
-  return readEndpoint(item, keysOf(item, endpointKeys), endpointUrl);
+export async function readHeartbeat(item: YamlItem): Promise<EndpointConfig> {
+  return readEndpoint(
+    item,
+    readKnownKeys(item, endpointKeys),
+    endpointUrlFormat,
+  );
 }

@@ -1,14 +1,14 @@
 // `--web.config.file`: TLS, users, headers and rate limit, in the format of Prometheus' exporter-toolkit.
 import {
-  durationOf,
-  entriesOf,
-  headerOf,
-  isOn,
-  type Item,
-  keysOf,
+  readDurationMs,
+  readMapEntries,
+  readHeaderValue,
+  readBoolean,
+  type YamlItem,
+  readKnownKeys,
   invalidItemError,
-  textOf,
-  choiceOf,
+  readString,
+  readChoice,
 } from "../files/item.ts";
 import type { TlsConfig } from "./web-tls.ts";
 import { type ReadOptions, readYaml } from "../files/yaml.ts";
@@ -32,7 +32,7 @@ interface RateLimit {
 }
 
 /** The default without a web config. */
-export const openToAll: WebConfig = {
+export const unrestrictedWebConfig: WebConfig = {
   tls: undefined,
   users: new Map(),
   headers: {},
@@ -48,7 +48,7 @@ export async function readWebConfig(
   // Loaded on demand, because node:tls takes memory.
   const { readTls } = await import("./web-tls.ts");
   const file = await readYaml(path, options);
-  const map = keysOf(file, [
+  const map = readKnownKeys(file, [
     "tls_server_config",
     "http_server_config",
     "basic_auth_users",
@@ -63,47 +63,54 @@ export async function readWebConfig(
   };
 }
 
-const USER =
+const EXPECTED_USER_SYNTAX =
   "USER: HASH, as `htpasswd -nBC 10 USER` prints it, but with a space after the colon, and without a dash before it";
 
-function readUsers(item: Item | undefined): ReadonlyMap<string, string> {
-  const users = [...entriesOf(item, USER)].map(([user, value]) => {
-    const hash = textOf(value);
-    const isHash =
-      /^\$2[aby]\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/.test(hash);
-    if (isHash) return [user, hash] as const;
-    throw invalidItemError(value, USER);
-  });
+function readUsers(item: YamlItem | undefined): ReadonlyMap<string, string> {
+  const users = [...readMapEntries(item, EXPECTED_USER_SYNTAX)].map(
+    ([user, value]) => {
+      const hash = readString(value);
+      const isHash =
+        /^\$2[aby]\$(?:0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}$/.test(hash);
+      if (isHash) return [user, hash] as const;
+      throw invalidItemError(value, EXPECTED_USER_SYNTAX);
+    },
+  );
   return new Map(users);
 }
 
-function readHeaders(item: Item | undefined): Readonly<Record<string, string>> {
+function readHeaders(
+  item: YamlItem | undefined,
+): Readonly<Record<string, string>> {
   // http2 has no effect: only HTTP/1.1 is supported.
-  const map = keysOf(item, ["http2", "headers"]);
-  isOn(map.http2, true);
-  const headers = keysOf(map.headers, [
+  const map = readKnownKeys(item, ["http2", "headers"]);
+  readBoolean(map.http2, true);
+  const headers = readKnownKeys(map.headers, [
     "Strict-Transport-Security",
     "X-Content-Type-Options",
     "X-Frame-Options",
     "X-XSS-Protection",
     "Content-Security-Policy",
   ]);
-  choiceOf(headers["X-Content-Type-Options"], { nosniff: true });
-  choiceOf(headers["X-Frame-Options"], { deny: true, sameorigin: true });
+  readChoice(headers["X-Content-Type-Options"], { nosniff: true });
+  readChoice(headers["X-Frame-Options"], { deny: true, sameorigin: true });
   return Object.fromEntries(
-    Object.entries(headers).map(([name, value]) => [name, headerOf(value)]),
+    Object.entries(headers).map(([name, value]) => [
+      name,
+      readHeaderValue(value),
+    ]),
   );
 }
 
-function readRateLimit(item: Item | undefined): RateLimit | undefined {
-  const map = keysOf(item, ["interval", "burst"]);
-  const intervalMs = durationOf(map.interval);
-  const burst = Number(textOf(map.burst));
+function readRateLimit(item: YamlItem | undefined): RateLimit | undefined {
+  const map = readKnownKeys(item, ["interval", "burst"]);
+  const intervalMs = readDurationMs(map.interval);
+  const burst = Number(readString(map.burst));
   if (map.burst !== undefined && !(Number.isInteger(burst) && burst >= 0)) {
     throw invalidItemError(
       map.burst,
       "a whole number from 0",
-      textOf(map.burst),
+      readString(map.burst),
     );
   }
   return intervalMs > 0 ? { intervalMs, burst } : undefined;

@@ -1,15 +1,15 @@
 // `tls_server_config` of the web config, translated from the options of Go's TLS library to those of Node.js.
 import { DEFAULT_CIPHERS, type TlsOptions } from "node:tls";
 import {
-  isOn,
-  type Item,
-  keysOf,
-  listOf,
+  readBoolean,
+  type YamlItem,
+  readKnownKeys,
+  readList,
   invalidItemError,
-  textOf,
-  choiceOf,
+  readString,
+  readChoice,
 } from "../files/item.ts";
-import { readAuthorities, readKeyPair, tlsVersions } from "../files/pem.ts";
+import { readCaCertificates, readKeyPair, tlsVersions } from "../files/pem.ts";
 
 export interface TlsConfig {
   /** The options for `tls.createServer()`. Client certificates are checked after the handshake, see client-auth.ts. */
@@ -26,21 +26,21 @@ interface ClientAuth {
   readonly isVerified: boolean;
 }
 
-const requested: ClientAuth = {
+const optionalClientCert: ClientAuth = {
   isRequested: true,
   isRequired: false,
   isVerified: false,
 };
 
 const clientAuthTypes = {
-  NoClientCert: { ...requested, isRequested: false },
-  RequestClientCert: requested,
-  RequireAnyClientCert: { ...requested, isRequired: true },
+  NoClientCert: { ...optionalClientCert, isRequested: false },
+  RequestClientCert: optionalClientCert,
+  RequireAnyClientCert: { ...optionalClientCert, isRequired: true },
   /** This is a deprecated alias of RequireAnyClientCert. */
-  RequireClientCert: { ...requested, isRequired: true },
-  VerifyClientCertIfGiven: { ...requested, isVerified: true },
+  RequireClientCert: { ...optionalClientCert, isRequired: true },
+  VerifyClientCertIfGiven: { ...optionalClientCert, isVerified: true },
   RequireAndVerifyClientCert: {
-    ...requested,
+    ...optionalClientCert,
     isRequired: true,
     isVerified: true,
   },
@@ -76,10 +76,10 @@ const ciphers = {
 
 /** Resolves with undefined if no option enables TLS. */
 export async function readTls(
-  item: Item | undefined,
+  item: YamlItem | undefined,
 ): Promise<TlsConfig | undefined> {
   if (item === undefined) return undefined;
-  const map = keysOf(item, [
+  const map = readKnownKeys(item, [
     "cert",
     "cert_file",
     "key",
@@ -94,14 +94,14 @@ export async function readTls(
     "curve_preferences",
     "prefer_server_cipher_suites",
   ]);
-  const clientAuthType = choiceOf(map.client_auth_type, clientAuthTypes);
+  const clientAuthType = readChoice(map.client_auth_type, clientAuthTypes);
   const clientAuth = clientAuthType ?? clientAuthTypes.NoClientCert;
-  const sans = listOf(map.client_allowed_sans).map(textOf);
-  const suites = listOf(map.cipher_suites);
-  const curveNames = listOf(map.curve_preferences);
-  const minVersion = choiceOf(map.min_version, tlsVersions) ?? "TLSv1.2";
+  const sans = readList(map.client_allowed_sans).map(readString);
+  const suites = readList(map.cipher_suites);
+  const curveNames = readList(map.curve_preferences);
+  const minVersion = readChoice(map.min_version, tlsVersions) ?? "TLSv1.2";
 
-  const ca = await readAuthorities(
+  const ca = await readCaCertificates(
     map.client_ca,
     map.client_ca_file,
     clientAuth.isRequired && clientAuth.isVerified,
@@ -131,14 +131,14 @@ export async function readTls(
     requestCert: clientAuth.isRequested,
     rejectUnauthorized: false,
     minVersion,
-    maxVersion: choiceOf(map.max_version, tlsVersions) ?? "TLSv1.3",
+    maxVersion: readChoice(map.max_version, tlsVersions) ?? "TLSv1.3",
     ciphers: cipherList(
-      suites.map((suite) => choiceOf(suite, ciphers) ?? ""),
+      suites.map((suite) => readChoice(suite, ciphers) ?? ""),
       minVersion,
     ),
     ecdhCurve:
-      curveNames.map((name) => choiceOf(name, curves)).join(":") || "auto",
-    honorCipherOrder: isOn(map.prefer_server_cipher_suites, true),
+      curveNames.map((name) => readChoice(name, curves)).join(":") || "auto",
+    honorCipherOrder: readBoolean(map.prefer_server_cipher_suites, true),
     ALPNProtocols: ["http/1.1"],
     handshakeTimeout: 10_000,
   } satisfies TlsOptions;

@@ -16,7 +16,7 @@ export interface AppOptions {
 export type AddRoutes = (app: Express, options: AppOptions) => void;
 
 /** This content type is required by Prometheus 3. */
-export const METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+export const METRICS_CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
 /** The web config can override these headers. */
 const securityHeaders = {

@@ -2,7 +2,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import type { RequestHandler } from "express";
 import type { WebConfig } from "../../config/web/web-config.ts";
-import { createBcrypt } from "./bcrypt.ts";
+import { createBcryptQueue } from "./bcrypt.ts";
 import { HttpError, type Warn } from "./http-error.ts";
 
 interface Credentials {
@@ -20,17 +20,17 @@ type CheckLogin = (
  * The login cache also holds pending attempts. It is larger than the bcrypt queues, so that a flood of password guesses
  * cannot evict successful logins.
  */
-const MAX_LOGINS = 2_000;
+const MAX_CACHED_LOGINS = 2_000;
 /**
  * Hashes up to this bcrypt cost use the worker for quick checks. Cost 12 takes about 0.3 s, and each step doubles that.
  */
-const MAX_QUICK_COST = 12;
+const MAX_QUICK_BCRYPT_COST = 12;
 /** This hash is compared for unknown users, so that they take as long as known ones; as in exporter-toolkit. */
 const UNKNOWN_USER_HASH =
   "$2y$10$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
 
 export function basicAuth(web: () => WebConfig, warn: Warn): RequestHandler {
-  const isValid = createLogins(web);
+  const isValid = createLoginChecker(web);
   return async (request, response, next) => {
     if (web().users.size === 0) {
       next();
@@ -59,20 +59,20 @@ function readCredentials(header = ""): Credentials | undefined {
   return { user, password: rest.join(":") };
 }
 
-function createLogins(web: () => WebConfig): CheckLogin {
+function createLoginChecker(web: () => WebConfig): CheckLogin {
   // The cache is keyed by an HMAC with this secret, so that it holds no passwords.
   const secret = randomBytes(32);
   /** Successful and pending logins, so that each is compared only once. */
   const logins = new Map<string, Promise<boolean>>();
   // Hashes with a high cost get their own worker thread, because they can take minutes and would delay other users.
-  const quick = createBcrypt();
-  const slow = createBcrypt();
+  const quick = createBcryptQueue();
+  const slow = createBcryptQueue();
 
   async function compare(client: string, user: string, password: string) {
     const known = web().users.get(user);
     const hash = known ?? UNKNOWN_USER_HASH;
     const cost = Number(hash.slice(4, 6));
-    const bcrypt = cost > MAX_QUICK_COST ? slow : quick;
+    const bcrypt = cost > MAX_QUICK_BCRYPT_COST ? slow : quick;
     const isMatch = await bcrypt(client, password, hash);
     return isMatch && known !== undefined;
   }
@@ -85,7 +85,7 @@ function createLogins(web: () => WebConfig): CheckLogin {
     const result = logins.get(login) ?? compare(client, user, password);
     logins.set(login, result);
     const [oldest = ""] = logins.keys();
-    if (logins.size > MAX_LOGINS) logins.delete(oldest);
+    if (logins.size > MAX_CACHED_LOGINS) logins.delete(oldest);
     const isValid = await result.catch((error: unknown) => {
       logins.delete(login);
       throw error;

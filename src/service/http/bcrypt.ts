@@ -1,11 +1,11 @@
 // Compares passwords with bcrypt hashes in a worker thread, one at a time, round-robin by client.
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import { inBackground } from "../../runtime/background.ts";
+import { createSerialTask } from "../../runtime/background.ts";
 import { HttpError } from "./http-error.ts";
 
 /** @param client the IP address of the client */
-export type Bcrypt = (
+export type ComparePassword = (
   client: string,
   password: string,
   hash: string,
@@ -15,7 +15,7 @@ const MAX_CLIENTS = 64;
 const MAX_WAITING_PER_CLIENT = 8;
 
 /** Starts the thread on first use. Rejects immediately if too many comparisons are queued. */
-export function createBcrypt(): Bcrypt {
+export function createBcryptQueue(): ComparePassword {
   /** The queued comparisons of each client address. Clients are served in the order of the map. */
   const waiting = new Map<string, readonly (() => Promise<void>)[]>();
   let worker: Worker | undefined;
@@ -32,7 +32,7 @@ export function createBcrypt(): Bcrypt {
     }
   }
 
-  const comparing = inBackground(async () => {
+  const comparing = createSerialTask(async () => {
     for (const [client, [next, ...others]] of waiting) {
       // Move the client to the end, so that many attempts do not delay other clients.
       waiting.delete(client);

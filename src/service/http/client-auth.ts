@@ -7,7 +7,7 @@ import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Warn } from "./http-error.ts";
 
 /** Closes connections of clients that are not allowed, and logs address and reason. */
-export function refuseClients(
+export function enforceClientCertificates(
   server: Server,
   tls: TlsConfig,
   warn: Warn,
@@ -18,7 +18,7 @@ export function refuseClients(
   }
   // Runs before the server reads a request.
   server.prependListener("secureConnection", (client: TLSSocket) => {
-    const reason = refusalOf(tls, client);
+    const reason = clientRefusalReason(tls, client);
     if (reason !== undefined) refuse(client, reason);
   });
   server.on("tlsClientError", (error: Error, client: TLSSocket) => {
@@ -29,7 +29,7 @@ export function refuseClients(
 }
 
 /** Returns undefined if the client is allowed. */
-function refusalOf(
+function clientRefusalReason(
   { clientAuth, clientAllowedSans }: TlsConfig,
   client: TLSSocket,
 ): string | undefined {

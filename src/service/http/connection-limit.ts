@@ -2,13 +2,13 @@
 import { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 
-export interface Connections {
+export interface ConnectionLimiter {
   readonly add: (socket: Socket) => void;
   readonly destroyAll: () => void;
 }
 
 /** Closes the oldest connection when there are more than `max`, so that a new client can always connect. */
-export function limitConnections(max: number): Connections {
+export function limitConnections(max: number): ConnectionLimiter {
   const open = new Set<Socket>();
   return {
     add(socket: Socket): void {
@@ -34,7 +34,7 @@ const socketsWithRequest = new WeakSet<Socket>();
  * 64 KiB can hold 2,000 small requests, and Node.js handles all that it has read before it serves other clients. Only an
  * upgrade stops its parser. So the second request pretends to be one, and the "upgrade" listener closes the connection.
  */
-export class SingleRequest extends IncomingMessage {
+export class NonPipelinedRequest extends IncomingMessage {
   readonly #isSecond: boolean;
 
   constructor(socket: Socket) {

@@ -1,6 +1,6 @@
 // GET /api/v1/events lists the events in the journal, and /api/v1/events/stream pushes new ones as they happen.
 import type { Request, RequestHandler, Response } from "express";
-import { defaultKinds } from "../../api/events.ts";
+import { defaultEventKinds } from "../../api/events.ts";
 import type { WebConfig } from "../../config/web/web-config.ts";
 import {
   changeKinds,
@@ -20,7 +20,7 @@ export interface EventFeed {
 
 type EventFilter = (event: RecordedEvent) => boolean;
 
-const PARAMETERS = ["since", "until", "before", "kind", "limit"];
+const QUERY_PARAMETERS = ["since", "until", "before", "kind", "limit"];
 const DEFAULT_LIMIT = 100;
 const MAX_LIMIT = 1000;
 
@@ -29,7 +29,7 @@ export function listEvents({ events }: EventFeed): RequestHandler {
   return (request, response) => {
     const query = queryOf(request);
     refuseUnknownParameters(query);
-    const hasKind = readKinds(query);
+    const hasKind = readKindFilter(query);
     const limit = readLimit(query);
     // Compared as strings, which is much faster than parsing the time of each event.
     const since = readTime(query, "since");
@@ -51,21 +51,27 @@ export function queryOf(request: Request): URLSearchParams {
 }
 
 function refuseUnknownParameters(query: URLSearchParams): void {
-  const unknown = [...query.keys()].find((name) => !PARAMETERS.includes(name));
+  const unknown = [...query.keys()].find(
+    (name) => !QUERY_PARAMETERS.includes(name),
+  );
   if (unknown === undefined) return;
   throw new HttpError(
     400,
-    `unknown parameter ${JSON.stringify(unknown)}, expected one of ${PARAMETERS.join(", ")}`,
+    `unknown parameter ${JSON.stringify(unknown)}, expected one of ${QUERY_PARAMETERS.join(", ")}`,
   );
 }
 
-function readKinds(query: URLSearchParams): EventFilter {
+function readKindFilter(query: URLSearchParams): EventFilter {
   const named = query.getAll("kind").flatMap((text) => text.split(","));
   const unknown = named.find((kind) => kind !== "all" && !isChangeKind(kind));
   if (unknown !== undefined) {
-    throw refusal("kind", unknown, `${changeKinds.join(", ")} or all`);
+    throw invalidParameterError(
+      "kind",
+      unknown,
+      `${changeKinds.join(", ")} or all`,
+    );
   }
-  const kinds = new Set<string>(named.length > 0 ? named : defaultKinds);
+  const kinds = new Set<string>(named.length > 0 ? named : defaultEventKinds);
   return ({ kind }) => kinds.has("all") || kinds.has(kind);
 }
 
@@ -73,7 +79,7 @@ function readLimit(query: URLSearchParams): number {
   const text = query.get("limit");
   if (text === null) return DEFAULT_LIMIT;
   if (/^[1-9]\d*$/.test(text) && Number(text) <= MAX_LIMIT) return Number(text);
-  throw refusal("limit", text, `a number from 1 to ${MAX_LIMIT}`);
+  throw invalidParameterError("limit", text, `a number from 1 to ${MAX_LIMIT}`);
 }
 
 export function readEventId(
@@ -82,7 +88,7 @@ export function readEventId(
 ): number | undefined {
   if (text === null) return undefined;
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw refusal(name, text, "the id of an event");
+  throw invalidParameterError(name, text, "the id of an event");
 }
 
 /** Accepts the formats of Prometheus' API. */
@@ -95,10 +101,18 @@ function readTime(query: URLSearchParams, name: string): string | undefined {
   if ((isUnix || isDate) && !Number.isNaN(time)) {
     return new Date(time).toISOString();
   }
-  throw refusal(name, text, "2026-01-31T12:00:00Z, or Unix time in seconds");
+  throw invalidParameterError(
+    name,
+    text,
+    "2026-01-31T12:00:00Z, or Unix time in seconds",
+  );
 }
 
-function refusal(name: string, value: string, expected: string): HttpError {
+function invalidParameterError(
+  name: string,
+  value: string,
+  expected: string,
+): HttpError {
   const shown = JSON.stringify(value.slice(0, 100));
   return new HttpError(
     400,
@@ -108,7 +122,7 @@ function refusal(name: string, value: string, expected: string): HttpError {
 
 /** This interval is shorter than the server's timeout for idle connections. */
 const HEARTBEAT_MS = 5_000;
-const MAX_MISSED = 1000;
+const MAX_REPLAYED_EVENTS = 1000;
 const MAX_UNSENT_BYTES = 256 * 1024;
 
 /** Server-sent events. A client that reconnects with `Last-Event-ID` receives the events that it missed. */
@@ -119,7 +133,7 @@ export function streamEvents(
   return (request, response) => {
     const config = web();
     const lastId = readEventId("Last-Event-ID", request.get("Last-Event-ID"));
-    const hasKind = readKinds(queryOf(request));
+    const hasKind = readKindFilter(queryOf(request));
     response.type("text/event-stream").flushHeaders();
     if (request.method === "HEAD") {
       response.end();
@@ -127,10 +141,13 @@ export function streamEvents(
     }
     if (lastId !== undefined) {
       const missed = source.events().filter(({ id }) => id > lastId);
-      send(response, missed.filter(hasKind).slice(-MAX_MISSED));
+      writeEventsToStream(
+        response,
+        missed.filter(hasKind).slice(-MAX_REPLAYED_EVENTS),
+      );
     }
     const unsubscribe = source.subscribe((events) =>
-      send(response, events.filter(hasKind)),
+      writeEventsToStream(response, events.filter(hasKind)),
     );
     const heartbeat = setInterval(() => {
       response.write(":\n\n");
@@ -150,7 +167,10 @@ export function streamEvents(
   };
 }
 
-function send(response: Response, events: readonly RecordedEvent[]): void {
+function writeEventsToStream(
+  response: Response,
+  events: readonly RecordedEvent[],
+): void {
   const frames = events.map(
     (event) =>
       `id: ${event.id}\nevent: ${event.kind}\ndata: ${JSON.stringify(event)}\n\n`,

@@ -18,7 +18,7 @@ export type Warn = (
 const MAX_LINES_PER_MINUTE = 50;
 
 /** Limits the warnings that clients can cause: the same line is logged once a minute, so that they cannot flood the log. */
-export function limitWarnings(log: Log): Warn {
+export function createRateLimitedWarn(log: Log): Warn {
   const logged = new Set<string>();
   return (fields, message) => {
     const line = JSON.stringify([fields, message]);

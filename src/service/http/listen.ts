@@ -7,11 +7,11 @@ import {
   formatListenAddress,
   type ListenAddress,
 } from "../../config/flags/listen-address.ts";
-import { codeOf, errorText } from "../../text.ts";
+import { errorCodeOf, errorText } from "../../text.ts";
 import { limitConnections } from "./connection-limit.ts";
 import type { Warn } from "./http-error.ts";
 
-export interface Binding {
+export interface BoundListener {
   /** The address, with the port that the system chose, if 0 was requested. */
   readonly address: ListenAddress;
   readonly close: () => Promise<void>;
@@ -23,7 +23,7 @@ export class ListenError extends Error {}
 /** Each connection takes about 60 KB with TLS. */
 const MAX_CONNECTIONS = 256;
 
-const reasons: Readonly<Record<string, string>> = {
+const reasonByErrorCode: Readonly<Record<string, string>> = {
   EADDRINUSE: "another process uses this address",
   EACCES: "permission denied",
   EADDRNOTAVAIL: "no network interface has this address",
@@ -46,7 +46,7 @@ export async function resolveAddress(
     );
     return [...hosts].map((host) => ({ ...address, host }));
   } catch (error) {
-    throw failed(address, error);
+    throw toListenError(address, error);
   }
 }
 
@@ -68,7 +68,7 @@ export async function listen(
   mode: number,
   server: () => Server,
   warn: Warn,
-): Promise<Binding> {
+): Promise<BoundListener> {
   const connections = limitConnections(MAX_CONNECTIONS);
   // As Node's HTTP server does: a client may close its side after the request.
   const options = { allowHalfOpen: true, noDelay: true };
@@ -85,7 +85,7 @@ export async function listen(
     // Setting the mode after binding is safe, because until then only this user can connect.
     if (address.kind === "unix") chmodSync(address.path, mode);
   } catch (error) {
-    throw failed(address, error);
+    throw toListenError(address, error);
   }
   listener.on("error", (error) => {
     warn({ error: errorText(error) }, "Cannot accept a connection");
@@ -105,8 +105,8 @@ export async function listen(
   };
 }
 
-function failed(address: ListenAddress, error: unknown): ListenError {
-  const reason = reasons[codeOf(error)] ?? errorText(error);
+function toListenError(address: ListenAddress, error: unknown): ListenError {
+  const reason = reasonByErrorCode[errorCodeOf(error)] ?? errorText(error);
   return new ListenError(
     `Cannot listen on ${formatListenAddress(address)}: ${reason}`,
   );
@@ -123,7 +123,7 @@ async function removeStaleSocket(path: string): Promise<void> {
     // Another process still answers on the socket, so listening will fail.
     socket.destroy();
   } catch (error) {
-    if (codeOf(error) !== "ECONNREFUSED") throw error;
+    if (errorCodeOf(error) !== "ECONNREFUSED") throw error;
     unlinkSync(path);
   }
 }

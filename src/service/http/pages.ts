@@ -9,7 +9,11 @@ import { findPageIncidents } from "../pages/incidents.ts";
 import { shownNodes } from "../pages/nodes.ts";
 import { renderStatusPage } from "../pages/status-page.ts";
 import { yieldToEventLoop } from "../pages/steps.ts";
-import { type Range, ranges, renderTimeline } from "../pages/timeline.ts";
+import {
+  type TimelineRange,
+  timelineRanges,
+  renderTimeline,
+} from "../pages/timeline.ts";
 import type { ExplainedIncident } from "../../why/text/text.ts";
 import { type EventFeed, queryOf, readEventId } from "./events.ts";
 import { HttpError } from "./http-error.ts";
@@ -21,21 +25,21 @@ export interface PageDeps extends EventFeed {
   readonly state: () => State;
 }
 
-type Render = (request: Request) => string | Promise<string>;
+type RenderPage = (request: Request) => string | Promise<string>;
 
 /** The parts of the status page that are slow to compute. They are cached for all clients until the state changes. */
 interface CachedPageParts {
   readonly key: string;
   readonly incidents: readonly ExplainedIncident[];
-  readonly timelines: Map<Range | undefined, Html>;
+  readonly timelines: Map<TimelineRange | undefined, Html>;
 }
 
 const MAX_WAITING_PAGES = 32;
 /** The cache expires after this long even without new events, so that the timeline keeps advancing. */
-const CACHED_FOR_MS = 10_000;
+const PAGE_CACHE_TTL_MS = 10_000;
 
-export function addPages(app: Express, deps: PageDeps): void {
-  const inTurn = createQueue();
+export function addPageRoutes(app: Express, deps: PageDeps): void {
+  const inTurn = createRenderQueue();
   app.get("/", inTurn(createStatusPage(deps)));
   app.get(
     "/events",
@@ -43,7 +47,7 @@ export function addPages(app: Express, deps: PageDeps): void {
   );
 }
 
-function createStatusPage(deps: PageDeps): Render {
+function createStatusPage(deps: PageDeps): RenderPage {
   let shared: CachedPageParts | undefined;
   return async (request) => {
     // Read status and events in one tick, so that all parts of the page show the same moment.
@@ -52,9 +56,9 @@ function createStatusPage(deps: PageDeps): Render {
     const events = [...deps.events()];
     const nodes = shownNodes(status, hostOf(request));
     const rangeName = queryOf(request).get("range");
-    const range = ranges.find(({ name }) => name === rangeName);
+    const range = timelineRanges.find(({ name }) => name === rangeName);
 
-    const interval = Math.floor(Date.parse(status.time) / CACHED_FOR_MS);
+    const interval = Math.floor(Date.parse(status.time) / PAGE_CACHE_TTL_MS);
     const key = [events.at(-1)?.id, status.summary, interval].join();
     if (shared?.key !== key) {
       shared = {
@@ -94,7 +98,7 @@ function hostOf(request: Request): string {
   return (request.get("Host") ?? "").replace(/:\d+$|[[\]]/g, "").toLowerCase();
 }
 
-function createQueue(): (render: Render) => RequestHandler {
+function createRenderQueue(): (render: RenderPage) => RequestHandler {
   let previous = Promise.resolve();
   let waiting = 0;
   return (render) => (request, response, next) => {

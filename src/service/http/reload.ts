@@ -3,7 +3,7 @@ import type { Express } from "express";
 import type { Reloader } from "../reload.ts";
 import type { AppOptions } from "./app.ts";
 
-export function addReload(
+export function addReloadRoutes(
   app: Express,
   { isControl }: Pick<AppOptions, "isControl">,
   { reload, check }: Reloader,

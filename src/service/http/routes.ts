@@ -1,11 +1,11 @@
 // The routes of the exporter.
 import type { Express } from "express";
-import type { Report } from "../../api/messages.ts";
+import type { ReceiverReport } from "../../api/messages.ts";
 import { nodeIdentity } from "../identity.ts";
-import { type AppOptions, METRICS_TYPE, sendText } from "./app.ts";
+import { type AppOptions, METRICS_CONTENT_TYPE, sendText } from "./app.ts";
 import { listEvents, queryOf, streamEvents } from "./events.ts";
-import { addPages, type PageDeps } from "./pages.ts";
-import { addRunbooks } from "./runbooks.ts";
+import { addPageRoutes, type PageDeps } from "./pages.ts";
+import { addDocsAndAssetRoutes } from "./runbooks.ts";
 
 export interface RouteDeps extends PageDeps {
   /** Renders the metrics in Prometheus' text format. */
@@ -15,7 +15,7 @@ export interface RouteDeps extends PageDeps {
    * Returns the notifications that were sent, or are about to be sent, to each receiver. Peers read them as part of the
    * status, which also lets them verify that they reached the right node.
    */
-  readonly reports?: () => readonly Report[];
+  readonly reports?: () => readonly ReceiverReport[];
 }
 
 export function addRoutes(
@@ -31,7 +31,7 @@ export function addRoutes(
   });
   app.get(telemetryPath, async (_request, response) => {
     const metrics = await deps.metrics();
-    response.set("Content-Type", METRICS_TYPE).end(metrics);
+    response.set("Content-Type", METRICS_CONTENT_TYPE).end(metrics);
   });
   app.get("/api/v1/status", (request, response) => {
     const isForPeer = queryOf(request).get("view") === "messages";
@@ -40,6 +40,6 @@ export function addRoutes(
   });
   app.get("/api/v1/events", listEvents(deps));
   app.get("/api/v1/events/stream", streamEvents(deps, web));
-  addPages(app, deps);
-  addRunbooks(app);
+  addPageRoutes(app, deps);
+  addDocsAndAssetRoutes(app);
 }

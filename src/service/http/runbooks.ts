@@ -5,12 +5,12 @@ import { createRequire } from "node:module";
 import type { Express } from "express";
 
 /** The build writes this file. The path works from both src/ and dist/. */
-const PAGES = "../../../dist/docs.json";
+const DOCS_JSON_PATH = "../../../dist/docs.json";
 /** `require` caches the pages, so that all servers of this process share one copy. */
-const load = createRequire(import.meta.url);
+const requireJson = createRequire(import.meta.url);
 
 /** Redirects for manual pages that older exporters link to: each maps to the page that has its content. */
-const mergedPages: Readonly<Record<string, string>> = {
+const pageRedirects: Readonly<Record<string, string>> = {
   "early-warnings": "alerts",
   grafana: "prometheus",
   lab: "testing",
@@ -22,7 +22,7 @@ const mergedPages: Readonly<Record<string, string>> = {
   "why-internals": "architecture",
 };
 
-export function addRunbooks(app: Express): void {
+export function addDocsAndAssetRoutes(app: Express): void {
   // Keep these files in memory, because a request must not wait for a stuck disk.
   for (const name of ["page.css", "page.js", "zone.js", "docs.css"]) {
     const text = readFileSync(
@@ -33,7 +33,7 @@ export function addRunbooks(app: Express): void {
       response.type(name).send(text);
     });
   }
-  const pages = load(PAGES) as Readonly<Record<string, string>>;
+  const pages = requireJson(DOCS_JSON_PATH) as Readonly<Record<string, string>>;
   // Redirect to the path with a trailing slash, which the page's relative links need.
   app.get(["/docs", "/runbooks"], (request, response) => {
     response.redirect(`${request.path.slice(1)}/`);
@@ -45,7 +45,7 @@ export function addRunbooks(app: Express): void {
     const route = `${folder === "runbooks/" ? folder : "docs/"}${page}`;
     response.redirect(folder === undefined ? `./${page}` : `../../${route}`);
   });
-  for (const [name, successor] of Object.entries(mergedPages)) {
+  for (const [name, successor] of Object.entries(pageRedirects)) {
     app.get(`/docs/${name}`, (_request, response) => {
       response.redirect(`./${successor}`);
     });

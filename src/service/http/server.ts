@@ -9,15 +9,15 @@ import {
   formatListenAddress,
   type ListenAddress,
 } from "../../config/flags/listen-address.ts";
-import { openToAll } from "../../config/web/web-config.ts";
+import { unrestrictedWebConfig } from "../../config/web/web-config.ts";
 import type { TlsConfig } from "../../config/web/web-tls.ts";
 import type { Log } from "../../runtime/log.ts";
 import { errorText } from "../../text.ts";
 import { type AddRoutes, createApp } from "./app.ts";
-import { refuseClients } from "./client-auth.ts";
-import { SingleRequest } from "./connection-limit.ts";
-import { limitWarnings, type Warn } from "./http-error.ts";
-import { type Binding, listen, resolveAddress } from "./listen.ts";
+import { enforceClientCertificates } from "./client-auth.ts";
+import { NonPipelinedRequest } from "./connection-limit.ts";
+import { createRateLimitedWarn, type Warn } from "./http-error.ts";
+import { type BoundListener, listen, resolveAddress } from "./listen.ts";
 import { watchWebConfig } from "./web-config-watch.ts";
 
 export interface ServerOptions {
@@ -55,7 +55,7 @@ export async function startServer(
   options: ServerOptions,
   { addRoutes, log }: { readonly addRoutes: AddRoutes; readonly log: Log },
 ): Promise<Server> {
-  const warn = limitWarnings(log);
+  const warn = createRateLimitedWarn(log);
   const { webConfigFile, webConfigIntervalMs = 3_000 } = options;
   const web = await watchWebConfig(
     webConfigFile,
@@ -76,7 +76,7 @@ export async function startServer(
   let server = await createHttpServer(app, web.current().tls, warn);
 
   const problems: string[] = [];
-  const bound: Binding[] = [];
+  const bound: BoundListener[] = [];
   async function close(): Promise<void> {
     web.close();
     await Promise.all(bound.map((each) => each.close()));
@@ -98,7 +98,7 @@ export async function startServer(
 
   if (options.controlSocket !== undefined) {
     const controlApp = createApp(
-      { web: () => openToAll, isControl: true },
+      { web: () => unrestrictedWebConfig, isControl: true },
       warn,
       addRoutes,
     );
@@ -138,7 +138,7 @@ async function createHttpServer(
   warn: Warn,
 ): Promise<HttpServer> {
   const options = {
-    IncomingMessage: SingleRequest,
+    IncomingMessage: NonPipelinedRequest,
     keepAliveTimeout: KEEP_ALIVE_MS,
   };
   // Load node:https only for TLS, because it takes memory.
@@ -148,6 +148,6 @@ async function createHttpServer(
     createServer(options, app);
   server.timeout = IDLE_TIMEOUT_MS;
   server.on("upgrade", (_request, socket) => socket.destroy());
-  if (tls !== undefined) refuseClients(server, tls, warn);
+  if (tls !== undefined) enforceClientCertificates(server, tls, warn);
   return server;
 }

@@ -5,7 +5,7 @@ import { severities } from "../../state/health/finding.ts";
 import type { AppOptions } from "./app.ts";
 import { HttpError } from "./http-error.ts";
 
-export function addTestAlert(
+export function addTestAlertRoute(
   app: Express,
   { isControl }: Pick<AppOptions, "isControl">,
   test: Pager["test"],

@@ -3,13 +3,13 @@ import { unwatchFile, watchFile } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { UsageError } from "../../config/usage-error.ts";
-import { readBytes, readFailure } from "../../config/files/read.ts";
+import { readBytes, readErrorText } from "../../config/files/read.ts";
 import {
-  openToAll,
+  unrestrictedWebConfig,
   readWebConfig,
   type WebConfig,
 } from "../../config/web/web-config.ts";
-import { inBackground } from "../../runtime/background.ts";
+import { createSerialTask } from "../../runtime/background.ts";
 import type { Log } from "../../runtime/log.ts";
 import { errorText } from "../../text.ts";
 
@@ -21,7 +21,7 @@ interface WebConfigWatch {
   readonly close: () => void;
 }
 
-const OUTDATED =
+const INVALID_CONFIG_MESSAGE =
   "The web config is invalid, so the last valid one is still used: see the log. The exporter would not start with it.";
 
 /** Rejects with a `UsageError` if the web config is invalid at the start. */
@@ -31,7 +31,8 @@ export async function watchWebConfig(
   log: Log,
   onChange: () => Promise<void>,
 ): Promise<WebConfigWatch> {
-  let config = path === undefined ? openToAll : await readWebConfig(path);
+  let config =
+    path === undefined ? unrestrictedWebConfig : await readWebConfig(path);
   let problem: string | undefined;
   /**
    * The file contents at the previous check. Starting a watch resets this to undefined to force another check, because
@@ -57,7 +58,7 @@ export async function watchWebConfig(
   async function reload(file: string): Promise<void> {
     try {
       const next = await readWebConfig(file);
-      if (isOpen(next) && !isOpen(config)) {
+      if (hasNeitherTlsNorUsers(next) && !hasNeitherTlsNorUsers(config)) {
         // An empty file is a valid config without TLS or login. Refuse to switch to that, because a full disk can
         // truncate a file while it is being saved.
         throw new UsageError(
@@ -76,7 +77,7 @@ export async function watchWebConfig(
     }
   }
 
-  const checking = inBackground(async () => {
+  const checking = createSerialTask(async () => {
     while (path !== undefined && !isClosed && !(await check(path)))
       await sleep(checkIntervalMs, undefined, { ref: false });
   });
@@ -97,7 +98,7 @@ export async function watchWebConfig(
   checking.start();
   return {
     current: () => config,
-    problems: () => (problem === undefined ? [] : [OUTDATED]),
+    problems: () => (problem === undefined ? [] : [INVALID_CONFIG_MESSAGE]),
     close() {
       isClosed = true;
       watchFiles();
@@ -111,11 +112,11 @@ type FileContents = ReadonlyMap<string, Buffer | string>;
 async function readFiles(paths: Iterable<string>): Promise<FileContents> {
   const contents = new Map<string, Buffer | string>();
   for (const path of paths) {
-    contents.set(path, await readBytes(path).catch(readFailure));
+    contents.set(path, await readBytes(path).catch(readErrorText));
   }
   return contents;
 }
 
-function isOpen({ tls, users }: WebConfig): boolean {
+function hasNeitherTlsNorUsers({ tls, users }: WebConfig): boolean {
   return tls === undefined && users.size === 0;
 }

@@ -2,19 +2,19 @@
 // shortest outage is still visible in a week.
 import { type Html, html } from "./html.ts";
 import type { TimeSpan } from "./replay.ts";
-import { timeText } from "./time.ts";
-import type { Tone } from "./tone.ts";
+import { utcDateTimeText } from "./time.ts";
+import type { StatusTone } from "./tone.ts";
 
 /** Periods that are drawn in one colour. Layers are painted in order, so a later one covers an earlier one. */
-export interface Layer {
-  readonly fill: Fill;
+export interface BarLayer {
+  readonly fill: BarFill;
   /** The periods, oldest first. */
   readonly periods: readonly TimeSpan[];
   /** The text for tooltips and screen readers. */
   readonly title?: string;
 }
 
-type Fill = Tone | "plain";
+type BarFill = StatusTone | "plain";
 
 const COLUMNS = 400;
 /** Only this many of the newest periods of each layer get a tooltip. */
@@ -22,27 +22,28 @@ const MAX_TOOLTIPS = 6;
 
 export function renderBar(
   label: string,
-  layers: readonly Layer[],
+  layers: readonly BarLayer[],
   window: TimeSpan,
 ): Html {
-  const columns = new Array<Fill>(COLUMNS).fill("unknown");
+  const columns = new Array<BarFill>(COLUMNS).fill("unknown");
   for (const { fill, periods } of layers) {
     for (const period of periods) {
-      const { start, end } = columnsOf(period, window);
+      const { start, end } = columnRangeOf(period, window);
       columns.fill(fill, start, end);
     }
   }
   // "unknown" needs no path, because it is the bar's background.
-  const fills: readonly Fill[] = ["plain", "good", "warning", "bad"];
+  const fills: readonly BarFill[] = ["plain", "good", "warning", "bad"];
   const paths = fills
     .filter((fill) => columns.includes(fill))
     .map(
-      (fill) => html`<path class="${fill}" d="${outline(columns, fill)}" />`,
+      (fill) =>
+        html`<path class="${fill}" d="${svgPathForFill(columns, fill)}" />`,
     );
   return html`<svg
     class="bar"
     role="img"
-    aria-label="${label}: ${describe(layers)}"
+    aria-label="${label}: ${screenReaderSummary(layers)}"
     viewBox="0 0 ${COLUMNS} 1"
     preserveAspectRatio="none"
   >
@@ -51,7 +52,7 @@ export function renderBar(
 }
 
 /** The columns that a period covers, which is at least one. `end` is exclusive. */
-function columnsOf(
+function columnRangeOf(
   { startMs, endMs }: TimeSpan,
   window: TimeSpan,
 ): { readonly start: number; readonly end: number } {
@@ -63,7 +64,7 @@ function columnsOf(
 }
 
 /** SVG path data: a rectangle for each run of columns with this fill. */
-function outline(columns: readonly Fill[], fill: Fill): string {
+function svgPathForFill(columns: readonly BarFill[], fill: BarFill): string {
   const rectangles: string[] = [];
   let start = columns.indexOf(fill);
   while (start !== -1) {
@@ -75,7 +76,7 @@ function outline(columns: readonly Fill[], fill: Fill): string {
   return rectangles.join("");
 }
 
-function describe(layers: readonly Layer[]): string {
+function screenReaderSummary(layers: readonly BarLayer[]): string {
   const counts = layers
     .filter(({ title, periods }) => title !== undefined && periods.length > 0)
     .map(({ title, periods }) => `${title} ${periods.length}×`);
@@ -83,15 +84,15 @@ function describe(layers: readonly Layer[]): string {
 }
 
 function renderTooltips(
-  { title, periods }: Layer,
+  { title, periods }: BarLayer,
   window: TimeSpan,
 ): readonly Html[] {
   if (title === undefined) return [];
   return periods.slice(-MAX_TOOLTIPS).map((period) => {
-    const { start, end } = columnsOf(period, window);
+    const { start, end } = columnRangeOf(period, window);
     const until =
-      period.endMs === window.endMs ? "now" : timeText(period.endMs);
-    const text = `${title}: ${timeText(period.startMs)} to ${until}`;
+      period.endMs === window.endMs ? "now" : utcDateTimeText(period.endMs);
+    const text = `${title}: ${utcDateTimeText(period.startMs)} to ${until}`;
     return html`<rect x="${start}" width="${end - start}" height="1"
       ><title>${text}</title></rect
     >`;

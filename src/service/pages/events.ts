@@ -9,7 +9,7 @@ import {
 import { type Html, html } from "./html.ts";
 import { renderLayout } from "./layout.ts";
 import type { ShownNode } from "./nodes.ts";
-import { clockText, dayText, renderTime, timeText } from "./time.ts";
+import { timeOfDayText, dayText, renderTime, utcDateTimeText } from "./time.ts";
 import { withToneSymbol } from "./tone.ts";
 
 type Nodes = readonly ShownNode[];
@@ -17,7 +17,7 @@ type Nodes = readonly ShownNode[];
 const RECENT_EVENTS = 12;
 const EVENTS_PER_PAGE = 100;
 /** Events of an unknown kind, which a newer exporter version wrote, can have any size and are cut to this length. */
-const MAX_GENERIC_LENGTH = 200;
+const MAX_UNKNOWN_EVENT_LENGTH = 200;
 const COMMON_FIELDS = ["id", "time", "kind"];
 
 export function renderRecentEvents(
@@ -25,7 +25,7 @@ export function renderRecentEvents(
   nodes: Nodes,
 ): Html {
   return html`<h2>Events</h2>
-    ${renderNewest(RECENT_EVENTS, events, nodes)}`;
+    ${renderNewestEvents(RECENT_EVENTS, events, nodes)}`;
 }
 
 /** Renders one page of events. `events` must exclude the newer ones that previous pages have shown. */
@@ -40,12 +40,12 @@ export function renderEventsPage(
     head: html`<script type="module" src="zone.js"></script>`,
     main: html`<section id="events">
       <h1>${title}</h1>
-      ${renderNewest(EVENTS_PER_PAGE, events, nodes)}
+      ${renderNewestEvents(EVENTS_PER_PAGE, events, nodes)}
     </section>`,
   });
 }
 
-function renderNewest(
+function renderNewestEvents(
   count: number,
   events: readonly RecordedEvent[],
   nodes: Nodes,
@@ -62,7 +62,7 @@ function renderNewest(
         <th colspan="2">${days[index]}, UTC</th>
       </tr>
       <tr>
-        <td>${renderTime(ms, clockText(ms))}</td>
+        <td>${renderTime(ms, timeOfDayText(ms))}</td>
         <td>${renderEvent(event, nodes)}</td>
       </tr>`;
   });
@@ -76,26 +76,26 @@ function renderNewest(
 
 /** Describes an event in the words of the log. */
 function renderEvent(event: RecordedEvent, nodes: Nodes): Html {
-  if (!isKnownEvent(event)) return html`${genericText(event)}`;
+  if (!isKnownEvent(event)) return html`${unknownEventText(event)}`;
   const { level, message } = logFormatByKind[event.kind];
-  const details = detailsOf(event, nodes);
+  const details = eventDetailsText(event, nodes);
   const text = details === "" ? message : `${message}: ${details}`;
   if (level === "error") return withToneSymbol("bad", text);
   return level === "warn" ? withToneSymbol("warning", text) : html`${text}`;
 }
 
-function genericText(event: RecordedEvent): string {
+function unknownEventText(event: RecordedEvent): string {
   const fields = Object.entries(event)
     .filter(([name]) => !COMMON_FIELDS.includes(name))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   const text = [event.kind, ...fields].join(" ");
-  return text.length > MAX_GENERIC_LENGTH
-    ? `${text.slice(0, MAX_GENERIC_LENGTH)}…`
+  return text.length > MAX_UNKNOWN_EVENT_LENGTH
+    ? `${text.slice(0, MAX_UNKNOWN_EVENT_LENGTH)}…`
     : text;
 }
 
-function detailsOf(change: KnownEvent, nodes: Nodes): string {
-  const since = change.since && timeText(Date.parse(change.since));
+function eventDetailsText(change: KnownEvent, nodes: Nodes): string {
+  const since = change.since && utcDateTimeText(Date.parse(change.since));
   switch (change.kind) {
     case "quorum-lost":
     case "quorum-gained":

@@ -1,12 +1,12 @@
 // The status page's list of findings, worst first, each with a link to its runbook.
-import { problemsBesideFindings } from "../../api/health.ts";
+import { problemsNotInFindings } from "../../api/health.ts";
 import type { StatusDocument } from "../../api/status.ts";
-import { meaningOf } from "../../state/health/table.ts";
+import { findingDefinitionOf } from "../../state/health/table.ts";
 import type { Finding, Severity } from "../../state/health/finding.ts";
 import { type Html, html } from "./html.ts";
 import { withToneSymbol } from "./tone.ts";
 
-const labels: Readonly<Record<Severity, Html>> = {
+const severityLabels: Readonly<Record<Severity, Html>> = {
   critical: withToneSymbol("bad", "Critical"),
   warning: withToneSymbol("warning", "Warning"),
   info: html`<span class="quiet">Note</span>`,
@@ -15,7 +15,7 @@ const labels: Readonly<Record<Severity, Html>> = {
 export function renderFindings(status: StatusDocument): Html {
   const items = [
     ...status.findings.map(renderFinding),
-    ...problemsBesideFindings(status).map(renderProblem),
+    ...problemsNotInFindings(status).map(renderProblem),
   ];
   if (items.length === 0) return html``;
   return html`<h2>Findings</h2>
@@ -26,9 +26,9 @@ export function renderFindings(status: StatusDocument): Html {
 
 function renderFinding(finding: Finding): Html {
   const { severity, message, nextSteps } = finding;
-  const { runbook } = meaningOf(finding);
+  const { runbook } = findingDefinitionOf(finding);
   return html`<li>
-    ${labels[severity]}
+    ${severityLabels[severity]}
     <p>
       ${message}
       <span class="quiet">${nextSteps.join(" ")}</span>

@@ -8,11 +8,14 @@ export class Html {
 }
 
 /** `false` and `null` render nothing: `${isOpen && html`…`}` */
-type Value =
+type TemplateValue =
   Html | string | number | false | null | undefined | readonly Html[];
 
 /** Escapes the values, because names and errors can contain anything. */
-export function html(parts: TemplateStringsArray, ...values: Value[]): Html {
+export function html(
+  parts: TemplateStringsArray,
+  ...values: TemplateValue[]
+): Html {
   // Unlike join(), concatenation does not copy the markup again at each level of nesting.
   let text = "";
   for (const [index, part] of parts.entries()) {
@@ -21,7 +24,7 @@ export function html(parts: TemplateStringsArray, ...values: Value[]): Html {
   return new Html(text);
 }
 
-function toMarkup(value: Value): string {
+function toMarkup(value: TemplateValue): string {
   if (value === false || value === null || value === undefined) return "";
   if (value instanceof Html) return value.text;
   if (typeof value === "object") return value.map(({ text }) => text).join("");

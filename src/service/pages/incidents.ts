@@ -1,27 +1,30 @@
 // This node's incidents, as `why` would explain them if no other node answered.
 import type { StatusDocument } from "../../api/status.ts";
-import { evict } from "../../state/history/eviction.ts";
-import { ownEvents } from "../../state/history/identity.ts";
+import { evictExcessEvents } from "../../state/history/eviction.ts";
+import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
 import {
   isKnownEvent,
   type KnownEvent,
   type RecordedEvent,
 } from "../../state/quorum/change.ts";
 import type { State } from "../../state/quorum/state.ts";
-import { MAX_EVENTS_FOR_PAGE, ownIncidents } from "../../why/own-journal.ts";
-import { isUsed } from "../../why/events.ts";
+import {
+  MAX_EVENTS_FOR_STATUS_PAGE,
+  incidentsInLocalJournal,
+} from "../../why/own-journal.ts";
+import { isAnalyzedEvent } from "../../why/events.ts";
 import type { ExplainedFault, ExplainedIncident } from "../../why/text/text.ts";
 import { type Html, html } from "./html.ts";
-import { yieldToEventLoop, inSteps } from "./steps.ts";
-import { clockText, renderPastTime, renderTime } from "./time.ts";
+import { yieldToEventLoop, inYieldingBatches } from "./steps.ts";
+import { timeOfDayText, renderTimeWithAge, renderTime } from "./time.ts";
 
 const MAX_INCIDENTS = 8;
 /** This many of the newest incidents are shown even if they are only about links or the token. */
-const NEWEST_SHOWN = 3;
+const MIN_NEWEST_INCIDENTS = 3;
 /** At most this many faults are shown per incident, because a flapping network can cause hundreds. */
-const MAX_FAULTS = 6;
-const MAX_SUMMARIES = 2;
-const EVENTS_PER_STEP = 250;
+const MAX_FAULTS_PER_INCIDENT = 6;
+const MAX_SUMMARIES_PER_TITLE = 2;
+const EVENTS_PER_BATCH = 250;
 
 /**
  * Returns the incidents, oldest first. Analysing more than a few hundred events would block the event loop, so they are
@@ -31,19 +34,19 @@ export async function findPageIncidents(
   state: State,
   events: readonly RecordedEvent[],
 ): Promise<readonly ExplainedIncident[]> {
-  const own = ownEvents(
+  const own = eventsOfCurrentIdentity(
     events.filter(isKnownEvent),
     state.config?.ownNodeId,
-  ).filter(isUsed);
+  ).filter(isAnalyzedEvent);
   const limits = {
-    maxEvents: MAX_EVENTS_FOR_PAGE,
-    newestKept: MAX_EVENTS_FOR_PAGE / 2,
+    maxEvents: MAX_EVENTS_FOR_STATUS_PAGE,
+    newestKept: MAX_EVENTS_FOR_STATUS_PAGE / 2,
   };
   let chosen: readonly KnownEvent[] = [];
-  for await (const batch of inSteps(own, EVENTS_PER_STEP))
-    chosen = evict([...chosen, ...batch], limits);
+  for await (const batch of inYieldingBatches(own, EVENTS_PER_BATCH))
+    chosen = evictExcessEvents([...chosen, ...batch], limits);
   await yieldToEventLoop();
-  return ownIncidents(state, chosen);
+  return incidentsInLocalJournal(state, chosen);
 }
 
 /** @param incidents oldest first */
@@ -55,11 +58,11 @@ export function renderIncidents(
   // Always show the incident of the last quorum loss, which a rolling reboot would otherwise push off the page.
   const lossMs = Date.parse(counters?.lastQuorumLoss ?? "");
   const lastLoss = incidents.findLast(({ startMs }) => startMs <= lossMs);
-  const older = incidents.slice(0, -NEWEST_SHOWN);
+  const older = incidents.slice(0, -MIN_NEWEST_INCIDENTS);
   const shown = [
-    ...older.filter(isNoise),
-    ...older.filter((incident) => !isNoise(incident)),
-    ...incidents.slice(-NEWEST_SHOWN),
+    ...older.filter(isMinorIncident),
+    ...older.filter((incident) => !isMinorIncident(incident)),
+    ...incidents.slice(-MIN_NEWEST_INCIDENTS),
   ].slice(-MAX_INCIDENTS);
   const items = incidents
     .filter((incident) => shown.includes(incident) || incident === lastLoss)
@@ -74,7 +77,10 @@ export function renderIncidents(
     </p>`;
 }
 
-function isNoise({ affectsQuorum, faults }: ExplainedIncident): boolean {
+function isMinorIncident({
+  affectsQuorum,
+  faults,
+}: ExplainedIncident): boolean {
   return (
     !affectsQuorum &&
     faults.every(({ cause }) =>
@@ -88,11 +94,11 @@ function renderIncident(
   nowMs: number,
   isNewest: boolean,
 ): Html {
-  const shown = faults.slice(0, MAX_FAULTS);
+  const shown = faults.slice(0, MAX_FAULTS_PER_INCIDENT);
   const omitted = faults.length - shown.length;
   const steps = [...new Set(shown.flatMap(({ nextSteps }) => nextSteps))];
   const happened = [...new Set(shown.map(({ summary }) => summary))]
-    .slice(0, MAX_SUMMARIES)
+    .slice(0, MAX_SUMMARIES_PER_TITLE)
     .join(". ");
   // If quorum was not affected, use the cause as the title, because the headlines of such incidents are nearly identical.
   const [title, subtitle] = affectsQuorum
@@ -101,7 +107,7 @@ function renderIncident(
   return html`<details id="incident-${startMs}" ${isNewest && "open"}>
     <summary>
       <b>${title}</b> <span class="cause">${subtitle}</span>
-      <span class="quiet">${renderPastTime(startMs, nowMs)}</span>
+      <span class="quiet">${renderTimeWithAge(startMs, nowMs)}</span>
     </summary>
     <dl>
       ${shown.map(renderFault)}
@@ -120,6 +126,6 @@ function renderIncident(
 }
 
 function renderFault({ startMs, message }: ExplainedFault): Html {
-  return html`<dt>${renderTime(startMs, clockText(startMs))}</dt>
+  return html`<dt>${renderTime(startMs, timeOfDayText(startMs))}</dt>
     <dd>${message}</dd>`;
 }

@@ -6,9 +6,9 @@ import type {
   StatusNode,
 } from "../../api/status.ts";
 import { type Html, html } from "./html.ts";
-import { peerLink } from "./peer-link.ts";
-import { inSteps } from "./steps.ts";
-import { renderPastTime } from "./time.ts";
+import { peerStatusPageUrl } from "./peer-link.ts";
+import { inYieldingBatches } from "./steps.ts";
+import { renderTimeWithAge } from "./time.ts";
 import { withToneSymbol } from "./tone.ts";
 
 export interface ShownNode {
@@ -22,7 +22,7 @@ export interface ShownNode {
   readonly links: readonly StatusLink[];
 }
 
-const NODES_PER_STEP = 16;
+const NODES_PER_BATCH = 16;
 
 /**
  * Returns the nodes to display. While corosync does not answer, these are the last known nodes, because links to their
@@ -48,7 +48,10 @@ export function shownNodes(
         nodeId,
         name: node?.name ?? name,
         isOwn,
-        url: isOwn || node === undefined ? undefined : peerLink(own, node),
+        url:
+          isOwn || node === undefined
+            ? undefined
+            : peerStatusPageUrl(own, node),
         seen: seen.get(nodeId),
         links: status.links.filter((link) => link.nodeId === nodeId),
       };
@@ -75,7 +78,7 @@ export async function renderNodes(
     ...nodes.filter((node) => !isMissing(node)),
   ];
   const rows: Html[] = [];
-  for await (const batch of inSteps(missingFirst, NODES_PER_STEP)) {
+  for await (const batch of inYieldingBatches(missingFirst, NODES_PER_BATCH)) {
     rows.push(...batch.map((node) => renderNode(node, linkNumbers)));
   }
   return html`<h2>Nodes</h2>
@@ -94,7 +97,7 @@ export async function renderNodes(
         </tbody>
       </table>
     </div>
-    ${renderDetails(status)}`;
+    ${renderClusterDetails(status)}`;
 }
 
 function renderNode(node: ShownNode, linkNumbers: readonly number[]): Html {
@@ -138,7 +141,7 @@ function renderLink({
   return html`${latency}${lossPercent > 0 && html`<br /><b class="marked warning">${lossPercent}% loss</b>`}`;
 }
 
-function renderDetails({
+function renderClusterDetails({
   quorum,
   counters,
   config,
@@ -159,7 +162,7 @@ function renderDetails({
       `token ${totem.tokenTimeoutSeconds} s, consensus ${totem.consensusTimeoutSeconds} s`,
     "Quorum losses": counters && String(counters.quorumLost),
     "Last loss":
-      lastLoss && renderPastTime(Date.parse(lastLoss), Date.parse(time)),
+      lastLoss && renderTimeWithAge(Date.parse(lastLoss), Date.parse(time)),
   };
   const items = Object.entries(values)
     .filter(([, value]) => value)

@@ -3,7 +3,7 @@ import { isIP, isIPv6 } from "node:net";
 import { type NamedNode, withoutDomain } from "../../api/node-names.ts";
 import type { StatusListener } from "../../api/status.ts";
 
-interface OwnPage {
+interface LocalPageAddress {
   readonly node: NamedNode | undefined;
   readonly listeners: readonly StatusListener[];
   /** The host in the browser's address bar, without port and brackets. */
@@ -18,9 +18,12 @@ const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
  * Returns the URL of a peer's status page. It is undefined if this exporter does not listen on the network, or the peer
  * has neither a usable name nor an address.
  */
-export function peerLink(own: OwnPage, peer: NamedNode): string | undefined {
+export function peerStatusPageUrl(
+  own: LocalPageAddress,
+  peer: NamedNode,
+): string | undefined {
   const listener = own.listeners.find(({ host }) => !LOOPBACK.test(host ?? ""));
-  const host = [likeOwnHost(own, peer) ?? peer.name, ...peer.addresses].find(
+  const host = [guessPeerHost(own, peer) ?? peer.name, ...peer.addresses].find(
     (each) => HOST_NAME.test(each) || isIPv6(each),
   );
   if (listener === undefined || host === undefined) return undefined;
@@ -30,8 +33,8 @@ export function peerLink(own: OwnPage, peer: NamedNode): string | undefined {
 /**
  * Addresses the peer as the browser addressed this node: by its address on the same ring, or by name in the same domain.
  */
-function likeOwnHost(
-  { node, host }: OwnPage,
+function guessPeerHost(
+  { node, host }: LocalPageAddress,
   peer: NamedNode,
 ): string | undefined {
   if (node === undefined) return undefined;

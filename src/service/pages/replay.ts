@@ -1,16 +1,16 @@
 // Replays the journal into periods: when quorum, the token, each node and each link were up or down. Nothing is assumed
 // about the time in which corosync was not observed.
 import type { StatusDocument } from "../../api/status.ts";
-import { journalUpgrade } from "../../api/upgrade-journal.ts";
-import { ownEvents } from "../../state/history/identity.ts";
+import { createEventUpgrader } from "../../api/upgrade-journal.ts";
+import { eventsOfCurrentIdentity } from "../../state/history/identity.ts";
 import {
   isKnownEvent,
   type KnownEvent,
   type RecordedEvent,
 } from "../../state/quorum/change.ts";
-import { inSteps } from "./steps.ts";
+import { inYieldingBatches } from "./steps.ts";
 
-export type TimelineSubject =
+export type TimelineSeriesKey =
   | "quorum"
   | "token"
   | "qdevice"
@@ -22,46 +22,46 @@ export interface TimeSpan {
   readonly endMs: number;
 }
 
-export interface Periods {
+export interface UpDownPeriods {
   readonly up: readonly TimeSpan[];
   readonly down: readonly TimeSpan[];
 }
 
-interface NearMiss extends TimeSpan {
+interface TokenNearMiss extends TimeSpan {
   readonly count: number;
 }
 
 export interface ReplayedJournal {
-  readonly periodsOf: (subject: TimelineSubject) => Periods;
-  readonly nearMisses: readonly NearMiss[];
+  readonly periodsOf: (subject: TimelineSeriesKey) => UpDownPeriods;
+  readonly nearMisses: readonly TokenNearMiss[];
   readonly unobserved: readonly TimeSpan[];
 }
 
-interface Replay {
+interface ReplayState {
   /** The time range of the timeline. Periods that do not overlap it are discarded. */
   readonly window: TimeSpan;
   readonly nodeIds: readonly number[];
   /** The current up or down state of quorum, token, nodes and links, where known. A gap in observation clears it. */
   readonly states: Map<
-    TimelineSubject,
+    TimelineSeriesKey,
     { readonly isUp: boolean; readonly sinceMs: number }
   >;
   readonly periods: Map<
-    TimelineSubject,
+    TimelineSeriesKey,
     { readonly up: TimeSpan[]; readonly down: TimeSpan[] }
   >;
   /** The keys of `states` that have been up at any time, even before the window. */
-  readonly wereUp: Set<TimelineSubject>;
-  readonly nearMisses: NearMiss[];
+  readonly wereUp: Set<TimelineSeriesKey>;
+  readonly nearMisses: TokenNearMiss[];
   readonly unobserved: TimeSpan[];
   /** The latest period without the token, once it has ended. It counts as a near miss unless it made a node leave. */
-  lastStall?: NearMiss;
+  lastStall?: TokenNearMiss;
   isObserving: boolean;
   /** When `isObserving` last changed. */
   sinceMs: number;
 }
 
-const EVENTS_PER_STEP = 500;
+const EVENTS_PER_BATCH = 500;
 
 /** Computes the up and down periods within `window`, which must end at the time of `status`. */
 export async function replayJournal(
@@ -69,12 +69,12 @@ export async function replayJournal(
   status: StatusDocument,
   window: TimeSpan,
 ): Promise<ReplayedJournal> {
-  const events = ownEvents(
+  const events = eventsOfCurrentIdentity(
     journal.filter(isKnownEvent),
     status.nodeId ?? undefined,
   );
   const nodes = status.quorum?.nodes ?? status.config?.nodes ?? [];
-  const replay: Replay = {
+  const replay: ReplayState = {
     window,
     nodeIds: nodes.map(({ nodeId }) => nodeId),
     states: new Map(),
@@ -85,9 +85,9 @@ export async function replayJournal(
     isObserving: true,
     sinceMs: Date.parse(events[0]?.time ?? status.time),
   };
-  const upgrade = journalUpgrade();
-  for await (const batch of inSteps(events, EVENTS_PER_STEP)) {
-    for (const change of batch) apply(replay, upgrade(change));
+  const upgrade = createEventUpgrader();
+  for await (const batch of inYieldingBatches(events, EVENTS_PER_BATCH)) {
+    for (const change of batch) replayEvent(replay, upgrade(change));
   }
   if (status.quorum === null) {
     markUnobserved(
@@ -96,7 +96,7 @@ export async function replayJournal(
       window.endMs,
     );
   } else {
-    inferFromStatus(replay, status);
+    inferStatesFromStatus(replay, status);
     stopObserving(replay, window.endMs);
   }
   return {
@@ -106,7 +106,7 @@ export async function replayJournal(
   };
 }
 
-function apply(replay: Replay, change: KnownEvent): void {
+function replayEvent(replay: ReplayState, change: KnownEvent): void {
   const atMs = Date.parse(change.time);
   const sinceMs = change.since === undefined ? atMs : Date.parse(change.since);
   const when = { startMs: sinceMs, endMs: atMs };
@@ -123,7 +123,7 @@ function apply(replay: Replay, change: KnownEvent): void {
       applyStateChange(replay, `node ${change.nodeId}`, true, when);
       break;
     case "node-added":
-      forgetFormerNode(replay, `node ${change.nodeId}`, change.isMember, atMs);
+      resetNodeHistory(replay, `node ${change.nodeId}`, change.isMember, atMs);
       break;
     case "qdevice-vote-lost":
     case "qdevice-vote-gained":
@@ -148,7 +148,7 @@ function apply(replay: Replay, change: KnownEvent): void {
       delete replay.lastStall;
       break;
     case "token-back":
-      endStall(replay, atMs);
+      endTokenStall(replay, atMs);
       break;
     case "token-late": {
       // The event is written up to an hour after the late token, so a single one ends after its measured gap. If the
@@ -180,7 +180,7 @@ function apply(replay: Replay, change: KnownEvent): void {
       }
       break;
     case "expected-votes-changed":
-      if (change.to > change.from) forgetAbsenceOfNewNodes(replay, atMs);
+      if (change.to > change.from) resetNeverJoinedNodes(replay, atMs);
       break;
     case "identity-changed":
     case "events-evicted":
@@ -197,9 +197,9 @@ function apply(replay: Replay, change: KnownEvent): void {
 }
 
 /** Clears the history of a node ID, so that a new node does not inherit the periods of a former node with that ID. */
-function forgetFormerNode(
-  replay: Replay,
-  subject: TimelineSubject,
+function resetNodeHistory(
+  replay: ReplayState,
+  subject: TimelineSeriesKey,
   isUp: boolean,
   atMs: number,
 ): void {
@@ -212,15 +212,15 @@ function forgetFormerNode(
  * When expected votes rise, treats nodes that were never members as newly added, so that they do not appear as missing
  * before. Journals of older versions have no `node-added` event to show that.
  */
-function forgetAbsenceOfNewNodes(replay: Replay, atMs: number): void {
+function resetNeverJoinedNodes(replay: ReplayState, atMs: number): void {
   for (const nodeId of replay.nodeIds) {
-    const subject: TimelineSubject = `node ${nodeId}`;
+    const subject: TimelineSeriesKey = `node ${nodeId}`;
     if (!replay.wereUp.has(subject) && replay.states.has(subject))
-      forgetFormerNode(replay, subject, false, atMs);
+      resetNodeHistory(replay, subject, false, atMs);
   }
 }
 
-function endStall(replay: Replay, endMs: number): void {
+function endTokenStall(replay: ReplayState, endMs: number): void {
   const token = replay.states.get("token");
   if (token?.isUp === false) {
     replay.lastStall = { startMs: token.sinceMs, endMs, count: 1 };
@@ -230,7 +230,7 @@ function endStall(replay: Replay, endMs: number): void {
 }
 
 /** Removes the latest token loss from the near misses, because it ended with a node leaving. */
-function discardLastNearMiss(replay: Replay, atMs: number): void {
+function discardLastNearMiss(replay: ReplayState, atMs: number): void {
   setState(replay, "token", true, atMs);
   if (replay.nearMisses.at(-1) === replay.lastStall) replay.nearMisses.pop();
 }
@@ -240,8 +240,8 @@ function discardLastNearMiss(replay: Replay, atMs: number): void {
  * the change happened if it was not observed directly.
  */
 function applyStateChange(
-  replay: Replay,
-  subject: TimelineSubject,
+  replay: ReplayState,
+  subject: TimelineSeriesKey,
   isUp: boolean,
   when: TimeSpan,
 ): void {
@@ -253,8 +253,8 @@ function applyStateChange(
   setState(replay, subject, isUp, when.endMs);
 }
 
-function inferFromStatus(
-  replay: Replay,
+function inferStatesFromStatus(
+  replay: ReplayState,
   { quorum, links }: StatusDocument,
 ): void {
   if (quorum === null) return;
@@ -268,8 +268,8 @@ function inferFromStatus(
 
 /** Sets a state that no event has set, assuming that it has held since observation last began. */
 function inferState(
-  { states, isObserving, sinceMs }: Replay,
-  subject: TimelineSubject,
+  { states, isObserving, sinceMs }: ReplayState,
+  subject: TimelineSeriesKey,
   isUp: boolean,
 ): void {
   if (isObserving && !states.has(subject))
@@ -277,8 +277,8 @@ function inferState(
 }
 
 function setState(
-  replay: Replay,
-  subject: TimelineSubject,
+  replay: ReplayState,
+  subject: TimelineSeriesKey,
   isUp: boolean,
   atMs: number,
 ): void {
@@ -294,8 +294,8 @@ function setState(
 }
 
 function closePeriod(
-  replay: Replay,
-  subject: TimelineSubject,
+  replay: ReplayState,
+  subject: TimelineSeriesKey,
   endMs: number,
 ): void {
   const state = replay.states.get(subject);
@@ -308,7 +308,7 @@ function closePeriod(
   });
 }
 
-function stopObserving(replay: Replay, atMs: number): void {
+function stopObserving(replay: ReplayState, atMs: number): void {
   if (!replay.isObserving) return;
   for (const subject of replay.states.keys())
     closePeriod(replay, subject, atMs);
@@ -318,7 +318,11 @@ function stopObserving(replay: Replay, atMs: number): void {
 }
 
 /** Records that corosync was not observed from `startMs` to `endMs`, and resumes observation at `endMs`. */
-function markUnobserved(replay: Replay, startMs: number, endMs: number): void {
+function markUnobserved(
+  replay: ReplayState,
+  startMs: number,
+  endMs: number,
+): void {
   stopObserving(replay, startMs);
   const { unobserved, sinceMs } = replay;
   // Merge overlapping gaps, because several events can report the same gap, or parts of it.
@@ -333,7 +337,7 @@ function markUnobserved(replay: Replay, startMs: number, endMs: number): void {
 }
 
 function addPeriod<Kept extends TimeSpan>(
-  { window }: Replay,
+  { window }: ReplayState,
   list: Kept[],
   period: Kept,
 ): void {

@@ -19,7 +19,7 @@ import { yieldToEventLoop } from "./steps.ts";
 import { durationText } from "../../text.ts";
 import { DAY_MS, renderTime } from "./time.ts";
 import { withToneSymbol, symbols } from "./tone.ts";
-import { type PageVerdict, verdictOf } from "./verdict.ts";
+import { type PageVerdict, statusPageVerdict } from "./verdict.ts";
 
 interface PageContent {
   readonly status: StatusDocument;
@@ -34,7 +34,7 @@ interface PageContent {
 export async function renderStatusPage(content: PageContent): Promise<string> {
   const { status, events, incidents, nodes, timeline, telemetryPath } = content;
   const nowMs = Date.parse(status.time);
-  const verdict = verdictOf(status);
+  const verdict = statusPageVerdict(status);
   const ownName =
     nodes.find(({ isOwn }) => isOwn)?.name ??
     status.nodeName ??
@@ -91,7 +91,7 @@ function renderVerdict(
       <h1 aria-live="polite">${withToneSymbol(tone, headline)}</h1>
       <p>${detail}</p>
       ${names.length > 0 && html`<p><b>Missing: ${names}</b></p>`}
-      ${renderRecentLoss(status)}
+      ${renderRecentQuorumLoss(status)}
     </div>
     ${help && html`<a class="button" href="${help}">What to do</a>`}
   </section>`;
@@ -100,7 +100,7 @@ function renderVerdict(
 /**
  * Mentions a quorum loss within the last day, because quorum may be back by the time the person on call opens the page.
  */
-function renderRecentLoss({ counters, time }: StatusDocument): Html {
+function renderRecentQuorumLoss({ counters, time }: StatusDocument): Html {
   const ageMs = Date.parse(time) - Date.parse(counters?.lastQuorumLoss ?? "");
   const isRecent = ageMs >= 0 && ageMs < DAY_MS;
   if (!isRecent) return html``;

@@ -10,7 +10,7 @@ export function yieldToEventLoop(): Promise<void> {
 }
 
 /** Yields `size` items at a time, and lets the event loop run before each batch. */
-export async function* inSteps<Item>(
+export async function* inYieldingBatches<Item>(
   items: readonly Item[],
   size: number,
 ): AsyncGenerator<readonly Item[]> {

@@ -12,24 +12,24 @@ export function dayText(ms: number): string {
 }
 
 /** For example "12:00:05". */
-export function clockText(ms: number): string {
+export function timeOfDayText(ms: number): string {
   return dateText(ms).slice(11);
 }
 
 /** "2026-01-31 12:00:05 UTC", which zone.js recognizes in any text. */
-export function timeText(ms: number): string {
+export function utcDateTimeText(ms: number): string {
   return `${dateText(ms)} UTC`;
 }
 
-export function renderTime(ms: number, text = timeText(ms)): Html {
+export function renderTime(ms: number, text = utcDateTimeText(ms)): Html {
   return html`<time
     datetime="${new Date(ms).toISOString()}"
-    title="${timeText(ms)}"
+    title="${utcDateTimeText(ms)}"
     >${text}</time
   >`;
 }
 
 /** Renders a time with its age, unless the clock has been set back since. */
-export function renderPastTime(ms: number, nowMs: number): Html {
+export function renderTimeWithAge(ms: number, nowMs: number): Html {
   return html`${ms <= nowMs && `${durationText(nowMs - ms)} ago, `}${renderTime(ms)}`;
 }

@@ -1,7 +1,7 @@
 // The timeline chart: one bar each for quorum, near misses (late tokens), the quorum device and every node.
 import type { StatusDocument } from "../../api/status.ts";
 import type { RecordedEvent } from "../../state/quorum/change.ts";
-import { type Layer, renderBar } from "./bar.ts";
+import { type BarLayer, renderBar } from "./bar.ts";
 import { type Html, html } from "./html.ts";
 import type { ShownNode } from "./nodes.ts";
 import {
@@ -9,17 +9,17 @@ import {
   type TimeSpan,
   replayJournal,
 } from "./replay.ts";
-import { inSteps } from "./steps.ts";
+import { inYieldingBatches } from "./steps.ts";
 import { durationText } from "../../text.ts";
 import {
-  clockText,
+  timeOfDayText,
   DAY_MS,
   HOUR_MS,
   MINUTE_MS,
-  renderPastTime,
+  renderTimeWithAge,
 } from "./time.ts";
 
-export interface Range {
+export interface TimelineRange {
   /** The value of the parameter `range`. */
   readonly name: string;
   readonly label: string;
@@ -27,43 +27,45 @@ export interface Range {
   readonly tickMs: number;
 }
 
-interface Row {
+interface TimelineRow {
   readonly label: string;
-  readonly layers: readonly Layer[];
+  readonly layers: readonly BarLayer[];
   /** The text beside the bar: the total downtime, or the number of near misses. It is empty if there were none. */
   readonly total: string;
 }
 
-const MINUTES: Range = {
+const TEN_MINUTE_RANGE: TimelineRange = {
   name: "10m",
   label: "10 min",
   lengthMs: 10 * MINUTE_MS,
   tickMs: 2 * MINUTE_MS,
 };
-const HOUR: Range = {
+const ONE_HOUR_RANGE: TimelineRange = {
   name: "1h",
   label: "Hour",
   lengthMs: HOUR_MS,
   tickMs: 15 * MINUTE_MS,
 };
-export const ranges: readonly Range[] = [
-  MINUTES,
-  HOUR,
+export const timelineRanges: readonly TimelineRange[] = [
+  TEN_MINUTE_RANGE,
+  ONE_HOUR_RANGE,
   { name: "1d", label: "Day", lengthMs: DAY_MS, tickMs: 6 * HOUR_MS },
   { name: "1w", label: "Week", lengthMs: 7 * DAY_MS, tickMs: DAY_MS },
 ];
 
-const ROWS_PER_STEP = 2;
+const ROWS_PER_BATCH = 2;
 
 export async function renderTimeline(
   status: StatusDocument,
   nodes: readonly ShownNode[],
   events: readonly RecordedEvent[],
-  chosen: Range | undefined,
+  chosen: TimelineRange | undefined,
 ): Promise<Html> {
   const nowMs = Date.parse(status.time);
   const journalMs = nowMs - Date.parse(events[0]?.time ?? status.time);
-  const range = chosen ?? (journalMs < MINUTES.lengthMs ? MINUTES : HOUR);
+  const range =
+    chosen ??
+    (journalMs < TEN_MINUTE_RANGE.lengthMs ? TEN_MINUTE_RANGE : ONE_HOUR_RANGE);
   const window = { startMs: nowMs - range.lengthMs, endMs: nowMs };
   const past = await replayJournal(events, status, window);
   const rows = [
@@ -73,13 +75,13 @@ export async function renderTimeline(
     ...nodes.map((node) => nodeRow(past, window, node)),
   ];
   const rendered: Html[] = [];
-  for await (const batch of inSteps(rows, ROWS_PER_STEP)) {
+  for await (const batch of inYieldingBatches(rows, ROWS_PER_BATCH)) {
     rendered.push(...batch.map((row) => renderRow(row, window)));
   }
   return html`<div class="heading">
       <h2>Timeline</h2>
       <nav aria-label="Time range">
-        ${ranges.map((each) => html`<a href="?range=${each.name}#timeline" aria-current="${String(each === range)}">${each.label}</a>`)}
+        ${timelineRanges.map((each) => html`<a href="?range=${each.name}#timeline" aria-current="${String(each === range)}">${each.label}</a>`)}
       </nav>
     </div>
     <div class="bars">
@@ -92,11 +94,11 @@ export async function renderTimeline(
       <li class="warning">Blocked, token late, link down</li>
       <li class="unknown">Not observed, out of reach</li>
     </ul>
-    ${renderEviction(events, window)}`;
+    ${renderJournalFullNote(events, window)}`;
 }
 
 /** Says until when events were evicted from the journal, because that time would otherwise look healthy. */
-function renderEviction(
+function renderJournalFullNote(
   events: readonly RecordedEvent[],
   window: TimeSpan,
 ): Html | false {
@@ -106,7 +108,7 @@ function renderEviction(
     untilMs > window.startMs &&
     html`<p class="quiet">
       The journal is full, and lacks link failures and late tokens up to
-      ${renderPastTime(untilMs, window.endMs)}.
+      ${renderTimeWithAge(untilMs, window.endMs)}.
     </p>`
   );
 }
@@ -115,7 +117,7 @@ function quorumRow(
   past: ReplayedJournal,
   window: TimeSpan,
   { quorum }: StatusDocument,
-): Row {
+): TimelineRow {
   const { up, down } = past.periodsOf("quorum");
   const stuck = quorum?.blockedSince
     ? [{ ...window, startMs: Date.parse(quorum.blockedSince) }]
@@ -132,14 +134,14 @@ function quorumRow(
       },
       { fill: "bad", periods: down, title: "No quorum" },
     ],
-    total: totalTime(down, window),
+    total: totalDurationText(down, window),
   };
 }
 
 function nearMissRow(
   { periodsOf, nearMisses, unobserved }: ReplayedJournal,
   { quorum }: StatusDocument,
-): Row {
+): TimelineRow {
   // If the token is not measured, draw the bar as unobserved. An empty bar would suggest that it was never late.
   const isMeasured = quorum?.token !== null;
   const { up, down } = periodsOf("quorum");
@@ -155,7 +157,7 @@ function nearMissRow(
   };
 }
 
-function qdeviceRow(past: ReplayedJournal, window: TimeSpan): Row {
+function qdeviceRow(past: ReplayedJournal, window: TimeSpan): TimelineRow {
   const { up, down } = past.periodsOf("qdevice");
   return {
     label: "QDevice",
@@ -164,7 +166,7 @@ function qdeviceRow(past: ReplayedJournal, window: TimeSpan): Row {
       { fill: "unknown", periods: past.unobserved },
       { fill: "bad", periods: down, title: "Not voting" },
     ],
-    total: totalTime(down, window),
+    total: totalDurationText(down, window),
   };
 }
 
@@ -172,20 +174,22 @@ function nodeRow(
   past: ReplayedJournal,
   window: TimeSpan,
   { nodeId, name, links }: ShownNode,
-): Row {
+): TimelineRow {
   const { up, down } = past.periodsOf(`node ${nodeId}`);
   // While this node lacks quorum, draw the members of its partition as "No quorum". Draw the other nodes as "Out of
   // reach" rather than "Missing", because they may be healthy.
   const inquorate = past.periodsOf("quorum").down;
-  const withoutQuorum = inquorate.filter((each) => isMostlyIn(each, up));
-  const unseen = new Set(down.filter((each) => isMostlyIn(each, inquorate)));
+  const withoutQuorum = inquorate.filter((each) => isMostlyCoveredBy(each, up));
+  const unseen = new Set(
+    down.filter((each) => isMostlyCoveredBy(each, inquorate)),
+  );
   const missing = down.filter((each) => !unseen.has(each));
   return {
     label: name,
     layers: [
       { fill: "good", periods: up },
       { fill: "unknown", periods: past.unobserved },
-      ...links.map(({ link }): Layer => ({
+      ...links.map(({ link }): BarLayer => ({
         fill: "warning",
         periods: past.periodsOf(`link ${link} to ${nodeId}`).down,
         title: `Link ${link} down`,
@@ -194,7 +198,7 @@ function nodeRow(
       { fill: "bad", periods: withoutQuorum, title: "No quorum" },
       { fill: "bad", periods: missing, title: "Missing" },
     ],
-    total: totalTime([...withoutQuorum, ...missing], window),
+    total: totalDurationText([...withoutQuorum, ...missing], window),
   };
 }
 
@@ -202,7 +206,7 @@ function nodeRow(
  * Whether `periods` cover more than half of a time span. Periods of quorum and of membership do not align exactly,
  * because quorum changes only at the end of a membership change.
  */
-function isMostlyIn(
+function isMostlyCoveredBy(
   { startMs, endMs }: TimeSpan,
   periods: readonly TimeSpan[],
 ): boolean {
@@ -214,21 +218,27 @@ function isMostlyIn(
   return sharedMs > (endMs - startMs) / 2;
 }
 
-function totalTime(periods: readonly TimeSpan[], window: TimeSpan): string {
+function totalDurationText(
+  periods: readonly TimeSpan[],
+  window: TimeSpan,
+): string {
   if (periods.length === 0) return "";
   const lengthOf = ({ startMs, endMs }: TimeSpan) =>
     Math.min(endMs, window.endMs) - Math.max(startMs, window.startMs);
   return durationText(periods.reduce((sum, each) => sum + lengthOf(each), 0));
 }
 
-function renderRow({ label, layers, total }: Row, window: TimeSpan): Html {
+function renderRow(
+  { label, layers, total }: TimelineRow,
+  window: TimeSpan,
+): Html {
   return html`<span class="label" title="${label}">${label}</span>
     ${renderBar(label, layers, window)}
     <span class="total">${total}</span>`;
 }
 
 function renderAxis(
-  { lengthMs, tickMs }: Range,
+  { lengthMs, tickMs }: TimelineRange,
   { startMs, endMs }: TimeSpan,
 ): Html {
   const ticks: Html[] = [];
@@ -239,7 +249,7 @@ function renderAxis(
   ) {
     const x = `${((100 * (ms - startMs)) / lengthMs).toFixed(1)}%`;
     const weekday = new Date(ms).toUTCString().slice(0, 3);
-    const text = tickMs < DAY_MS ? clockText(ms).slice(0, 5) : weekday;
+    const text = tickMs < DAY_MS ? timeOfDayText(ms).slice(0, 5) : weekday;
     ticks.push(
       html`<line x1="${x}" x2="${x}" y2="4" /><text x="${x}" y="16"
           >${text}</text

@@ -1,19 +1,22 @@
 // The headline of the status page: the most severe current problem, with a link to its runbook.
 import { worstFinding } from "../../api/health.ts";
 import type { StatusDocument, StatusQuorum } from "../../api/status.ts";
-import { type Effect, meaningOf } from "../../state/health/table.ts";
+import {
+  type FindingEffect,
+  findingDefinitionOf,
+} from "../../state/health/table.ts";
 import { capitalized } from "../../state/health/finding.ts";
-import type { Tone } from "./tone.ts";
+import type { StatusTone } from "./tone.ts";
 
 export interface PageVerdict {
-  readonly tone: Tone;
+  readonly tone: StatusTone;
   readonly headline: string;
   readonly detail: string;
   /** Path of a runbook or a page of the manual. */
   readonly help?: string;
 }
 
-const tones: Readonly<Record<Effect, Tone>> = {
+const toneByEffect: Readonly<Record<FindingEffect, StatusTone>> = {
   outage: "bad",
   fault: "warning",
   risk: "warning",
@@ -22,7 +25,7 @@ const tones: Readonly<Record<Effect, Tone>> = {
   none: "good",
 };
 
-export function verdictOf(status: StatusDocument): PageVerdict {
+export function statusPageVerdict(status: StatusDocument): PageVerdict {
   const { quorum, summary } = status;
   if (quorum === null) {
     return {
@@ -34,12 +37,17 @@ export function verdictOf(status: StatusDocument): PageVerdict {
   }
   const worst = worstFinding(status);
   if (worst === undefined)
-    return { ...judgeExporter(status), detail: marginText(quorum) };
-  const { effect, headline, runbook, isInSummary } = meaningOf(worst);
+    return {
+      ...exporterHealthVerdict(status),
+      detail: toleratedFailuresText(quorum),
+    };
+  const { effect, headline, runbook, isInSummary } = findingDefinitionOf(worst);
   // If the summary covers this finding, show the summary: it omits the tolerated failures while a member may be failing.
-  const state = isInSummary ? `${capitalized(summary)}.` : marginText(quorum);
+  const state = isInSummary
+    ? `${capitalized(summary)}.`
+    : toleratedFailuresText(quorum);
   return {
-    tone: tones[effect],
+    tone: toneByEffect[effect],
     headline: capitalized(headline),
     detail: effect === "outage" ? outageText(quorum) : state,
     help:
@@ -50,7 +58,7 @@ export function verdictOf(status: StatusDocument): PageVerdict {
 }
 
 /** If the cluster is healthy, the headline reports problems of the exporter itself. */
-function judgeExporter({
+function exporterHealthVerdict({
   problems,
 }: StatusDocument): Omit<PageVerdict, "detail"> {
   if (problems.length > 0)
@@ -72,10 +80,12 @@ function outageText(quorum: StatusQuorum): string {
   return `This node sees ${votesText(quorum)}.${others}`;
 }
 
-function marginText(quorum: StatusQuorum): string {
+function toleratedFailuresText(quorum: StatusQuorum): string {
   const { nodeFailuresTolerated: failures } = quorum;
   const margin =
-    failures === 0 ? "no node failure" : counted(failures, "node failure");
+    failures === 0
+      ? "no node failure"
+      : pluralizeCount(failures, "node failure");
   return `The cluster has ${votesText(quorum)}. It tolerates ${margin}.`;
 }
 
@@ -84,9 +94,9 @@ function votesText({
   expectedVotes,
   quorumVotes,
 }: StatusQuorum): string {
-  return `${totalVotes} of ${counted(expectedVotes, "vote")} and needs ${quorumVotes}`;
+  return `${totalVotes} of ${pluralizeCount(expectedVotes, "vote")} and needs ${quorumVotes}`;
 }
 
-function counted(count: number, noun: string): string {
+function pluralizeCount(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -60,14 +60,14 @@ export interface LinkId {
   readonly link: number;
 }
 
-export interface Timers {
+export interface TotemTimeouts {
   readonly tokenMs: number;
   readonly consensusMs: number;
 }
 
 const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 /** Only corosync 2 has this key, from its start on. */
-const COROSYNC_2_KEY = "runtime.totem.pg.mrp.srp.mtt_rx_token";
+const COROSYNC_2_ONLY_KEY = "runtime.totem.pg.mrp.srp.mtt_rx_token";
 
 /** Only these keys of `quorum` are read, because the commands of `quorum.device.heuristics` can contain secrets. */
 const quorumKeys: readonly string[] = [
@@ -126,25 +126,28 @@ export const settingKeys: readonly string[] = [
   "totem.crypto_hash",
   ...quorumKeys,
   ...votequorumKeys,
-  COROSYNC_2_KEY,
+  COROSYNC_2_ONLY_KEY,
   "config.reload_in_progress",
   "config.reload_status",
   "config.reload_error_message",
   "config.totemconfig_reload_in_progress",
 ];
 
-const ENCRYPTED_PACKETS = "stats.knet.handle.tx_crypt_packets";
+const ENCRYPTED_PACKETS_KEY = "stats.knet.handle.tx_crypt_packets";
 const CS_OK = 1;
 
-export function clusterConfig(values: CmapValues): ClusterConfig {
+export function parseClusterConfig(values: CmapValues): ClusterConfig {
   const nodes = configuredNodes(values);
   return {
-    clusterName: text(values, "totem.cluster_name") ?? "",
-    configVersion: number(values, "totem.config_version"),
-    tokenTimeoutSeconds: seconds(values, "runtime.config.totem.token"),
-    consensusTimeoutSeconds: seconds(values, "runtime.config.totem.consensus"),
+    clusterName: cmapString(values, "totem.cluster_name") ?? "",
+    configVersion: cmapNumber(values, "totem.config_version"),
+    tokenTimeoutSeconds: cmapMsAsSeconds(values, "runtime.config.totem.token"),
+    consensusTimeoutSeconds: cmapMsAsSeconds(
+      values,
+      "runtime.config.totem.consensus",
+    ),
     knetPingTimeoutSeconds: longestPingTimeoutSeconds(values),
-    transport: transport(values),
+    transport: totemTransport(values),
     links: linkNumbers(values),
     isAuthenticated: isAuthenticated(values),
     boundAddresses: memberAddresses(values, ownNodeId(values) ?? 0),
@@ -152,8 +155,11 @@ export function clusterConfig(values: CmapValues): ClusterConfig {
     ownNodeId: ownNodeId(values),
     nodes,
     ...(nodes.length === 0 && { discoveredNodes: discoveredNodes(values) }),
-    hasQdevice: text(values, "quorum.device.model") !== undefined,
-    isWaitingForAll: flag(values, "runtime.votequorum.wait_for_all_status"),
+    hasQdevice: cmapString(values, "quorum.device.model") !== undefined,
+    isWaitingForAll: cmapBoolean(
+      values,
+      "runtime.votequorum.wait_for_all_status",
+    ),
     isReloadFailed: isReloadFailed(values),
     quorum: Object.fromEntries(
       Object.entries(values).filter(([key]) =>
@@ -163,9 +169,9 @@ export function clusterConfig(values: CmapValues): ClusterConfig {
   };
 }
 
-export function totemTimers(
+export function totemTimeouts(
   config: ClusterConfig | undefined,
-): Timers | undefined {
+): TotemTimeouts | undefined {
   const { tokenTimeoutSeconds: token, consensusTimeoutSeconds: consensus } =
     config ?? {};
   if (token === undefined || consensus === undefined) return undefined;
@@ -194,12 +200,13 @@ export function totemSettings(
 }
 
 export function isCorosync2(values: CmapValues): boolean {
-  return COROSYNC_2_KEY in values;
+  return COROSYNC_2_ONLY_KEY in values;
 }
 
-export function transport(values: CmapValues): string {
+export function totemTransport(values: CmapValues): string {
   return (
-    text(values, "totem.transport") ?? (isCorosync2(values) ? "udp" : "knet")
+    cmapString(values, "totem.transport") ??
+    (isCorosync2(values) ? "udp" : "knet")
   );
 }
 
@@ -214,7 +221,7 @@ export function memberAddressesKey(values: CmapValues, nodeId: number): string {
   return `${members}.${nodeId}.ip`;
 }
 
-export function nodeIdName(position: number): string {
+export function nodeIdKey(position: number): string {
   return `nodelist.node.${position}.nodeid`;
 }
 
@@ -236,10 +243,11 @@ export function knetLinkKeys(nodeId: number): readonly string[] {
 
 /** The links to other nodes: those of the node list, and those that `knetLinkKeys()` have shown. */
 export function configuredLinks(values: CmapValues): readonly LinkId[] {
-  if (transport(values) !== "knet") return [];
+  if (totemTransport(values) !== "knet") return [];
   const links = new Map<string, LinkId>();
   for (const key of Object.keys(values)) {
-    const id = listedLink(values, key) ?? enabledLink(values, key);
+    const id =
+      linkFromNodeListKey(values, key) ?? linkFromKnetStatsKey(values, key);
     if (id !== undefined && id.nodeId !== ownNodeId(values))
       links.set(`${id.nodeId} ${id.link}`, id);
   }
@@ -248,23 +256,30 @@ export function configuredLinks(values: CmapValues): readonly LinkId[] {
   );
 }
 
-function listedLink(values: CmapValues, key: string): LinkId | undefined {
+function linkFromNodeListKey(
+  values: CmapValues,
+  key: string,
+): LinkId | undefined {
   const [, node, link] =
     /^(nodelist\.node\.\d+)\.ring(\d)_addr$/.exec(key) ?? [];
   if (node === undefined) return undefined;
-  const nodeId = number(values, `${node}.nodeid`);
+  const nodeId = cmapNumber(values, `${node}.nodeid`);
   return nodeId === undefined ? undefined : { nodeId, link: Number(link) };
 }
 
-function enabledLink(values: CmapValues, key: string): LinkId | undefined {
+function linkFromKnetStatsKey(
+  values: CmapValues,
+  key: string,
+): LinkId | undefined {
   const [, nodeId, link] =
     /^stats\.knet\.node(\d+)\.link(\d)\.enabled$/.exec(key) ?? [];
-  if (nodeId === undefined || flag(values, key) !== true) return undefined;
+  if (nodeId === undefined || cmapBoolean(values, key) !== true)
+    return undefined;
   return { nodeId: Number(nodeId), link: Number(link) };
 }
 
-export function pingTimeoutNames(values: CmapValues): readonly string[] {
-  if (transport(values) !== "knet") return [];
+export function pingTimeoutKeys(values: CmapValues): readonly string[] {
+  if (totemTransport(values) !== "knet") return [];
   return linkNumbers(values).map(
     (link) => `runtime.config.totem.interface.${link}.knet_ping_timeout`,
   );
@@ -275,14 +290,14 @@ export function pingTimeoutNames(values: CmapValues): readonly string[] {
  * to encrypt by default.
  */
 export function encryptionKeys(values: CmapValues): readonly string[] {
-  return transport(values) === "knet" ? [ENCRYPTED_PACKETS] : [];
+  return totemTransport(values) === "knet" ? [ENCRYPTED_PACKETS_KEY] : [];
 }
 
 /**
  * Reads the local node's ID from votequorum's key, because `nodelist.local_node_pos` is missing after a failed reload.
  */
 export function ownNodeId(values: CmapValues): number | undefined {
-  return number(values, "runtime.votequorum.this_node_id");
+  return cmapNumber(values, "runtime.votequorum.this_node_id");
 }
 
 export function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
@@ -291,13 +306,13 @@ export function configuredNodes(values: CmapValues): readonly ConfiguredNode[] {
       const [, node] = /^(nodelist\.node\.\d+)\.nodeid$/.exec(key) ?? [];
       if (node === undefined || typeof nodeId === "string") return [];
       const addresses = LINK_NUMBERS.flatMap(
-        (ring) => text(values, `${node}.ring${ring}_addr`) ?? [],
+        (ring) => cmapString(values, `${node}.ring${ring}_addr`) ?? [],
       );
       return [
         {
           nodeId,
-          name: text(values, `${node}.name`) ?? String(nodeId),
-          votes: number(values, `${node}.quorum_votes`) ?? 1,
+          name: cmapString(values, `${node}.name`) ?? String(nodeId),
+          votes: cmapNumber(values, `${node}.quorum_votes`) ?? 1,
           addresses,
         },
       ];
@@ -321,16 +336,18 @@ function linkNumbers(values: CmapValues): readonly number[] {
 }
 
 function isAuthenticated(values: CmapValues): boolean {
-  const hash = text(values, "totem.crypto_hash");
+  const hash = cmapString(values, "totem.crypto_hash");
   if (hash !== undefined) return hash !== "none";
-  const secauth = text(values, "totem.secauth");
+  const secauth = cmapString(values, "totem.secauth");
   if (secauth !== undefined) return secauth === "on";
-  return isCorosync2(values) || flag(values, ENCRYPTED_PACKETS) === true;
+  return (
+    isCorosync2(values) || cmapBoolean(values, ENCRYPTED_PACKETS_KEY) === true
+  );
 }
 
 function longestPingTimeoutSeconds(values: CmapValues): number | undefined {
-  const timeouts = pingTimeoutNames(values).flatMap(
-    (name) => seconds(values, name) ?? [],
+  const timeouts = pingTimeoutKeys(values).flatMap(
+    (name) => cmapMsAsSeconds(values, name) ?? [],
   );
   return timeouts.length > 0 ? Math.max(...timeouts) : undefined;
 }
@@ -340,7 +357,7 @@ function memberAddresses(
   values: CmapValues,
   nodeId: number,
 ): readonly string[] {
-  const addresses = text(values, memberAddressesKey(values, nodeId));
+  const addresses = cmapString(values, memberAddressesKey(values, nodeId));
   return addresses?.match(/(?<=ip\()[^)]+/g) ?? [];
 }
 
@@ -348,33 +365,39 @@ export function isReloadFailed(values: CmapValues): boolean | undefined {
   // corosync 2 does not record the result of a reload.
   if (isCorosync2(values)) return undefined;
   return (
-    (number(values, "config.reload_status") ?? CS_OK) !== CS_OK ||
-    text(values, "config.reload_error_message") !== undefined ||
+    (cmapNumber(values, "config.reload_status") ?? CS_OK) !== CS_OK ||
+    cmapString(values, "config.reload_error_message") !== undefined ||
     // This flag stays 1 if the file could not be parsed. corosync does not update the status then.
-    flag(values, "config.totemconfig_reload_in_progress") === true
+    cmapBoolean(values, "config.totemconfig_reload_in_progress") === true
   );
 }
 
 /** Returns undefined if the key does not exist or is empty. */
-function text(values: CmapValues, key: string): string | undefined {
+function cmapString(values: CmapValues, key: string): string | undefined {
   const value = values[key];
   return typeof value === "string" && value !== "" ? value : undefined;
 }
 
 /** Returns undefined if the key does not exist. */
-export function number(values: CmapValues, key: string): number | undefined {
+export function cmapNumber(
+  values: CmapValues,
+  key: string,
+): number | undefined {
   const value = values[key];
   return typeof value === "number" && Number.isFinite(value)
     ? value
     : undefined;
 }
 
-function seconds(values: CmapValues, key: string): number | undefined {
-  const ms = number(values, key);
+function cmapMsAsSeconds(values: CmapValues, key: string): number | undefined {
+  const ms = cmapNumber(values, key);
   return ms && ms / 1e3;
 }
 
-export function flag(values: CmapValues, key: string): boolean | undefined {
-  const value = number(values, key);
+export function cmapBoolean(
+  values: CmapValues,
+  key: string,
+): boolean | undefined {
+  const value = cmapNumber(values, key);
   return value === undefined ? undefined : value !== 0;
 }

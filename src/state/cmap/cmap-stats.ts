@@ -2,10 +2,10 @@
 import {
   type CmapValues,
   configuredLinks,
-  flag,
+  cmapBoolean,
   isCorosync2,
   type LinkId,
-  number,
+  cmapNumber,
 } from "./cluster-config.ts";
 
 /** How often to read cmap. */
@@ -40,10 +40,10 @@ export interface KnetLink extends LinkId {
   readonly mtuBytes: number | undefined;
   /** The number of pings over which knet averages the latency. */
   readonly latencySamples: number | undefined;
-  readonly pings: Pings | undefined;
+  readonly pings: PingCounts | undefined;
 }
 
-export interface Pings {
+export interface PingCounts {
   readonly sent: number;
   readonly answered: number;
 }
@@ -80,9 +80,13 @@ interface StatsSource {
   readonly lagMs: number;
 }
 
-const COROSYNC_3: StatsSource = { map: "stats", totem: "stats.srp", lagMs: 0 };
+const COROSYNC_3_STATS_SOURCE: StatsSource = {
+  map: "stats",
+  totem: "stats.srp",
+  lagMs: 0,
+};
 /** corosync 2 copies its counters to cmap every 1.5 s. The rest of the lag allows for a late timer. */
-const COROSYNC_2: StatsSource = {
+const COROSYNC_2_STATS_SOURCE: StatsSource = {
   map: "icmap",
   totem: "runtime.totem.pg.mrp.srp",
   lagMs: 2_000,
@@ -113,20 +117,21 @@ const TOTEM_KEYS = [
 ] as const;
 
 const RING_NUMBERS = [0, 1];
-const PAUSES = Array.from(
+const PAUSE_KEY_PREFIXES = Array.from(
   { length: 10 },
   (_, index) => `stats.schedmiss.${index}`,
 );
-export const NEWEST_PAUSE = "stats.schedmiss.0.timestamp";
-export const pauseKeys: readonly string[] = PAUSES.flatMap((pause) => [
-  `${pause}.timestamp`,
-  `${pause}.delay`,
-]);
+export const NEWEST_PAUSE_KEY = "stats.schedmiss.0.timestamp";
+export const pauseKeys: readonly string[] = PAUSE_KEY_PREFIXES.flatMap(
+  (pause) => [`${pause}.timestamp`, `${pause}.delay`],
+);
 /** Until knet has probed a link, it assumes the smallest MTU of IPv4. */
 const UNPROBED_MTU_BYTES = 576;
 
 export function statsSource(config: CmapValues): StatsSource {
-  return isCorosync2(config) ? COROSYNC_2 : COROSYNC_3;
+  return isCorosync2(config)
+    ? COROSYNC_2_STATS_SOURCE
+    : COROSYNC_3_STATS_SOURCE;
 }
 
 /** The key that counts the memberships that totem has formed. */
@@ -136,7 +141,7 @@ export function membershipCountKey(config: CmapValues): string {
 
 export function linkStatKeys(config: CmapValues): readonly string[] {
   return configuredLinks(config)
-    .map(linkPrefix)
+    .map(linkKeyPrefix)
     .flatMap((prefix) => LINK_KEYS.map((key) => `${prefix}.${key}`));
 }
 
@@ -145,31 +150,35 @@ export function totemStatKeys(config: CmapValues): readonly string[] {
   const { totem } = statsSource(config);
   return [
     ...TOTEM_KEYS.map((key) => `${totem}.${key}`),
-    ...(isCorosync2(config) ? RING_NUMBERS.map(faultyRingKey) : [NEWEST_PAUSE]),
+    ...(isCorosync2(config)
+      ? RING_NUMBERS.map(faultyRingKey)
+      : [NEWEST_PAUSE_KEY]),
   ];
 }
 
 /** Returns the counter to watch for each link's next change: `down_count` if the link is up, otherwise `up_count`. */
-export function linkCounters(
+export function linkCountersToWatch(
   links: readonly KnetLink[],
 ): readonly { readonly name: string; readonly value: number }[] {
   return links.map((link) =>
     link.connected
-      ? { name: `${linkPrefix(link)}.down_count`, value: link.downCount }
-      : { name: `${linkPrefix(link)}.up_count`, value: link.upCount },
+      ? { name: `${linkKeyPrefix(link)}.down_count`, value: link.downCount }
+      : { name: `${linkKeyPrefix(link)}.up_count`, value: link.upCount },
   );
 }
 
 /** @param stats the values of `linkStatKeys()` */
-export function knetLinks(
+export function parseKnetLinks(
   config: CmapValues,
   stats: CmapValues,
 ): readonly KnetLink[] {
-  return configuredLinks(config).flatMap((id) => knetLink(id, stats) ?? []);
+  return configuredLinks(config).flatMap(
+    (id) => parseKnetLink(id, stats) ?? [],
+  );
 }
 
 /** @param stats the values of `totemStatKeys()` and `pauseKeys` */
-export function cmapStats(
+export function parseCmapStats(
   links: readonly KnetLink[],
   config: CmapValues,
   stats: CmapValues,
@@ -178,7 +187,7 @@ export function cmapStats(
   return {
     links,
     rings: redundantRings(stats),
-    totem: totemStats(source, stats),
+    totem: parseTotemStats(source, stats),
     pauses: isCorosync2(config) ? undefined : schedulingPauses(stats),
     lagMs: source.lagMs,
   };
@@ -191,17 +200,17 @@ export function findLink<Link extends LinkId>(
   return links?.find((each) => each.nodeId === nodeId && each.link === link);
 }
 
-function linkPrefix({ nodeId, link }: LinkId): string {
+function linkKeyPrefix({ nodeId, link }: LinkId): string {
   return `stats.knet.node${nodeId}.link${link}`;
 }
 
 /** Returns undefined if knet has no such link. */
-function knetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
-  const prefix = linkPrefix(id);
-  const connected = flag(stats, `${prefix}.connected`);
+function parseKnetLink(id: LinkId, stats: CmapValues): KnetLink | undefined {
+  const prefix = linkKeyPrefix(id);
+  const connected = cmapBoolean(stats, `${prefix}.connected`);
   if (connected === undefined) return undefined;
   const value = (key: (typeof LINK_KEYS)[number]) =>
-    number(stats, `${prefix}.${key}`);
+    cmapNumber(stats, `${prefix}.${key}`);
   const latencyMicroseconds = value("latency_ave") ?? 0;
   const mtuBytes = value("mtu") ?? 0;
   const attempts = value("tx_ping_packets");
@@ -236,20 +245,23 @@ function faultyRingKey(ring: number): string {
 
 function redundantRings(stats: CmapValues): readonly RedundantRing[] {
   return RING_NUMBERS.flatMap((ring) => {
-    const isFaulty = flag(stats, faultyRingKey(ring));
+    const isFaulty = cmapBoolean(stats, faultyRingKey(ring));
     return isFaulty === undefined ? [] : [{ ring, isFaulty }];
   });
 }
 
-function totemStats({ totem }: StatsSource, stats: CmapValues): TotemStats {
+function parseTotemStats(
+  { totem }: StatsSource,
+  stats: CmapValues,
+): TotemStats {
   const key = (name: (typeof TOTEM_KEYS)[number]) => `${totem}.${name}`;
   return {
-    tokenLost: number(stats, key("operational_token_lost")),
-    consensusTimeouts: number(stats, key("consensus_timeouts")),
-    gathers: number(stats, key("gather_entered")),
-    retransmits: number(stats, key("mcast_retx")),
-    messagesReceived: number(stats, key("mcast_rx")),
-    firewallEnabledOrNicFailure: flag(
+    tokenLost: cmapNumber(stats, key("operational_token_lost")),
+    consensusTimeouts: cmapNumber(stats, key("consensus_timeouts")),
+    gathers: cmapNumber(stats, key("gather_entered")),
+    retransmits: cmapNumber(stats, key("mcast_retx")),
+    messagesReceived: cmapNumber(stats, key("mcast_rx")),
+    firewallEnabledOrNicFailure: cmapBoolean(
       stats,
       key("firewall_enabled_or_nic_failure"),
     ),
@@ -257,9 +269,9 @@ function totemStats({ totem }: StatsSource, stats: CmapValues): TotemStats {
 }
 
 function schedulingPauses(stats: CmapValues): readonly SchedulingPause[] {
-  return PAUSES.flatMap((pause) => {
-    const realtimeMs = number(stats, `${pause}.timestamp`);
-    const delayMs = number(stats, `${pause}.delay`);
+  return PAUSE_KEY_PREFIXES.flatMap((pause) => {
+    const realtimeMs = cmapNumber(stats, `${pause}.timestamp`);
+    const delayMs = cmapNumber(stats, `${pause}.delay`);
     if (realtimeMs === undefined || delayMs === undefined) return [];
     return [{ realtimeMs, delaySeconds: delayMs / 1e3 }];
   });

@@ -1,6 +1,6 @@
 // How the token is observed: by sampling the counter of received tokens. corosync's own
 // `time_since_token_last_received` is renewed only every 1.5 s, and is wrong after 49.7 days of uptime or a clear.
-import { type CmapValues, number } from "./cluster-config.ts";
+import { type CmapValues, cmapNumber } from "./cluster-config.ts";
 import {
   type CmapName,
   membershipCountKey,
@@ -12,7 +12,7 @@ import type { Instant } from "../../instant.ts";
  * Tells native/cmap.cc which keys to sample. The first key is the counter of received tokens. No sample is reported while
  * that counter keeps rising and the other keys stay the same.
  */
-export interface Sampling {
+export interface TokenSamplingOptions {
   readonly map: CmapName;
   readonly names: readonly string[];
   /**
@@ -53,21 +53,23 @@ export interface TokenSample {
 
 const SAMPLES_PER_TIMEOUT = 20;
 /** This is the sampling interval for the default token timeout. Shorter ones would cost too much CPU time. */
-const SHORTEST_INTERVAL_MS = 150;
-const LONGEST_INTERVAL_MS = 1_000;
+const MIN_SAMPLE_INTERVAL_MS = 150;
+const MAX_SAMPLE_INTERVAL_MS = 1_000;
 /** An idle ring holds the token for `totem.hold` (by default 19% of the timeout). Allow this multiple of that time. */
-const HOLD_TOLERANCE = 1.25;
+const TOKEN_HOLD_FACTOR = 1.25;
 
 /** Returns undefined if the token timeout is unknown. */
-export function tokenSampling(config: CmapValues): Sampling | undefined {
-  const timeoutMs = number(config, "runtime.config.totem.token");
+export function tokenSamplingOptions(
+  config: CmapValues,
+): TokenSamplingOptions | undefined {
+  const timeoutMs = cmapNumber(config, "runtime.config.totem.token");
   if (timeoutMs === undefined) return undefined;
-  const holdMs = number(config, "runtime.config.totem.hold") ?? 0;
+  const holdMs = cmapNumber(config, "runtime.config.totem.hold") ?? 0;
   const { map, totem, lagMs } = statsSource(config);
   const usefulMs = Math.max(
     timeoutMs / SAMPLES_PER_TIMEOUT,
     lagMs / 4,
-    SHORTEST_INTERVAL_MS,
+    MIN_SAMPLE_INTERVAL_MS,
   );
   return {
     map,
@@ -79,20 +81,20 @@ export function tokenSampling(config: CmapValues): Sampling | undefined {
       `${totem}.operational_token_lost`,
     ],
     signal: `${totem}.gather_entered`,
-    intervalMs: Math.min(usefulMs, LONGEST_INTERVAL_MS),
-    restMs: Math.max(timeoutMs / 4, holdMs * HOLD_TOLERANCE) + lagMs,
+    intervalMs: Math.min(usefulMs, MAX_SAMPLE_INTERVAL_MS),
+    restMs: Math.max(timeoutMs / 4, holdMs * TOKEN_HOLD_FACTOR) + lagMs,
   };
 }
 
 /** Returns undefined if a counter is missing. */
-export function tokenSample(
+export function parseTokenSample(
   config: CmapValues,
   { values, movedAt, stillMs, isStalled }: RawTokenSample,
 ): TokenSample | undefined {
   const { totem, lagMs } = statsSource(config);
-  const memberships = number(values, membershipCountKey(config));
-  const gathers = number(values, `${totem}.gather_entered`);
-  const timeouts = number(values, `${totem}.operational_token_lost`);
+  const memberships = cmapNumber(values, membershipCountKey(config));
+  const gathers = cmapNumber(values, `${totem}.gather_entered`);
+  const timeouts = cmapNumber(values, `${totem}.operational_token_lost`);
   if (
     memberships === undefined ||
     gathers === undefined ||

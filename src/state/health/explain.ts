@@ -9,20 +9,20 @@ import {
   lacksQdeviceVote,
 } from "../quorum/current.ts";
 import { type Finding, findingText } from "./finding.ts";
-import { displayName, distinctName } from "../quorum/names.ts";
+import { displayName, nameWithIdIfAmbiguous } from "../quorum/names.ts";
 import { quorumFindings } from "./quorum-findings.ts";
 import { ringFindings } from "./ring-findings.ts";
-import { outages } from "./outages.ts";
+import { outageFindings } from "./outages.ts";
 import {
-  type Absence,
-  type Redundancy,
+  type MissingNodesReason,
+  type RedundancyFacts,
   redundancyFindings,
 } from "./redundancy-findings.ts";
-import { type FindingCode, worstFirst } from "./table.ts";
+import { type FindingCode, sortFindingsWorstFirst } from "./table.ts";
 import type { State } from "../quorum/state.ts";
 
 /** For example "quorate, 4 of 5 votes, tolerates 1 failure" or "no quorum, 2 of 5 votes, 3 needed". */
-export function summary(quorum: CurrentQuorum): string {
+export function quorumSummaryText(quorum: CurrentQuorum): string {
   const { quorate, totalVotes, expectedVotes, neededVotes } = quorum;
   const votes = `${totalVotes} of ${expectedVotes} votes`;
   if (!quorate) return `no quorum, ${votes}, ${neededVotes} needed`;
@@ -43,13 +43,13 @@ export function summary(quorum: CurrentQuorum): string {
 }
 
 /** Names of the nodes that are not members of this partition. */
-export function missing({ nodes }: CurrentQuorum): readonly string[] {
+export function nonMemberNames({ nodes }: CurrentQuorum): readonly string[] {
   return nodes
     .filter((node) => !isMember(node))
-    .map((node) => distinctName(node, nodes));
+    .map((node) => nameWithIdIfAmbiguous(node, nodes));
 }
 
-export function missingIds({ nodes }: CurrentQuorum): readonly number[] {
+export function nonMemberIds({ nodes }: CurrentQuorum): readonly number[] {
   return nodes.filter((node) => !isMember(node)).map(({ nodeId }) => nodeId);
 }
 
@@ -57,15 +57,18 @@ export function missingIds({ nodes }: CurrentQuorum): readonly number[] {
  * Everything that this node has noticed, the worst first.
  * @param absences what the journal says about the missing nodes
  */
-export function findings(
+export function detectAllFindings(
   state: State,
   quorum: CurrentQuorum,
   now: Instant,
-  absences: readonly Absence[] = [],
+  absences: readonly MissingNodesReason[] = [],
 ): readonly Finding<FindingCode>[] {
-  return worstFirst([
-    ...outages(quorum),
-    ...redundancyFindings({ ...redundancyOf(state, quorum, now), absences }),
+  return sortFindingsWorstFirst([
+    ...outageFindings(quorum),
+    ...redundancyFindings({
+      ...collectRedundancyFacts(state, quorum, now),
+      absences,
+    }),
     ...findingsAboutQuorum(state, quorum, now, absences),
     ...ringFindings(state, quorum, now),
   ]);
@@ -75,7 +78,7 @@ export function findings(
  * The findings about quorum as text. Those about the ring are left out, because their figures would change an alert every
  * second.
  */
-export function causes(
+export function quorumFindingTexts(
   state: State,
   quorum: CurrentQuorum,
   now: Instant,
@@ -87,18 +90,18 @@ function findingsAboutQuorum(
   state: State,
   quorum: CurrentQuorum,
   now: Instant,
-  absences: readonly Absence[],
+  absences: readonly MissingNodesReason[],
 ): readonly Finding<FindingCode>[] {
   const config = currentConfig(state, now);
   const stats = currentStats(state, now);
   return quorumFindings({ state, quorum, config, stats, absences });
 }
 
-function redundancyOf(
+function collectRedundancyFacts(
   state: State,
   quorum: CurrentQuorum,
   now: Instant,
-): Omit<Redundancy, "absences"> {
+): Omit<RedundancyFacts, "absences"> {
   const { config } = state;
   // corosync does not know the votes of a node that never joined.
   const configuredVotes = new Map(

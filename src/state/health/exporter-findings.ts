@@ -9,12 +9,12 @@ type Findings = readonly Finding<FindingCode>[];
  * Warn about a certificate this long before it expires. The alert VotequorumCertificateExpiring uses the same threshold,
  * and also the one below.
  */
-const RENEW_WITHIN_MS = 14 * 86_400_000;
+const CERT_EXPIRY_WARNING_MS = 14 * 86_400_000;
 /**
  * Tools renew a certificate when a third of its lifetime is left. Warning at a quarter keeps short-lived certificates
  * from raising false alarms.
  */
-const RENEW_WITHIN_LIFETIME = 1 / 4;
+const CERT_WARNING_LIFETIME_SHARE = 1 / 4;
 
 export interface Certificate {
   /** For example "server certificate", or "client certificate for https://am1:9093". */
@@ -23,7 +23,7 @@ export interface Certificate {
   readonly notAfterMs: number;
 }
 
-interface LastRequest {
+interface ReceiverLastResult {
   readonly kind: string;
   readonly name: string;
   readonly error: string | null;
@@ -40,7 +40,9 @@ export function configFindings(problems: readonly string[]): Findings {
   );
 }
 
-export function receiverFindings(receivers: readonly LastRequest[]): Findings {
+export function receiverFindings(
+  receivers: readonly ReceiverLastResult[],
+): Findings {
   return toFindings(
     receivers
       .filter(({ error }) => error !== null)
@@ -61,7 +63,7 @@ export function isDueForRenewal(
   const lifetimeMs = notAfterMs - notBeforeMs;
   return (
     notAfterMs - realtimeMs <
-    Math.min(RENEW_WITHIN_MS, lifetimeMs * RENEW_WITHIN_LIFETIME)
+    Math.min(CERT_EXPIRY_WARNING_MS, lifetimeMs * CERT_WARNING_LIFETIME_SHARE)
   );
 }
 
@@ -82,7 +84,7 @@ export function certificateFindings(
   );
 }
 
-export function exporterSilent(
+export function silentExporterFindings(
   nodeName: string,
   forMs: number,
   reason: string,

@@ -3,20 +3,20 @@ import type { CurrentQuorum } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 
-export const noQuorum: DetectedFinding = {
+export const noQuorumFinding: DetectedFinding = {
   code: "no-quorum",
   message: "Without quorum, services are blocked and the node may be fenced.",
   nextSteps: [],
 };
 
-export const membershipStuck: DetectedFinding = {
+export const membershipStuckFinding: DetectedFinding = {
   code: "membership-stuck",
   message:
     "Membership usually gets stuck because corosync hangs on a node, or because two nodes cannot reach each other while others reach both.",
   nextSteps: ['Run "votequorum-exporter status --cluster" to find them.'],
 };
 
-const quorumPending: DetectedFinding = {
+const quorumPendingFinding: DetectedFinding = {
   code: "quorum-pending",
   message:
     "Membership is changing, and this node has too few votes so far. corosync reports the old quorum until the change is complete.",
@@ -24,19 +24,21 @@ const quorumPending: DetectedFinding = {
 };
 
 /** The outages, the worst first. Empty if the cluster works. */
-export function outages(
+export function outageFindings(
   quorum: CurrentQuorum,
 ): readonly Finding<FindingCode>[] {
   const { quorate, blockedSince, isQuorumPending } = quorum;
   return toFindings([
-    quorate ? undefined : noQuorum,
-    quorate && blockedSince !== undefined ? membershipStuck : undefined,
-    tokenLost(quorum),
-    isQuorumPending ? quorumPending : undefined,
+    quorate ? undefined : noQuorumFinding,
+    quorate && blockedSince !== undefined ? membershipStuckFinding : undefined,
+    detectTokenLost(quorum),
+    isQuorumPending ? quorumPendingFinding : undefined,
   ]);
 }
 
-function tokenLost({ token }: CurrentQuorum): DetectedFinding | undefined {
+function detectTokenLost({
+  token,
+}: CurrentQuorum): DetectedFinding | undefined {
   if (token?.state !== "lost") return undefined;
   return {
     code: "token-lost",
@@ -46,7 +48,7 @@ function tokenLost({ token }: CurrentQuorum): DetectedFinding | undefined {
 }
 
 /** Whether there is an early sign of failure: a membership change, an overdue token or an unreachable member. */
-export function mayBeFailing({
+export function hasEarlyFailureSigns({
   isSyncing,
   token,
   unreachable,

@@ -8,7 +8,10 @@ import {
   lacksQdeviceVote,
 } from "../quorum/current.ts";
 import type { Finding } from "./finding.ts";
-import { type Absence, isStopped } from "./redundancy-findings.ts";
+import {
+  type MissingNodesReason,
+  wasNodeStoppedCleanly,
+} from "./redundancy-findings.ts";
 import { transportAdvice } from "./transport.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import {
@@ -17,9 +20,9 @@ import {
   isQdeviceVoting,
 } from "../quorum/flags.ts";
 import {
-  configuredVotes,
-  listedVotes,
-  mayHoldLastVote,
+  configuredExpectedVotes,
+  nodeListVotes,
+  mayVoteWithoutQnetd,
 } from "../quorum/margin.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
@@ -30,42 +33,42 @@ interface QuorumFacts {
   /** `config` and `stats` are undefined unless they are current. */
   readonly config: ClusterConfig | undefined;
   readonly stats: CmapStats | undefined;
-  readonly absences: readonly Absence[];
+  readonly absences: readonly MissingNodesReason[];
 }
 
-type Detection = DetectedFinding | undefined;
+type OptionalFinding = DetectedFinding | undefined;
 
 /** Commands of version 0.1.0 recognize the finding by this exact text. */
-export const RELOAD_REFUSED =
+export const RELOAD_REFUSED_MESSAGE =
   'corosync refused the last reload of corosync.conf, and may not start with it: see "corosync -t" and its log.';
 
 /** A scheduling pause of corosync within this time of a quorum loss is reported as the reason for the loss. */
-const PAUSE_WINDOW_MS = 60_000;
+const PAUSE_NEAR_QUORUM_LOSS_MS = 60_000;
 const QNETD_PORT = 5403;
 
 export function quorumFindings(
   facts: QuorumFacts,
 ): readonly Finding<FindingCode>[] {
   return toFindings([
-    noConsensus(facts),
-    nodeUnlisted(facts),
-    reloadRefused(facts),
-    boundToLoopback(facts),
-    neverJoined(facts),
-    expectedVotesOverridden(facts),
-    expectedVotesLowered(facts),
-    twoNodeMisused(facts),
-    quorumRaised(facts),
-    corosyncPaused(facts),
-    waitingForAll(facts),
-    qdeviceNotRunning(facts) ?? qdeviceNotVoting(facts),
-    qdeviceNotVotingForPeers(facts),
-    qdeviceUnconfirmed(facts),
-    qdeviceNeeded(facts),
+    detectNoConsensus(facts),
+    detectOwnNodeUnlisted(facts),
+    detectReloadRefused(facts),
+    detectBoundToLoopback(facts),
+    detectNeverJoinedNodes(facts),
+    detectExpectedVotesOverride(facts),
+    detectExpectedVotesLowered(facts),
+    detectTwoNodeMisuse(facts),
+    detectQuorumAboveMajority(facts),
+    detectCorosyncPaused(facts),
+    detectWaitingForAll(facts),
+    detectQdeviceNotRunning(facts) ?? detectQdeviceNotVoting(facts),
+    detectPeersWithoutQdeviceVote(facts),
+    detectUnconfirmedQdeviceVote(facts),
+    detectQuorumNeedsQdevice(facts),
   ]);
 }
 
-function noConsensus({ stats, config }: QuorumFacts): Detection {
+function detectNoConsensus({ stats, config }: QuorumFacts): OptionalFinding {
   if (stats?.totem.firewallEnabledOrNicFailure !== true) return undefined;
   return {
     code: "no-consensus",
@@ -78,7 +81,7 @@ function noConsensus({ stats, config }: QuorumFacts): Detection {
   };
 }
 
-function nodeUnlisted({ state }: QuorumFacts): Detection {
+function detectOwnNodeUnlisted({ state }: QuorumFacts): OptionalFinding {
   if (!state.isUnlisted) return undefined;
   return {
     code: "node-unlisted",
@@ -89,16 +92,19 @@ function nodeUnlisted({ state }: QuorumFacts): Detection {
   };
 }
 
-function reloadRefused({ config }: QuorumFacts): Detection {
+function detectReloadRefused({ config }: QuorumFacts): OptionalFinding {
   if (config?.isReloadFailed !== true) return undefined;
   return {
     code: "reload-refused",
-    message: RELOAD_REFUSED,
+    message: RELOAD_REFUSED_MESSAGE,
     nextSteps: [],
   };
 }
 
-function boundToLoopback({ config, quorum }: QuorumFacts): Detection {
+function detectBoundToLoopback({
+  config,
+  quorum,
+}: QuorumFacts): OptionalFinding {
   // Ignore a loopback address if other nodes are members: cmap can still show it after corosync has bound to
   // the right address.
   if (quorum.nodes.filter(isMember).length > 1) return undefined;
@@ -120,15 +126,15 @@ function boundToLoopback({ config, quorum }: QuorumFacts): Detection {
  * Reports the nodes that this corosync process has never seen. Nodes that were stopped cleanly according to the journal,
  * which can reach further back, are left out.
  */
-function neverJoined({
+function detectNeverJoinedNodes({
   state: { config },
   quorum,
   absences,
-}: QuorumFacts): Detection {
+}: QuorumFacts): OptionalFinding {
   const names = quorum.nodes
     .filter(
       ({ nodeId, votes }) =>
-        votes === undefined && !isStopped(absences, nodeId),
+        votes === undefined && !wasNodeStoppedCleanly(absences, nodeId),
     )
     .map(({ nodeId }) => displayName(config, nodeId));
   if (names.length === 0) return undefined;
@@ -150,13 +156,13 @@ function neverJoined({
  * Reports an `expected_votes` in corosync.conf that differs from the votes of the node list, which it overrides. If it is
  * too low, two partitions that start without a connection both get quorum.
  */
-function expectedVotesOverridden({
+function detectExpectedVotesOverride({
   config,
   quorum: { flags },
-}: QuorumFacts): Detection {
+}: QuorumFacts): OptionalFinding {
   if (config === undefined || config.hasQdevice) return undefined;
-  const listed = listedVotes(config);
-  const expected = configuredVotes(config);
+  const listed = nodeListVotes(config);
+  const expected = configuredExpectedVotes(config);
   if (listed === 0 || expected === listed) return undefined;
   const needed = hasFlag(flags, "wait_for_all")
     ? expected
@@ -179,14 +185,14 @@ function expectedVotesOverridden({
  * Reports expected votes that are lower than corosync.conf specifies. The comparison leaves out the votes of a quorum
  * device, because corosync may not expect them until they have been cast.
  */
-function expectedVotesLowered({
+function detectExpectedVotesLowered({
   state,
   config,
   quorum,
-}: QuorumFacts): Detection {
+}: QuorumFacts): OptionalFinding {
   const { expectedVotes, flags } = quorum;
   if (config === undefined || adaptsExpectedVotes(flags)) return undefined;
-  const configured = configuredVotes(config);
+  const configured = configuredExpectedVotes(config);
   // When a node is removed, expected votes drop before the exporter reads the shorter node list. To avoid a false
   // finding, require that they were already too low at the last read of the configuration.
   const { expectedVotesAtConfig = configured } = state;
@@ -201,7 +207,7 @@ function expectedVotesLowered({
   };
 }
 
-function twoNodeMisused({ config, quorum }: QuorumFacts): Detection {
+function detectTwoNodeMisuse({ config, quorum }: QuorumFacts): OptionalFinding {
   const nodeCount = config?.nodes.length ?? 0;
   if (!hasFlag(quorum.flags, "two_node") || nodeCount <= 2) return undefined;
   return {
@@ -218,7 +224,7 @@ function twoNodeMisused({ config, quorum }: QuorumFacts): Detection {
  * Reports that quorum needs more than a majority of the expected votes. A node that started with a longer node list
  * causes this at the next membership change.
  */
-function quorumRaised({ quorum }: QuorumFacts): Detection {
+function detectQuorumAboveMajority({ quorum }: QuorumFacts): OptionalFinding {
   const { quorumVotes, expectedVotes, highestExpectedVotes } = quorum;
   const usualVotes = majorityOf(expectedVotes);
   if (quorumVotes <= usualVotes) return undefined;
@@ -231,11 +237,15 @@ function quorumRaised({ quorum }: QuorumFacts): Detection {
   };
 }
 
-function corosyncPaused({ state, quorum, stats }: QuorumFacts): Detection {
+function detectCorosyncPaused({
+  state,
+  quorum,
+  stats,
+}: QuorumFacts): OptionalFinding {
   const { lastQuorumLossMs } = state.counters;
   const pause = stats?.pauses?.find(
     ({ realtimeMs }) =>
-      Math.abs(realtimeMs - lastQuorumLossMs) < PAUSE_WINDOW_MS,
+      Math.abs(realtimeMs - lastQuorumLossMs) < PAUSE_NEAR_QUORUM_LOSS_MS,
   );
   if (quorum.quorate || pause === undefined) return undefined;
   return {
@@ -245,7 +255,7 @@ function corosyncPaused({ state, quorum, stats }: QuorumFacts): Detection {
   };
 }
 
-function waitingForAll({ quorum }: QuorumFacts): Detection {
+function detectWaitingForAll({ quorum }: QuorumFacts): OptionalFinding {
   if (quorum.quorate || !hasFlag(quorum.flags, "wait_for_all"))
     return undefined;
   return {
@@ -260,10 +270,10 @@ function waitingForAll({ quorum }: QuorumFacts): Detection {
  * A quorum device that is configured but not registered means that corosync-qdevice is not running, because it registers
  * at its start. This misses a killed corosync-qdevice, which stays registered.
  */
-function qdeviceNotRunning({
+function detectQdeviceNotRunning({
   config,
   quorum: { qdevice },
-}: QuorumFacts): Detection {
+}: QuorumFacts): OptionalFinding {
   if (config?.hasQdevice !== true || qdevice.isRegistered) return undefined;
   return {
     code: "qdevice-not-running",
@@ -273,10 +283,10 @@ function qdeviceNotRunning({
   };
 }
 
-function qdeviceNotVoting({
+function detectQdeviceNotVoting({
   config,
   quorum: { qdevice },
-}: QuorumFacts): Detection {
+}: QuorumFacts): OptionalFinding {
   if (config?.hasQdevice !== true || qdevice.castsVote) return undefined;
   const host = config.quorum["quorum.device.net.host"] ?? "its host";
   const port = config.quorum["quorum.device.net.port"] ?? QNETD_PORT;
@@ -294,7 +304,10 @@ function qdeviceNotVoting({
 }
 
 /** Reports members that lack the quorum device's vote, except during a sync, when nodes get that vote one by one. */
-function qdeviceNotVotingForPeers({ state, quorum }: QuorumFacts): Detection {
+function detectPeersWithoutQdeviceVote({
+  state,
+  quorum,
+}: QuorumFacts): OptionalFinding {
   if (!isQdeviceVoting(quorum.flags) || quorum.isSyncing) return undefined;
   const peers = quorum.nodes.filter(lacksQdeviceVote);
   if (peers.length === 0) return undefined;
@@ -310,11 +323,11 @@ function qdeviceNotVotingForPeers({ state, quorum }: QuorumFacts): Detection {
   };
 }
 
-function qdeviceUnconfirmed({
+function detectUnconfirmedQdeviceVote({
   config,
   quorum: { flags },
-}: QuorumFacts): Detection {
-  if (!isQdeviceVoting(flags) || !mayHoldLastVote(flags, config))
+}: QuorumFacts): OptionalFinding {
+  if (!isQdeviceVoting(flags) || !mayVoteWithoutQnetd(flags, config))
     return undefined;
   return {
     code: "qdevice-unconfirmed",
@@ -324,7 +337,7 @@ function qdeviceUnconfirmed({
   };
 }
 
-function qdeviceNeeded({ quorum }: QuorumFacts): Detection {
+function detectQuorumNeedsQdevice({ quorum }: QuorumFacts): OptionalFinding {
   const { quorate, flags, totalVotes, quorumVotes, qdevice } = quorum;
   if (!quorate || !isQdeviceVoting(flags)) return undefined;
   if (totalVotes - qdevice.votes >= quorumVotes) return undefined;

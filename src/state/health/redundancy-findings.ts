@@ -5,7 +5,7 @@ import type { Finding } from "./finding.ts";
 import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 
 /** The input of the redundancy checks. It is limited to facts that every exporter version reports in its status. */
-export interface Redundancy {
+export interface RedundancyFacts {
   readonly quorate: boolean;
   readonly nodeFailuresTolerated: number;
   readonly isQdeviceMissing: boolean;
@@ -21,21 +21,21 @@ export interface Redundancy {
     readonly connected: boolean;
   }[];
   /** What the journal says about the missing nodes, if anything. */
-  readonly absences: readonly Absence[];
+  readonly absences: readonly MissingNodesReason[];
   /** Expected votes of nodes that are not in `nodes`. Each counts as one voter. */
   readonly unknownVotes: number;
 }
 
 /** Why some nodes are missing. */
-export interface Absence {
+export interface MissingNodesReason {
   readonly nodeIds: readonly number[];
   readonly message: string;
   /** Whether the nodes left as after a clean stop, so that the network is not suspected. */
   readonly isStopped: boolean;
 }
 
-export function isStopped(
-  absences: readonly Absence[],
+export function wasNodeStoppedCleanly(
+  absences: readonly MissingNodesReason[],
   nodeId: number,
 ): boolean {
   return absences.some(
@@ -47,16 +47,18 @@ export function isStopped(
 const MISSING_VOTERS_AT_RISK = 2;
 
 export function redundancyFindings(
-  facts: Redundancy,
+  facts: RedundancyFacts,
 ): readonly Finding<FindingCode>[] {
   return toFindings([
-    ...nodesMissing(facts),
-    noMargin(facts),
-    ...linksDown(facts),
+    ...detectMissingNodes(facts),
+    detectNoFailureTolerated(facts),
+    ...detectLinksDown(facts),
   ]);
 }
 
-function nodesMissing(facts: Redundancy): readonly DetectedFinding[] {
+function detectMissingNodes(
+  facts: RedundancyFacts,
+): readonly DetectedFinding[] {
   const { nodes, absences, unknownVotes } = facts;
   const explainedIds = absences.flatMap(({ nodeIds }) => nodeIds);
   const unexplained = nodes.filter(
@@ -81,7 +83,9 @@ function nodesMissing(facts: Redundancy): readonly DetectedFinding[] {
   }));
 }
 
-function noMargin(facts: Redundancy): DetectedFinding | undefined {
+function detectNoFailureTolerated(
+  facts: RedundancyFacts,
+): DetectedFinding | undefined {
   const { quorate, nodeFailuresTolerated, nodes, isQdeviceMissing } = facts;
   if (!quorate || nodeFailuresTolerated > 0) return undefined;
   const missingVoters =
@@ -106,7 +110,10 @@ function noMargin(facts: Redundancy): DetectedFinding | undefined {
 }
 
 /** Reports failed links to members that still have a working link. `member-unreachable` covers members without any. */
-function linksDown({ nodes, links }: Redundancy): readonly DetectedFinding[] {
+function detectLinksDown({
+  nodes,
+  links,
+}: RedundancyFacts): readonly DetectedFinding[] {
   const linksTo = groupBy(links, ({ nodeId }) => nodeId);
   const down = nodes.flatMap(({ nodeId, name, isMember }) => {
     const toNode = linksTo.get(nodeId) ?? [];

@@ -1,10 +1,10 @@
 // What this node can tell about the token and the network: failures that votequorum has not noticed yet, and early signs.
 import {
-  constantRetransmits,
+  abnormalRetransmitCount,
   type DegradationSign,
   isRetransmitStorm,
-  type JudgedLink,
-  judgeLinks,
+  type LinkAssessment,
+  assessLinks,
   LOSS_WINDOW_MS,
 } from "../ring/degradation.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
@@ -16,9 +16,9 @@ import { type DetectedFinding, type FindingCode, toFindings } from "./table.ts";
 import { lossRatio } from "../ring/link-quality.ts";
 import { displayName } from "../quorum/names.ts";
 import type { State } from "../quorum/state.ts";
-import { lateInLastHour } from "../ring/token-gaps.ts";
+import { lateTokensInLastHour } from "../ring/token-gaps.ts";
 
-type Detection = DetectedFinding | undefined;
+type OptionalFinding = DetectedFinding | undefined;
 
 /**
  * This is the threshold of the alert CorosyncTokenLate. Fewer late tokens can come from the failover of a redundant link.
@@ -34,23 +34,23 @@ export function ringFindings(
 ): readonly Finding<FindingCode>[] {
   const stats = currentStats(state, now);
   const links =
-    stats === undefined ? [] : judgeLinks(state, LOSS_WINDOW_MS, now);
+    stats === undefined ? [] : assessLinks(state, LOSS_WINDOW_MS, now);
   const showing = (sign: DegradationSign) =>
     links.filter(({ signs }) => signs.includes(sign));
   return toFindings([
-    tokenOverdue(quorum),
-    memberUnreachable(quorum.unreachable),
-    ringFaulty(stats),
-    tokenLate(state, now),
-    linkLoss(state, showing("loss")),
-    linkSlow(state, showing("latency")),
-    retransmits(state, now),
-    retransmitStorm(state, now),
-    mtuDiffers(state, showing("mtu")),
+    detectTokenOverdue(quorum),
+    detectUnreachableMembers(quorum.unreachable),
+    detectFaultyRings(stats),
+    detectLateTokens(state, now),
+    detectLinkPacketLoss(state, showing("loss")),
+    detectSlowLinks(state, showing("latency")),
+    detectRetransmits(state, now),
+    detectRetransmitStorm(state, now),
+    detectMtuMismatch(state, showing("mtu")),
   ]);
 }
 
-function tokenOverdue({ token }: CurrentQuorum): Detection {
+function detectTokenOverdue({ token }: CurrentQuorum): OptionalFinding {
   if (token?.state !== "overdue") return undefined;
   return {
     code: "token-overdue",
@@ -59,7 +59,9 @@ function tokenOverdue({ token }: CurrentQuorum): Detection {
   };
 }
 
-export function memberUnreachable(unreachable: readonly string[]): Detection {
+export function detectUnreachableMembers(
+  unreachable: readonly string[],
+): OptionalFinding {
   if (unreachable.length === 0) return undefined;
   return {
     code: "member-unreachable",
@@ -68,7 +70,7 @@ export function memberUnreachable(unreachable: readonly string[]): Detection {
   };
 }
 
-function ringFaulty(stats: CmapStats | undefined): Detection {
+function detectFaultyRings(stats: CmapStats | undefined): OptionalFinding {
   const faulty = stats?.rings.filter(({ isFaulty }) => isFaulty) ?? [];
   if (faulty.length === 0) return undefined;
   return {
@@ -78,8 +80,8 @@ function ringFaulty(stats: CmapStats | undefined): Detection {
   };
 }
 
-function tokenLate({ tokenGaps }: State, now: Instant): Detection {
-  const late = lateInLastHour(tokenGaps, now);
+function detectLateTokens({ tokenGaps }: State, now: Instant): OptionalFinding {
+  const late = lateTokensInLastHour(tokenGaps, now);
   if (late === undefined) return undefined;
   const { gapMs, timeoutMs } = late.longest;
   const timeout = `${(timeoutMs / 1e3).toFixed(1)} s`;
@@ -101,7 +103,10 @@ function tokenLate({ tokenGaps }: State, now: Instant): Detection {
   };
 }
 
-function linkLoss(state: State, links: readonly JudgedLink[]): Detection {
+function detectLinkPacketLoss(
+  state: State,
+  links: readonly LinkAssessment[],
+): OptionalFinding {
   if (links.length === 0) return undefined;
   const worstFirst = [...links].sort((a, b) => b.loss.lost - a.loss.lost);
   return {
@@ -116,7 +121,10 @@ function linkLoss(state: State, links: readonly JudgedLink[]): Detection {
   };
 }
 
-function linkSlow(state: State, links: readonly JudgedLink[]): Detection {
+function detectSlowLinks(
+  state: State,
+  links: readonly LinkAssessment[],
+): OptionalFinding {
   if (links.length === 0) return undefined;
   return {
     code: "link-slow",
@@ -130,8 +138,8 @@ function linkSlow(state: State, links: readonly JudgedLink[]): Detection {
   };
 }
 
-function retransmits(state: State, now: Instant): Detection {
-  const count = constantRetransmits(state, now);
+function detectRetransmits(state: State, now: Instant): OptionalFinding {
+  const count = abnormalRetransmitCount(state, now);
   if (count === 0) return undefined;
   return {
     code: "retransmits",
@@ -143,7 +151,7 @@ function retransmits(state: State, now: Instant): Detection {
   };
 }
 
-function retransmitStorm(state: State, now: Instant): Detection {
+function detectRetransmitStorm(state: State, now: Instant): OptionalFinding {
   if (!isRetransmitStorm(state, now)) return undefined;
   return {
     code: "retransmit-storm",
@@ -153,7 +161,10 @@ function retransmitStorm(state: State, now: Instant): Detection {
   };
 }
 
-function mtuDiffers(state: State, links: readonly JudgedLink[]): Detection {
+function detectMtuMismatch(
+  state: State,
+  links: readonly LinkAssessment[],
+): OptionalFinding {
   if (links.length === 0) return undefined;
   return {
     code: "mtu-differs",
@@ -170,8 +181,8 @@ function mtuDiffers(state: State, links: readonly JudgedLink[]): Detection {
 /** Returns one sentence per link for up to `MAX_NAMED_LINKS` links, followed by the total if there are more. */
 function describeLinks(
   { config }: State,
-  links: readonly JudgedLink[],
-  predicate: (link: JudgedLink) => string,
+  links: readonly LinkAssessment[],
+  predicate: (link: LinkAssessment) => string,
 ): string {
   const sentences = links.slice(0, MAX_NAMED_LINKS).map((each) => {
     const { link, nodeId } = each.link;

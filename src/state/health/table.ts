@@ -1,7 +1,7 @@
 // What each finding means. Commands, the page and notifications only map these effects to their own output.
 import { type Finding, severities, type Severity } from "./finding.ts";
 
-export type Effect =
+export type FindingEffect =
   /** The services that need corosync do not work on this node. */
   | "outage"
   /** The services work, but a part of the cluster is broken. */
@@ -15,13 +15,13 @@ export type Effect =
   /** The finding only explains the state, or may be intended. */
   | "none";
 
-export interface Meaning {
-  readonly effect: Effect;
+export interface FindingDefinition {
+  readonly effect: FindingEffect;
   /** A short description of the finding, such as "a link is down", without node names or numbers. */
   readonly headline: string;
   /** A page in docs/runbooks. null if the finding says all that there is to say. */
   readonly runbook: string | null;
-  /** Whether the line from `summary()` already includes this finding. */
+  /** Whether the line from `quorumSummaryText()` already includes this finding. */
   readonly isInSummary?: true;
 }
 
@@ -220,7 +220,7 @@ export const healthTable = {
     headline: "quorum depends on the quorum device",
     runbook: null,
   },
-} as const satisfies Record<string, Meaning>;
+} as const satisfies Record<string, FindingDefinition>;
 
 export type FindingCode = keyof typeof healthTable;
 
@@ -233,7 +233,7 @@ export interface DetectedFinding extends Omit<
   readonly isHarmless?: boolean;
 }
 
-const severityOfEffect: Readonly<Record<Effect, Severity>> = {
+const severityOfEffect: Readonly<Record<FindingEffect, Severity>> = {
   outage: "critical",
   fault: "warning",
   risk: "warning",
@@ -243,14 +243,18 @@ const severityOfEffect: Readonly<Record<Effect, Severity>> = {
 };
 
 /** A finding from a newer version is not in the table, so its effect is derived from its severity. */
-const effectOfSeverity: Readonly<Record<Severity, Effect>> = {
+const effectOfSeverity: Readonly<Record<Severity, FindingEffect>> = {
   critical: "outage",
   warning: "risk",
   info: "none",
 };
 
-const meanings = new Map<string, Meaning>(Object.entries(healthTable));
-const ranks = new Map([...meanings.keys()].map((code, rank) => [code, rank]));
+const definitionsByCode = new Map<string, FindingDefinition>(
+  Object.entries(healthTable),
+);
+const urgencyRankByCode = new Map(
+  [...definitionsByCode.keys()].map((code, rank) => [code, rank]),
+);
 
 export function toFindings(
   detected: readonly (DetectedFinding | undefined)[],
@@ -267,8 +271,11 @@ export function toFindings(
     }));
 }
 
-export function meaningOf({ code, severity }: Finding): Meaning {
-  const meaning = meanings.get(code) ?? {
+export function findingDefinitionOf({
+  code,
+  severity,
+}: Finding): FindingDefinition {
+  const meaning = definitionsByCode.get(code) ?? {
     effect: effectOfSeverity[severity],
     headline: `a newer exporter reports "${code}"`,
     runbook: null,
@@ -276,24 +283,25 @@ export function meaningOf({ code, severity }: Finding): Meaning {
   return severity === "info" ? { ...meaning, effect: "none" } : meaning;
 }
 
-export function hasEffect(finding: Finding): boolean {
-  return meaningOf(finding).effect !== "none";
+export function needsAttention(finding: Finding): boolean {
+  return findingDefinitionOf(finding).effect !== "none";
 }
 
 export function isAboutExporter(finding: Finding): boolean {
-  return meaningOf(finding).effect === "unmonitored";
+  return findingDefinitionOf(finding).effect === "unmonitored";
 }
 
 /** The severity by this version's table, whichever version reported the finding. */
 export function severityOf(finding: Finding): Severity {
-  return severityOfEffect[meaningOf(finding).effect];
+  return severityOfEffect[findingDefinitionOf(finding).effect];
 }
 
-export function worstFirst<Item extends Finding>(
+export function sortFindingsWorstFirst<Item extends Finding>(
   findings: readonly Item[],
 ): readonly Item[] {
   const level = (finding: Finding) => severities.indexOf(severityOf(finding));
-  const rank = ({ code }: Finding) => ranks.get(code) ?? ranks.size;
+  const rank = ({ code }: Finding) =>
+    urgencyRankByCode.get(code) ?? urgencyRankByCode.size;
   return [...findings].sort((a, b) => level(a) - level(b) || rank(a) - rank(b));
 }
 

@@ -22,14 +22,14 @@ interface EvictionLimits {
 }
 
 /** Events that are evicted together, such as a failure and its end, because either of them alone would mislead. */
-interface Episode {
+interface FailureEpisode {
   /** The positions of its events. */
   readonly indexes: readonly number[];
   readonly isOfLink: boolean;
   readonly isNearIncident: boolean;
 }
 
-const noiseKinds: ReadonlySet<string> = new Set<ChangeKind>([
+const lowPriorityEventKinds: ReadonlySet<string> = new Set<ChangeKind>([
   "link-down",
   "link-up",
   "token-late",
@@ -48,16 +48,16 @@ const NEAR_INCIDENT_MS = 120_000;
 /**
  * Eviction shrinks the journal to this share of `maxEvents`, so that it does not have to run again for every new event.
  */
-const SHARE_AFTER_EVICTION = 0.9;
+const FILL_RATIO_AFTER_EVICTION = 0.9;
 
 /** @param events oldest first */
-export function evict<Event extends RecordedEvent>(
+export function evictExcessEvents<Event extends RecordedEvent>(
   events: readonly Event[],
   { maxEvents, newestKept }: EvictionLimits,
 ): readonly (Event | KnownEvent)[] {
   if (events.length <= maxEvents) return events;
-  const excess = events.length - maxEvents * SHARE_AFTER_EVICTION;
-  const episodes = findEpisodes(events, events.length - newestKept);
+  const excess = events.length - maxEvents * FILL_RATIO_AFTER_EVICTION;
+  const episodes = findEvictableEpisodes(events, events.length - newestKept);
   const noise = oldestEpisodeIndexes(
     episodes.filter(({ isNearIncident }) => !isNearIncident),
     excess,
@@ -65,7 +65,7 @@ export function evict<Event extends RecordedEvent>(
   const rest = withoutEvicted(events, noise, "noise");
   if (rest.length <= maxEvents) return rest;
 
-  const ofLinks = findEpisodes(rest, rest.length - newestKept).filter(
+  const ofLinks = findEvictableEpisodes(rest, rest.length - newestKept).filter(
     ({ isOfLink }) => isOfLink,
   );
   return withoutEvicted(
@@ -79,7 +79,9 @@ export function evict<Event extends RecordedEvent>(
  * Whether eviction has removed the oldest events: the journal has an eviction marker, and no longer begins with the
  * exporter's first start.
  */
-export function hasLostBeginning(events: readonly RecordedEvent[]): boolean {
+export function wereOldestEventsEvicted(
+  events: readonly RecordedEvent[],
+): boolean {
   const [first] = events;
   const isFirstStart =
     first?.kind === "exporter-started" && first.since === undefined;
@@ -90,16 +92,16 @@ export function hasLostBeginning(events: readonly RecordedEvent[]): boolean {
  * Groups the link, token and pause events before index `end` into units that are evicted together, sorted by their last
  * event. Failures that have not ended are left out.
  */
-function findEpisodes(
+function findEvictableEpisodes(
   events: readonly RecordedEvent[],
   end: number,
-): readonly Episode[] {
-  const isNearIncident = indexIncidents(events);
-  const episodes: Episode[] = [];
+): readonly FailureEpisode[] {
+  const isNearIncident = createNearIncidentCheck(events);
+  const episodes: FailureEpisode[] = [];
   /** The index of each `link-down` or `token-lost` event whose recovery has not been seen yet, by link or "token". */
   const open = new Map<string, number>();
   events.slice(0, end).forEach((event, index) => {
-    if (!isKnownEvent(event) || !noiseKinds.has(event.kind)) return;
+    if (!isKnownEvent(event) || !lowPriorityEventKinds.has(event.kind)) return;
     const isOfLink = event.kind === "link-down" || event.kind === "link-up";
     const add = (indexes: readonly number[], from: number) =>
       episodes.push({
@@ -125,13 +127,16 @@ function findEpisodes(
 }
 
 /** Returns a function that tells whether any important event lies between two positions, or shortly before or after them. */
-function indexIncidents(
+function createNearIncidentCheck(
   events: readonly RecordedEvent[],
 ): (from: number, to: number) => boolean {
   const significant: RecordedEvent[] = [];
   const countsBefore = events.map((event) => {
     const count = significant.length;
-    if (!noiseKinds.has(event.kind) && event.kind !== "events-evicted")
+    if (
+      !lowPriorityEventKinds.has(event.kind) &&
+      event.kind !== "events-evicted"
+    )
       significant.push(event);
     return count;
   });
@@ -139,8 +144,8 @@ function indexIncidents(
     const count = countsBefore[from] ?? 0;
     return (
       count !== countsBefore[to] ||
-      areNear(significant[count - 1], events[from]) ||
-      areNear(events[to], significant[count])
+      areEventsCloseInTime(significant[count - 1], events[from]) ||
+      areEventsCloseInTime(events[to], significant[count])
     );
   };
 }
@@ -149,7 +154,7 @@ function indexIncidents(
  * Two events are near if either clock says so, because the wall clock can be set and the monotonic one starts anew with
  * each boot.
  */
-function areNear(
+function areEventsCloseInTime(
   earlier: RecordedEvent | undefined,
   later: RecordedEvent | undefined,
 ): boolean {
@@ -167,7 +172,7 @@ function areNear(
 
 /** Collects the event indexes of the oldest episodes until there are at least `count`. An episode is never split. */
 function oldestEpisodeIndexes(
-  episodes: readonly Episode[],
+  episodes: readonly FailureEpisode[],
   count: number,
 ): ReadonlySet<number> {
   const chosen = new Set<number>();
@@ -192,10 +197,10 @@ function withoutEvicted<Event extends RecordedEvent>(
   const last = events.findLast(isGone);
   return events
     .filter((event, index) => event === last || !isGone(event, index))
-    .map((event) => (event === last ? markerFor(event, scope) : event));
+    .map((event) => (event === last ? evictionMarkerFor(event, scope) : event));
 }
 
-function markerFor(
+function evictionMarkerFor(
   { id, time, monotonicSeconds }: RecordedEvent,
   scope: EvictionScope,
 ): KnownEvent {

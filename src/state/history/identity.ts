@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { KnownEvent } from "../quorum/change.ts";
 
 /** The positions from `start` to just before `end`. */
-interface Range {
+interface EventIndexRange {
   readonly start: number;
   readonly end: number;
 }
@@ -13,19 +13,21 @@ interface Range {
  * Replaces each period in which the host had another cluster name or node ID by a gap, as if the exporter had not run
  * then.
  */
-export function ownEvents(
+export function eventsOfCurrentIdentity(
   events: readonly KnownEvent[],
   nodeId: number | undefined,
 ): readonly KnownEvent[] {
-  const own = withGaps(events, underOtherIdentities(events));
+  const own = replaceRangesWithGaps(events, rangesWithOtherIdentity(events));
   return nodeId === undefined
     ? own
-    : withGaps(own, underOtherNodeId(own, nodeId));
+    : replaceRangesWithGaps(own, rangesWithOtherNodeId(own, nodeId));
 }
 
-function underOtherIdentities(events: readonly KnownEvent[]): readonly Range[] {
+function rangesWithOtherIdentity(
+  events: readonly KnownEvent[],
+): readonly EventIndexRange[] {
   const changes = events.filter((event) => event.kind === "identity-changed");
-  const ranges: Range[] = [];
+  const ranges: EventIndexRange[] = [];
   let start = 0;
   for (const change of changes) {
     // Cut at the time of connecting, not at the `identity-changed` event: the first poll results are recorded before the
@@ -48,10 +50,10 @@ function underOtherIdentities(events: readonly KnownEvent[]): readonly Range[] {
  * Finds the events from under another node ID in journals of older versions, which lack `identity-changed`. A node is
  * always in its own membership, so a member list without `nodeId` was recorded under another ID.
  */
-function underOtherNodeId(
+function rangesWithOtherNodeId(
   events: readonly KnownEvent[],
   nodeId: number,
-): readonly Range[] {
+): readonly EventIndexRange[] {
   const starts = events.filter((event) => event.kind === "observation-started");
   const lastForeign = starts.findLastIndex(
     ({ members }) => members.length > 0 && !members.includes(nodeId),
@@ -62,9 +64,9 @@ function underOtherNodeId(
     : [{ start: 0, end: events.indexOf(firstOwn) }];
 }
 
-function withGaps(
+function replaceRangesWithGaps(
   events: readonly KnownEvent[],
-  ranges: readonly Range[],
+  ranges: readonly EventIndexRange[],
 ): readonly KnownEvent[] {
   if (ranges.length === 0) return events;
   const isForeign = (index: number) =>
@@ -72,13 +74,13 @@ function withGaps(
   const kept: KnownEvent[] = [];
   for (const [index, event] of events.entries()) {
     if (isForeign(index)) continue;
-    if (isForeign(index - 1)) kept.push(gapBetween(kept.at(-1), event));
+    if (isForeign(index - 1)) kept.push(gapEventBetween(kept.at(-1), event));
     kept.push(event);
   }
   return kept;
 }
 
-function gapBetween(
+function gapEventBetween(
   last: KnownEvent | undefined,
   { id, time, monotonicSeconds }: KnownEvent,
 ): KnownEvent {

@@ -1,37 +1,50 @@
 // Applies an event to the state and returns the new state and what changed. Any event can occur in any state. Changes
 // are found by comparing states, because corosync repeats callbacks and does not send one for every change.
-import { type Change, RING_AGREEMENT_MS } from "./change.ts";
-import { count } from "./counters.ts";
-import { isAnswering } from "./current.ts";
+import { type Change, RING_TIMESTAMP_TOLERANCE_MS } from "./change.ts";
+import { addChangeToCounters } from "./counters.ts";
+import { isCorosyncAnswering } from "./current.ts";
 import { totemSettings } from "../cmap/cluster-config.ts";
 import type { Instant } from "../../instant.ts";
 import { CMAP_INTERVAL_MS } from "../cmap/cmap-stats.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
-import { followExit } from "./exit.ts";
+import { classifyCorosyncExit } from "./exit.ts";
 import { applyStats, statsChanges } from "./links.ts";
-import { followChange, isChanging } from "./member-change.ts";
+import {
+  trackMembershipChange,
+  isMembershipChanging,
+} from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import { applyConfig, configChanges } from "./node-list.ts";
 import { applyPoll } from "./poll.ts";
-import { followRing } from "./ring.ts";
-import { nothingKnown, type State, type Transition } from "./state.ts";
-import { type Token, unseenToken } from "../ring/token.ts";
+import { applyEventToRing } from "./ring.ts";
+import {
+  emptyCorosyncProcessState,
+  type State,
+  type StateTransition,
+} from "./state.ts";
+import { type TokenTrackingState, initialTokenState } from "../ring/token.ts";
 
-export function apply(before: State, event: CorosyncEvent): Transition {
-  const ring = followRing(before, applyEvent(before, event), event);
+export function applyCorosyncEvent(
+  before: State,
+  event: CorosyncEvent,
+): StateTransition {
+  const ring = applyEventToRing(before, stateAfterEvent(before, event), event);
   const after = ring.state;
   const changes = [
     ...settingsChanges(before, after, event.at),
     ...configChanges(before, after, event.at),
     ...ring.changes,
     ...findChanges(before, after, event),
-    ...observationChanges(before, after, event),
+    ...observationStartedChanges(before, after, event),
   ];
-  const counters = changes.reduce(count, after.counters);
-  return { state: countTime(before, event, { ...after, counters }), changes };
+  const counters = changes.reduce(addChangeToCounters, after.counters);
+  return {
+    state: advanceTimeCounters(before, event, { ...after, counters }),
+    changes,
+  };
 }
 
-function applyEvent(state: State, event: CorosyncEvent): State {
+function stateAfterEvent(state: State, event: CorosyncEvent): State {
   const { at } = event;
   const isLost = state.isLost || state.life !== undefined;
   switch (event.kind) {
@@ -40,7 +53,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         ...state,
         // Forget the old values when corosync has restarted, so that starting without quorum is not a quorum loss.
         ...(event.life !== state.life && {
-          ...nothingKnown,
+          ...emptyCorosyncProcessState,
           // Remember a missing quorum across the restart, so that its return is recorded as `quorum-gained`.
           known: state.known.quorate === false ? { quorate: false } : {},
           startedAfter: state.absentAt,
@@ -66,7 +79,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         ...state,
         known: { ...state.known, members: event.members },
         ringNodeId: event.ringNodeId,
-        ringId: ringOf(event)?.ringId,
+        ringId: ringIdOfEvent(event)?.ringId,
         // The first callback after connecting reports the current members, not the start of a sync.
         sync: state.connection.kind === "connected" ? "none" : "running",
         calledBackAt: at,
@@ -83,12 +96,12 @@ function applyEvent(state: State, event: CorosyncEvent): State {
       const { call, code } = event;
       const errors = state.connectionErrors;
       const isUnprovided =
-        code === "CS_ERR_LIBRARY" && hasNoProvider(state, at);
+        code === "CS_ERR_LIBRARY" && lacksQuorumProvider(state, at);
       const reason = isUnprovided ? "NO_PROVIDER" : code;
       return {
         ...state,
         isLost,
-        exit: followExit(state.exit, event, {
+        exit: classifyCorosyncExit(state.exit, event, {
           wasConnected: ["answering", "timeout"].includes(
             state.connection.kind,
           ),
@@ -98,7 +111,7 @@ function applyEvent(state: State, event: CorosyncEvent): State {
         absentAt: code === "CS_ERR_LIBRARY" ? at : state.absentAt,
         // Forget the link states. All links are down when corosync starts again, which must not be recorded as a failure.
         stats: undefined,
-        token: unseenToken,
+        token: initialTokenState,
         connection: {
           kind: "disconnected",
           call,
@@ -127,7 +140,10 @@ function applyCmap(
 }
 
 /** Whether corosync answers, but runs without votequorum. Its libraries report that like a corosync that is not running. */
-function hasNoProvider({ config, configAt }: State, at: Instant): boolean {
+function lacksQuorumProvider(
+  { config, configAt }: State,
+  at: Instant,
+): boolean {
   return (
     configAt !== undefined &&
     at.monotonicMs - configAt.monotonicMs < 2 * CMAP_INTERVAL_MS &&
@@ -145,13 +161,13 @@ function findChanges(
   const { known: from } = before;
   const { known: to } = after;
   // If corosync was not answering, the change happened at some time since its last answer, which `since` records.
-  const seen = isAnswering(before, at)
+  const seen = isCorosyncAnswering(before, at)
     ? { at }
     : { at, since: before.countedUntil };
   return [
     ...connectionChanges(before, after, at),
     ...exitChanges(before, after, event),
-    ...changed(from.quorate, to.quorate, (_, isQuorate) => {
+    ...changeIfDifferent(from.quorate, to.quorate, (_, isQuorate) => {
       if (isQuorate) return { kind: "quorum-gained", ...seen };
       return {
         kind: "quorum-lost",
@@ -159,16 +175,20 @@ function findChanges(
         ...(mayBeQdeviceStop(before, event) && { mayBeQdeviceStop: true }),
       };
     }),
-    ...changed(from.expectedVotes, to.expectedVotes, (from, to) => {
+    ...changeIfDifferent(from.expectedVotes, to.expectedVotes, (from, to) => {
       return { kind: "expected-votes-changed", from, to, ...seen };
     }),
-    ...changed(from.totalVotes, to.totalVotes, (from, to) => {
+    ...changeIfDifferent(from.totalVotes, to.totalVotes, (from, to) => {
       return { kind: "total-votes-changed", from, to, ...seen };
     }),
-    ...changed(from.isQdeviceVoting, to.isQdeviceVoting, (_, isVoting) => {
-      const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
-      return { kind, ...seen };
-    }),
+    ...changeIfDifferent(
+      from.isQdeviceVoting,
+      to.isQdeviceVoting,
+      (_, isVoting) => {
+        const kind = isVoting ? "qdevice-vote-gained" : "qdevice-vote-lost";
+        return { kind, ...seen };
+      },
+    ),
     ...memberChanges(before, after, event),
     ...statsChanges(before, after, at),
   ];
@@ -181,9 +201,9 @@ function findChanges(
 function mayBeQdeviceStop(before: State, event: CorosyncEvent): boolean {
   return (
     before.known.isQdeviceVoting === true &&
-    !isChanging(before) &&
+    !isMembershipChanging(before) &&
     before.token.loss === undefined &&
-    isAnswering(before, event.at)
+    isCorosyncAnswering(before, event.at)
   );
 }
 
@@ -229,10 +249,10 @@ function memberChanges(
   const { members: to } = after.known;
   if (from === undefined || to === undefined || from === to) return [];
   const { at } = event;
-  const isWatched = isAnswering(before, at);
-  const ring = isWatched ? ringOf(event) : undefined;
+  const isWatched = isCorosyncAnswering(before, at);
+  const ring = isWatched ? ringIdOfEvent(event) : undefined;
   const seen = { at, ...(isWatched ? ring : { since: before.countedUntil }) };
-  const token = tokenAtDeparture(before.token, after.token, isWatched);
+  const token = tokenStateWhenNodeLeft(before.token, after.token, isWatched);
   const changes = [
     ...from
       .filter((nodeId) => !to.includes(nodeId))
@@ -259,7 +279,9 @@ function memberChanges(
     : changes;
 }
 
-function ringOf(event: CorosyncEvent): { readonly ringId: string } | undefined {
+function ringIdOfEvent(
+  event: CorosyncEvent,
+): { readonly ringId: string } | undefined {
   if (event.kind !== "nodelist" || event.ringSequence === undefined)
     return undefined;
   return {
@@ -268,9 +290,9 @@ function ringOf(event: CorosyncEvent): { readonly ringId: string } | undefined {
 }
 
 /** Decides `isTokenLost` for `node-left` events, which tells a failure from a clean stop. Nothing else decides that. */
-function tokenAtDeparture(
-  before: Token,
-  after: Token,
+function tokenStateWhenNodeLeft(
+  before: TokenTrackingState,
+  after: TokenTrackingState,
   isWatched: boolean,
 ): { readonly isTokenLost?: boolean } {
   if (after.endedLoss !== undefined) return { isTokenLost: true };
@@ -293,13 +315,13 @@ function settingsChanges(
   return [{ kind: "totem-configured", at, ...settings }];
 }
 
-function observationChanges(
+function observationStartedChanges(
   before: State,
   after: State,
   { kind, at }: CorosyncEvent,
 ): readonly Change[] {
   const { known, isUndeclared } = after;
-  const wasUnknown = isAnswering(before, at)
+  const wasUnknown = isCorosyncAnswering(before, at)
     ? before.isUndeclared
     : kind === "poll";
   if (!wasUnknown || isUndeclared) return [];
@@ -311,7 +333,7 @@ function observationChanges(
       since: before.countedUntil,
       quorate,
       members,
-      ...(members.length > 1 && ringOfStart(after, at)),
+      ...(members.length > 1 && ringIdIfJustStarted(after, at)),
     },
   ];
 }
@@ -320,16 +342,16 @@ function observationChanges(
  * Returns the current ring ID if corosync has only just started, so that the ring must have just formed. This is needed
  * without knet, where corosync can join the other nodes before the exporter has connected.
  */
-function ringOfStart(
+function ringIdIfJustStarted(
   { ringId, startedAfter }: State,
   at: Instant,
 ): { readonly ringId: string } | undefined {
   if (ringId === undefined || startedAfter === undefined) return undefined;
   const maxAgeMs = at.monotonicMs - startedAfter.monotonicMs;
-  return maxAgeMs <= RING_AGREEMENT_MS ? { ringId } : undefined;
+  return maxAgeMs <= RING_TIMESTAMP_TOLERANCE_MS ? { ringId } : undefined;
 }
 
-function changed<Value>(
+function changeIfDifferent<Value>(
   from: Value | undefined,
   to: Value | undefined,
   change: (from: Value, to: Value) => Change,
@@ -342,12 +364,12 @@ function changed<Value>(
  * Adds the elapsed time to the counters of time without quorum and of unobserved time. Only polls and callbacks advance
  * them, because they prove that the previous state lasted until now.
  */
-function countTime(
+function advanceTimeCounters(
   before: State,
   { at, kind }: CorosyncEvent,
   next: State,
 ): State {
-  const isWatched = isAnswering(before, at);
+  const isWatched = isCorosyncAnswering(before, at);
   const isProof =
     kind === "poll" ||
     (isWatched && (kind === "quorum" || kind === "nodelist"));
@@ -358,7 +380,7 @@ function countTime(
   const { inquorateMs, unobservedMs } = next.counters;
   return {
     ...next,
-    memberChange: followChange(before, watchedMs, next, at),
+    memberChange: trackMembershipChange(before, watchedMs, next, at),
     countedUntil: at,
     counters: {
       ...next.counters,

@@ -1,16 +1,16 @@
 // Changes, which the journal, the log and the API report. The API calls them events.
 import type { TotemSettings } from "../cmap/cluster-config.ts";
-import type { Instant, Observed } from "../../instant.ts";
+import type { Instant, ObservationTime } from "../../instant.ts";
 import type { DegradationSign } from "../ring/degradation.ts";
-import type { TokenFacts } from "../ring/token-change.ts";
+import type { TokenChangePayload } from "../ring/token-change.ts";
 import type { ConnectionFailure } from "./corosync-event.ts";
 
 /** A value that changed. The first known value is not a change. */
-export type Change = ChangeFacts & Observed;
+export type Change = ChangePayload & ObservationTime;
 
-export type ChangeKind = ChangeFacts["kind"];
+export type ChangeKind = ChangePayload["kind"];
 
-export type ChangeFacts =
+export type ChangePayload =
   | {
       readonly kind: "quorum-lost";
       /** Set if the quorum device voted until then and no member left, as when a shutdown stops corosync-qdevice. */
@@ -22,25 +22,28 @@ export type ChangeFacts =
       readonly from: number;
       readonly to: number;
     }
-  | ({ readonly kind: "node-joined" } & Member)
+  | ({ readonly kind: "node-joined" } & MemberEventFields)
   | ({
       readonly kind: "node-left";
       /**
        * True after a failure, which loses the token; false after a clean stop, which is announced. Missing if unknown.
        */
       readonly isTokenLost?: boolean;
-    } & Member)
+    } & MemberEventFields)
   /** The node list has a new entry. What was recorded about its ID before belongs to an earlier node. */
   | ({
       readonly kind: "node-added";
       /** Whether the new node is already a member, since it can join before the exporter reads the node list again. */
       readonly isMember: boolean;
-    } & Peer)
+    } & PeerEventFields)
   /** A new ring with the same members. Others may have dropped this node meanwhile, without it noticing. */
   | { readonly kind: "ring-renewed"; readonly ringId: string }
   | { readonly kind: "qdevice-vote-gained" | "qdevice-vote-lost" }
   /** A knet link to another node. */
-  | ({ readonly kind: "link-up" | "link-down"; readonly link: number } & Peer)
+  | ({
+      readonly kind: "link-up" | "link-down";
+      readonly link: number;
+    } & PeerEventFields)
   /** corosync exited, hangs or refuses access. Reported again if it exits while it hangs. */
   | ({ readonly kind: "corosync-lost" } & ConnectionFailure)
   /** Follows `corosync-lost`, and says whether the PID file indicates a crash. A later `corosync-exited` overrides it. */
@@ -85,7 +88,7 @@ export type ChangeFacts =
     }
   /** A marker that takes the place of the newest event that was evicted from a full journal. */
   | { readonly kind: "events-evicted"; readonly scope: EvictionScope }
-  | TokenFacts
+  | TokenChangePayload
   /** Signs of a bad network in the minute before an incident, which began at `since`. */
   | {
       readonly kind: "ring-degraded";
@@ -104,13 +107,13 @@ export interface ClusterIdentity {
 /** What was evicted. `noise`: link and token events between incidents. `links`: link events during incidents too. */
 export type EvictionScope = "noise" | "links";
 
-interface Peer {
+interface PeerEventFields {
   readonly nodeId: number;
   readonly nodeName: string;
 }
 
 /** A value is null if it was not measured. */
-export interface DegradedLink extends Peer {
+export interface DegradedLink extends PeerEventFields {
   readonly link: number;
   /** The share of pings without an answer, from 0 to 1. */
   readonly lossRatio: number | null;
@@ -118,13 +121,13 @@ export interface DegradedLink extends Peer {
   readonly mtuBytes: number | null;
 }
 
-interface Member extends Peer {
+interface MemberEventFields extends PeerEventFields {
   /** The ring ID of the new membership, if its forming was observed. All its members record it at the same moment. */
   readonly ringId?: string;
 }
 
 /** The members of a new ring record it at most this far apart, even on a busy host. */
-export const RING_AGREEMENT_MS = 2_000;
+export const RING_TIMESTAMP_TOLERANCE_MS = 2_000;
 
 /** How the log and the status page show a change. */
 interface ChangeLogFormat {
@@ -192,7 +195,7 @@ export interface RecordedEvent {
 }
 
 /** A change with an ID and readable times. */
-export type KnownEvent = RecordedEvent & ChangeFacts;
+export type KnownEvent = RecordedEvent & ChangePayload;
 
 /**
  * Returns false for an event kind of a newer version. Checking the kind is enough, because parsing validated the fields.
@@ -201,25 +204,28 @@ export function isKnownEvent(event: RecordedEvent): event is KnownEvent {
   return isChangeKind(event.kind);
 }
 
-export function record(
+export function toJournalEvent(
   { at, since, ...facts }: Change,
   id: number,
 ): KnownEvent {
   return {
     id,
     time: new Date(at.realtimeMs).toISOString(),
-    ...(since && { since: new Date(onClockOf(at, since)).toISOString() }),
+    ...(since && {
+      since: new Date(stepCorrectedRealtimeMs(at, since)).toISOString(),
+    }),
     monotonicSeconds: Math.max(0, Math.round(at.monotonicMs)) / 1e3,
     ...facts,
   };
 }
 
 /** If the two clocks drift apart by more than this, CLOCK_REALTIME was set. */
-export const CLOCK_STEP_MS = 250;
+export const CLOCK_STEP_THRESHOLD_MS = 250;
 
 /** Returns `since` as CLOCK_REALTIME, corrected for any step of that clock until `at`. */
-function onClockOf(at: Instant, since: Instant): number {
+function stepCorrectedRealtimeMs(at: Instant, since: Instant): number {
   const countedMs = at.realtimeMs - (at.monotonicMs - since.monotonicMs);
-  const isStepped = Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_MS;
+  const isStepped =
+    Math.abs(countedMs - since.realtimeMs) > CLOCK_STEP_THRESHOLD_MS;
   return isStepped ? countedMs : since.realtimeMs;
 }

@@ -25,7 +25,7 @@ interface NodeCounters {
   readonly leaves: number;
 }
 
-export const noCounts: Counters = {
+export const zeroCounters: Counters = {
   quorumLost: 0,
   quorumGained: 0,
   expectedVotesUp: 0,
@@ -40,15 +40,18 @@ export const noCounts: Counters = {
   unobservedMs: 0,
 };
 
-export function count(counters: Counters, change: Change): Counters {
-  return { ...counters, ...countsAfter(counters, change) };
+export function addChangeToCounters(
+  counters: Counters,
+  change: Change,
+): Counters {
+  return { ...counters, ...counterUpdatesFor(counters, change) };
 }
 
 /**
  * Adds the increase from `from` to `counters` onto `to`. This combines the counts since the exporter's start with those
  * of a journal that was read late.
  */
-export function rebase(
+export function rebaseCounters(
   counters: Counters,
   from: Counters,
   to: Counters,
@@ -80,7 +83,10 @@ export function rebase(
   };
 }
 
-function countsAfter(before: Counters, change: Change): Partial<Counters> {
+function counterUpdatesFor(
+  before: Counters,
+  change: Change,
+): Partial<Counters> {
   const { quorumLost, quorumGained, nodes } = before;
   const { realtimeMs } = change.at;
   switch (change.kind) {
@@ -112,7 +118,7 @@ function countsAfter(before: Counters, change: Change): Partial<Counters> {
       return change.wasStopped ? {} : { lastResetMs };
     }
     case "identity-changed":
-      return noCounts;
+      return zeroCounters;
     case "events-evicted":
     case "ring-renewed":
     case "qdevice-vote-gained":

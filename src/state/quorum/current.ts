@@ -1,11 +1,11 @@
 // The current state. Metrics, status page and API all read it here, so they agree.
-import { type ClusterConfig, totemTimers } from "../cmap/cluster-config.ts";
+import { type ClusterConfig, totemTimeouts } from "../cmap/cluster-config.ts";
 import { CMAP_INTERVAL_MS, type CmapStats } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
 import { nodeFailuresTolerated } from "./margin.ts";
-import { blockedSince, isChanging } from "./member-change.ts";
+import { membershipStuckSince, isMembershipChanging } from "./member-change.ts";
 import { displayName, nodeName } from "./names.ts";
 import type { State } from "./state.ts";
 import { type CurrentToken, describeToken } from "../ring/token.ts";
@@ -67,17 +67,24 @@ export interface SeenNode {
 }
 
 /** Returns undefined unless corosync answered a poll within `freshForMs`. */
-export function current(state: State, now: Instant): CurrentQuorum | undefined {
+export function currentQuorumState(
+  state: State,
+  now: Instant,
+): CurrentQuorum | undefined {
   const { known, infos } = state;
   const [own, ...others] = infos;
   const quorate = state.isUndeclared ? undefined : known.quorate;
-  if (!isAnswering(state, now) || own === undefined || quorate === undefined) {
+  if (
+    !isCorosyncAnswering(state, now) ||
+    own === undefined ||
+    quorate === undefined
+  ) {
     return undefined;
   }
   return {
     quorate,
     isQuorumPending:
-      quorate && isChanging(state) && !hasFlag(own.flags, "quorate"),
+      quorate && isMembershipChanging(state) && !hasFlag(own.flags, "quorate"),
     expectedVotes: own.expectedVotes,
     highestExpectedVotes: own.highestExpected,
     totalVotes: own.totalVotes,
@@ -100,23 +107,23 @@ export function current(state: State, now: Instant): CurrentQuorum | undefined {
     },
     ringNodeId: state.ringNodeId,
     isSyncing:
-      isChanging(state) ||
+      isMembershipChanging(state) ||
       state.areInfosProvisional ||
       state.token.loss !== undefined,
-    blockedSince: blockedSince(state),
+    blockedSince: membershipStuckSince(state),
     observedSeconds:
       Math.max(0, now.monotonicMs - state.connectedAt.monotonicMs) / 1e3,
     token: currentToken(state, now),
     unreachable: unreachableMembers(state, now),
-    nodes: nodes(state),
-    unknownVotes: unknownVotes(state, own),
+    nodes: listKnownNodes(state),
+    unknownVotes: votesOfUnseenNodes(state, own),
   };
 }
 
-export function isAnswering(state: State, now: Instant): boolean {
+export function isCorosyncAnswering(state: State, now: Instant): boolean {
   return (
     state.connection.kind === "answering" &&
-    isWithin(state.polledAt, state.freshForMs, now)
+    isNoOlderThan(state.polledAt, state.freshForMs, now)
   );
 }
 
@@ -138,12 +145,12 @@ export function currentStats(
 export function unobservedMs(state: State, now: Instant): number {
   const gapMs = now.monotonicMs - state.countedUntil.monotonicMs;
   const { unobservedMs } = state.counters;
-  return isAnswering(state, now) ? unobservedMs : unobservedMs + gapMs;
+  return isCorosyncAnswering(state, now) ? unobservedMs : unobservedMs + gapMs;
 }
 
 function currentToken(state: State, now: Instant): CurrentToken | undefined {
   const { token, config, isCmapSilent } = state;
-  const timers = totemTimers(config);
+  const timers = totemTimeouts(config);
   const isSampled =
     token.sample !== undefined &&
     !isCmapSilent &&
@@ -168,7 +175,7 @@ function unreachableMembers(state: State, now: Instant): readonly string[] {
     .map((nodeId) => displayName(config, nodeId));
 }
 
-function nodes(state: State): readonly SeenNode[] {
+function listKnownNodes(state: State): readonly SeenNode[] {
   const { infos, config, configAt, isUnlisted } = state;
   // Once this node is removed from corosync.conf, the other nodes do not count as missing here.
   const listed = isUnlisted ? infos.slice(0, 1) : (config?.nodes ?? []);
@@ -194,7 +201,7 @@ function nodes(state: State): readonly SeenNode[] {
     });
 }
 
-function unknownVotes({ config, infos }: State, own: NodeInfo): number {
+function votesOfUnseenNodes({ config, infos }: State, own: NodeInfo): number {
   if (config === undefined || config.nodes.length > 0) return 0;
   const knownVotes = infos.reduce((sum, { votes }) => sum + votes, 0);
   return Math.max(0, own.expectedVotes - own.qdeviceVotes - knownVotes);
@@ -214,9 +221,15 @@ function isCmapCurrent(
   now: Instant,
 ): boolean {
   const freshForMs = CMAP_INTERVAL_MS + state.freshForMs;
-  return isAnswering(state, now) && isWithin(readAt, freshForMs, now);
+  return (
+    isCorosyncAnswering(state, now) && isNoOlderThan(readAt, freshForMs, now)
+  );
 }
 
-function isWithin(at: Instant | undefined, ms: number, now: Instant): boolean {
+function isNoOlderThan(
+  at: Instant | undefined,
+  ms: number,
+  now: Instant,
+): boolean {
   return at !== undefined && now.monotonicMs - at.monotonicMs <= ms;
 }

@@ -3,12 +3,12 @@
 import type { CorosyncEvent } from "./corosync-event.ts";
 
 /** The exit of a corosync whose PID file the exporter was able to see. */
-export interface Exit {
+export interface CorosyncExit {
   readonly monotonicMs: number;
   readonly hasCrashed?: boolean;
 }
 
-interface Before {
+interface PreviousConnection {
   readonly wasConnected: boolean;
   /** Whether the PID file existed when the connection was made. */
   readonly hadPidFile: boolean;
@@ -17,13 +17,13 @@ interface Before {
 /**
  * A PID file that still exists this long after the disconnect means a crash. A clean stop removes it in about a second.
  */
-const LONGEST_STOP_MS = 10_000;
+const MAX_CLEAN_STOP_MS = 10_000;
 
-export function followExit(
-  exit: Exit | undefined,
+export function classifyCorosyncExit(
+  exit: CorosyncExit | undefined,
   { at, hasPidFile }: Extract<CorosyncEvent, { kind: "disconnected" }>,
-  { wasConnected, hadPidFile }: Before,
-): Exit | undefined {
+  { wasConnected, hadPidFile }: PreviousConnection,
+): CorosyncExit | undefined {
   if (wasConnected) {
     const { monotonicMs } = at;
     if (hasPidFile === true) return { monotonicMs };
@@ -37,7 +37,7 @@ export function followExit(
     hasPidFile === undefined
   )
     return exit;
-  const isLate = at.monotonicMs - exit.monotonicMs > LONGEST_STOP_MS;
+  const isLate = at.monotonicMs - exit.monotonicMs > MAX_CLEAN_STOP_MS;
   // A PID file that disappears this late proves nothing: the stop was very slow, or somebody cleaned up after a crash.
   if (isLate) return hasPidFile ? { ...exit, hasCrashed: true } : undefined;
   return hasPidFile ? exit : { ...exit, hasCrashed: false };

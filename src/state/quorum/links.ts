@@ -8,21 +8,21 @@ import {
   type SchedulingPause,
 } from "../cmap/cmap-stats.ts";
 import { type Instant, instantAt } from "../../instant.ts";
-import { followTraffic } from "../ring/degradation.ts";
-import { followLink, type LinkQuality } from "../ring/link-quality.ts";
+import { updateTrafficHistory } from "../ring/degradation.ts";
+import { updateLinkQuality, type LinkQuality } from "../ring/link-quality.ts";
 import { isGathering } from "./member-change.ts";
 import { nodeName } from "./names.ts";
 import type { State } from "./state.ts";
 
 export function applyStats(state: State, stats: CmapStats, at: Instant): State {
-  const pauses = newPauses(state, stats);
+  const pauses = newSchedulingPauses(state, stats);
   return {
     ...(stats.areLinksReused && state.stats !== undefined
       ? state
       : applyLinks(state, stats.links, at)),
     stats,
     statsAt: at,
-    traffic: followTraffic(state, stats, at),
+    traffic: updateTrafficHistory(state, stats, at),
     isGathering: isGathering(state, stats),
     pauseCount: state.pauseCount + pauses.length,
     newestPauseMs: Math.max(
@@ -38,7 +38,7 @@ function applyLinks(
   at: Instant,
 ): State {
   const isCleared = links.some((link) =>
-    wasCleared(findLink(state.stats?.links, link) ?? link, link),
+    wereLinkCountersCleared(findLink(state.stats?.links, link) ?? link, link),
   );
   return {
     ...state,
@@ -55,15 +55,17 @@ export function statsChanges(
   if (stats === undefined || stats === before.stats) return [];
   const links = stats.areLinksReused ? [] : stats.links;
   return [
-    ...newPauses(before, stats).map(({ realtimeMs, delaySeconds }): Change => {
-      const end = instantAt(realtimeMs, at);
-      return { kind: "corosync-paused", at: end, seconds: delaySeconds };
-    }),
+    ...newSchedulingPauses(before, stats).map(
+      ({ realtimeMs, delaySeconds }): Change => {
+        const end = instantAt(realtimeMs, at);
+        return { kind: "corosync-paused", at: end, seconds: delaySeconds };
+      },
+    ),
     ...links.flatMap((link) => linkChanges(before, link, at)),
   ];
 }
 
-function newPauses(
+function newSchedulingPauses(
   { stats, newestPauseMs }: State,
   { pauses = [] }: CmapStats,
 ): readonly SchedulingPause[] {
@@ -77,7 +79,7 @@ function newPauses(
   );
 }
 
-function wasCleared(before: KnetLink, link: KnetLink): boolean {
+function wereLinkCountersCleared(before: KnetLink, link: KnetLink): boolean {
   return link.upCount + link.downCount < before.upCount + before.downCount;
 }
 
@@ -86,9 +88,9 @@ function linkQuality(state: State, link: KnetLink, at: Instant): LinkQuality {
   // Compare ping counters only between consecutive reads. If reads were missed, the peer may have been down in between.
   const isContinued =
     previous !== undefined &&
-    !wasCleared(previous, link) &&
+    !wereLinkCountersCleared(previous, link) &&
     at.monotonicMs - (state.statsAt?.monotonicMs ?? 0) < 2 * CMAP_INTERVAL_MS;
-  return followLink(findLink(state.linkQualities, link), {
+  return updateLinkQuality(findLink(state.linkQualities, link), {
     previous: isContinued ? previous : undefined,
     link,
     isMember: state.known.members?.includes(link.nodeId) === true,

@@ -24,7 +24,7 @@ export function nodeFailuresTolerated(
     (rest, { votes }) => rest - votes,
     nodeVotes,
   );
-  const fewestForQdevice = fewestNodesForQdevice(own, config);
+  const fewestForQdevice = minSurvivorsForQdeviceVote(own, config);
 
   function toleratedBy(survivor: NodeInfo): number {
     const others = members
@@ -63,37 +63,37 @@ export function nodeFailuresTolerated(
 }
 
 /** How many nodes have to survive for the quorum device to go on voting for them. */
-function fewestNodesForQdevice(
+function minSurvivorsForQdeviceVote(
   { flags }: NodeInfo,
   config: ClusterConfig | undefined,
 ): number {
-  if (mayHoldLastVote(flags, config)) return Infinity;
-  return isLms(config) ? 1 : (config?.nodes.length ?? 0) / 2;
+  if (mayVoteWithoutQnetd(flags, config)) return Infinity;
+  return usesLmsAlgorithm(config) ? 1 : (config?.nodes.length ?? 0) / 2;
 }
 
 /** With lms and wait_for_all, corosync-qdevice keeps voting without qnetd, but only until the membership changes. */
-export function mayHoldLastVote(
+export function mayVoteWithoutQnetd(
   flags: number,
   config: ClusterConfig | undefined,
 ): boolean {
   const waitsForAll =
     hasFlag(flags, "wait_for_all") ||
     Number(config?.quorum["quorum.wait_for_all"]) > 0;
-  return isLms(config) && waitsForAll;
+  return usesLmsAlgorithm(config) && waitsForAll;
 }
 
 /** Whether the quorum device uses the lms (last man standing) algorithm instead of the default, ffsplit. */
-function isLms(config: ClusterConfig | undefined): boolean {
+function usesLmsAlgorithm(config: ClusterConfig | undefined): boolean {
   return config?.quorum["quorum.device.net.algorithm"] === "lms";
 }
 
 /** All votes in the node list of corosync.conf. */
-export function listedVotes({ nodes }: ClusterConfig): number {
+export function nodeListVotes({ nodes }: ClusterConfig): number {
   return nodes.reduce((sum, { votes }) => sum + votes, 0);
 }
 
 /** The votes that corosync.conf expects. 0 if that is not known, because its nodes have no IDs. */
-export function configuredVotes(config: ClusterConfig): number {
+export function configuredExpectedVotes(config: ClusterConfig): number {
   const expected = Number(config.quorum["quorum.expected_votes"] ?? 0);
-  return expected || listedVotes(config);
+  return expected || nodeListVotes(config);
 }

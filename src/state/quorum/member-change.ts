@@ -7,9 +7,9 @@ import type { Instant } from "../../instant.ts";
 import type { MemberChange, State } from "./state.ts";
 
 /** A sync normally takes milliseconds, so one that lasts longer than this counts as stuck. */
-const LONGEST_SYNC_MS = 10_000;
+const SYNC_STUCK_AFTER_MS = 10_000;
 /** Membership counts as stuck after this time plus the consensus timeout, which allows for several failures in a row. */
-const LONGEST_GATHERING_MS = 20_000;
+const GATHER_STUCK_AFTER_MS = 20_000;
 /** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
 const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 
@@ -30,18 +30,18 @@ export function isGathering(
 }
 
 /** Adds the time until `at` to the membership change that was running in the state `before`. */
-export function followChange(
+export function trackMembershipChange(
   before: State,
   passedMs: number,
   next: State,
   at: Instant,
 ): MemberChange | undefined {
   const change = before.memberChange;
-  const begun = isChanging(next)
+  const begun = isMembershipChanging(next)
     ? { since: at, blockedMs: 0, settledMs: 0 }
     : undefined;
   if (change === undefined) return begun;
-  if (isChanging(before)) {
+  if (isMembershipChanging(before)) {
     const blockedMs = change.blockedMs + passedMs;
     return { ...change, blockedMs, settledMs: 0 };
   }
@@ -55,21 +55,21 @@ export function followChange(
 }
 
 /** Since when membership has been stuck: changing for longer than failures or a quorum device explain. */
-export function blockedSince(state: State): Instant | undefined {
+export function membershipStuckSince(state: State): Instant | undefined {
   const { memberChange, sync, calledBackAt, countedUntil, config } = state;
   const { "quorum.device.sync_timeout": timeoutMs = QDEVICE_SYNC_TIMEOUT_MS } =
     config?.quorum ?? {};
   const heldMs = config?.hasQdevice === true ? Number(timeoutMs) + 5000 : 0;
   const syncMs = countedUntil.monotonicMs - calledBackAt.monotonicMs;
   const isBlocked =
-    (sync === "running" && syncMs > Math.max(LONGEST_SYNC_MS, heldMs)) ||
+    (sync === "running" && syncMs > Math.max(SYNC_STUCK_AFTER_MS, heldMs)) ||
     (memberChange?.blockedMs ?? 0) >
-      Math.max(LONGEST_GATHERING_MS, heldMs) + consensusMs(state);
+      Math.max(GATHER_STUCK_AFTER_MS, heldMs) + consensusMs(state);
   return isBlocked ? memberChange?.since : undefined;
 }
 
 /** Whether the members are changing now. */
-export function isChanging(state: State): boolean {
+export function isMembershipChanging(state: State): boolean {
   const { sync, isGathering, isCmapSilent, isUndeclared } = state;
   return sync === "running" || isGathering || isCmapSilent || isUndeclared;
 }

@@ -12,7 +12,7 @@ export function nodeName(
 }
 
 /** The name of a node, with the ID if two nodes have the same name. */
-export function distinctName(
+export function nameWithIdIfAmbiguous(
   { name, nodeId }: { readonly name: string; readonly nodeId: number },
   nodes: readonly { readonly name: string }[],
 ): string {
@@ -33,7 +33,7 @@ export function displayName(
     name: String(nodeId),
     addresses: [],
   };
-  return distinctName({ nodeId, name: readableName(node) }, nodes);
+  return nameWithIdIfAmbiguous({ nodeId, name: readableName(node) }, nodes);
 }
 
 /**
@@ -53,13 +53,16 @@ export function isHostName(text: string): boolean {
   return /^[\w.-]{1,253}$/.test(text) && /[a-z]/i.test(text);
 }
 
-interface Identity {
+interface ClusterAndNodeName {
   readonly clusterName: string;
   readonly nodeName: string;
 }
 
 /** Names of this cluster and node. "" until corosync was read once. Kept while corosync is unavailable. */
-export function identity({ config, infos }: State): Identity {
+export function ownClusterAndNodeName({
+  config,
+  infos,
+}: State): ClusterAndNodeName {
   const ownNodeId = infos[0]?.nodeId ?? config?.ownNodeId;
   return {
     clusterName: config?.clusterName ?? "",

@@ -105,7 +105,7 @@ function runningConfig(
   last: ClusterConfig | undefined,
   read: ClusterConfig,
 ): ClusterConfig {
-  if (read.isReloadFailed !== true || !last || !isRemainderOf(last, read))
+  if (read.isReloadFailed !== true || !last || !hasOnlyDeletedKeys(last, read))
     return read;
   return {
     ...read,
@@ -124,7 +124,7 @@ function runningConfig(
  * Whether `read` is `last` with some keys deleted, which is all that a refused reload does. A new value means that
  * another reload was accepted in between.
  */
-function isRemainderOf(last: ClusterConfig, read: ClusterConfig): boolean {
+function hasOnlyDeletedKeys(last: ClusterConfig, read: ClusterConfig): boolean {
   const { configVersion = last.configVersion } = read;
   return (
     configVersion === last.configVersion &&

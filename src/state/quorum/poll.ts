@@ -4,7 +4,7 @@
 import type { Instant } from "../../instant.ts";
 import { DEAD, MEMBER, type NodeInfo } from "./corosync-event.ts";
 import { hasFlag, isQdeviceVoting } from "./flags.ts";
-import { blockedSince, isChanging } from "./member-change.ts";
+import { membershipStuckSince, isMembershipChanging } from "./member-change.ts";
 import type { State } from "./state.ts";
 
 export function applyPoll(
@@ -13,12 +13,12 @@ export function applyPoll(
   askedAt: Instant,
 ): State {
   const [own] = infos;
-  const isStuck = blockedSince(state) !== undefined;
+  const isStuck = membershipStuckSince(state) !== undefined;
   const isUndeclared =
     state.isUndeclared && !isStuck && !hasCmapAnswered(state);
   const dropped = droppedMembers(state, infos);
   const isProvisional =
-    isChanging({ ...state, isUndeclared }) ||
+    isMembershipChanging({ ...state, isUndeclared }) ||
     dropped.length > 0 ||
     hasUnannouncedMember(state, infos);
   const members = remainingMembers(state, dropped);

@@ -1,19 +1,19 @@
 // Applies an event to what is known about the token, and reports the signs that led up to an incident.
-import { totemTimers } from "../cmap/cluster-config.ts";
+import { totemTimeouts } from "../cmap/cluster-config.ts";
 import type { CorosyncEvent } from "./corosync-event.ts";
-import { isAnswering } from "./current.ts";
-import { constantRetransmits, judgeLinks } from "../ring/degradation.ts";
-import { earlier, type Instant } from "../../instant.ts";
-import { lossRatio, RECENT_MS } from "../ring/link-quality.ts";
+import { isCorosyncAnswering } from "./current.ts";
+import { abnormalRetransmitCount, assessLinks } from "../ring/degradation.ts";
+import { subtractMs, type Instant } from "../../instant.ts";
+import { lossRatio, RECENT_WINDOW_MS } from "../ring/link-quality.ts";
 import type { Change } from "./change.ts";
 import { nodeName } from "./names.ts";
-import type { State, Transition } from "./state.ts";
-import { addGap, reportNearMisses } from "../ring/token-gaps.ts";
+import type { State, StateTransition } from "./state.ts";
+import { addGap, reportLateTokens } from "../ring/token-gaps.ts";
 import {
   tokenAfterMembership,
   tokenAfterPoll,
   tokenAfterSample,
-  type TokenStep,
+  type TokenUpdate,
 } from "../ring/token.ts";
 
 const MAX_REPORTED_LINKS = 4;
@@ -22,12 +22,12 @@ const MAX_REPORTED_LINKS = 4;
  * Updates the token state for an event, and returns the resulting changes.
  * @param after the state with the event already applied to all other fields
  */
-export function followRing(
+export function applyEventToRing(
   before: State,
   after: State,
   event: CorosyncEvent,
-): Transition {
-  const { token, changes, gap } = followToken(before, after, event);
+): StateTransition {
+  const { token, changes, gap } = applyEventToToken(before, after, event);
   // Record nothing while this node is alone: each failed attempt to join loses the token, which would flood the journal.
   if (before.known.members?.length === 1) {
     return { state: { ...after, token }, changes: [] };
@@ -35,31 +35,31 @@ export function followRing(
   // A member that leaves without a token loss is an incident too, because a node that fails to receive messages does so.
   const isIncident =
     changes.some(({ kind }) => kind === "token-lost") ||
-    (before.token.loss === undefined && hasExtraMember(before, after));
+    (before.token.loss === undefined && hasMemberMissingFrom(before, after));
   const gaps =
     gap === undefined ? after.tokenGaps : addGap(after.tokenGaps, gap);
-  const nearMisses = reportNearMisses(gaps, event.at, isIncident);
-  const signs = isIncident ? degradationBefore(after, event.at) : [];
+  const nearMisses = reportLateTokens(gaps, event.at, isIncident);
+  const signs = isIncident ? ringDegradedChanges(after, event.at) : [];
   return {
     state: { ...after, token, tokenGaps: nearMisses.gaps },
     changes: [...nearMisses.changes, ...signs, ...changes],
   };
 }
 
-function followToken(
+function applyEventToToken(
   before: State,
   after: State,
   event: CorosyncEvent,
-): TokenStep {
+): TokenUpdate {
   const { token } = after;
-  const timers = totemTimers(after.config);
+  const timers = totemTimeouts(after.config);
   if (timers === undefined || after.connection.kind === "disconnected") {
     return { token, changes: [] };
   }
   const haveMembersChanged =
-    hasExtraMember(before, after) || hasExtraMember(after, before);
+    hasMemberMissingFrom(before, after) || hasMemberMissingFrom(after, before);
   if (event.kind === "nodelist" || haveMembersChanged) {
-    const wasWatched = isAnswering(before, event.at);
+    const wasWatched = isCorosyncAnswering(before, event.at);
     return tokenAfterMembership(
       token,
       { haveMembersChanged, wasWatched },
@@ -74,7 +74,7 @@ function followToken(
 }
 
 /** Whether `state` has a member that `other` is known to lack. */
-function hasExtraMember({ known }: State, other: State): boolean {
+function hasMemberMissingFrom({ known }: State, other: State): boolean {
   const { members } = other.known;
   if (members === undefined || known.members === undefined) return false;
   if (members === known.members) return false;
@@ -82,9 +82,9 @@ function hasExtraMember({ known }: State, other: State): boolean {
 }
 
 /** Returns a `ring-degraded` change if the network showed warning signs in the last minute. A cut cable shows none. */
-function degradationBefore(state: State, at: Instant): readonly Change[] {
-  const retransmits = constantRetransmits(state, at);
-  const degraded = judgeLinks(state, RECENT_MS, at).filter(
+function ringDegradedChanges(state: State, at: Instant): readonly Change[] {
+  const retransmits = abnormalRetransmitCount(state, at);
+  const degraded = assessLinks(state, RECENT_WINDOW_MS, at).filter(
     ({ signs }) => signs.length > 0,
   );
   const signs = new Set(degraded.flatMap((each) => each.signs));
@@ -101,7 +101,7 @@ function degradationBefore(state: State, at: Instant): readonly Change[] {
       recentLatencySeconds: latency ?? null,
       mtuBytes: link.mtuBytes ?? null,
     }));
-  const since = earlier(at, RECENT_MS);
+  const since = subtractMs(at, RECENT_WINDOW_MS);
   return [
     { kind: "ring-degraded", at, since, signs: [...signs], retransmits, links },
   ];

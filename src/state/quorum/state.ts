@@ -1,15 +1,19 @@
 // The state of corosync, and the part of it that survives a restart of the exporter.
 import type { Change } from "./change.ts";
-import type { Exit } from "./exit.ts";
-import { count, type Counters, noCounts } from "./counters.ts";
+import type { CorosyncExit } from "./exit.ts";
+import {
+  addChangeToCounters,
+  type Counters,
+  zeroCounters,
+} from "./counters.ts";
 import type { ClusterConfig } from "../cmap/cluster-config.ts";
 import type { CmapStats } from "../cmap/cmap-stats.ts";
 import { type Instant, instantAt } from "../../instant.ts";
 import type { ConnectionFailure, NodeInfo } from "./corosync-event.ts";
-import type { Traffic } from "../ring/degradation.ts";
+import type { TrafficSample } from "../ring/degradation.ts";
 import type { LinkQuality } from "../ring/link-quality.ts";
 import { noTokenGaps, type TokenGaps } from "../ring/token-gaps.ts";
-import { type Token, unseenToken } from "../ring/token.ts";
+import { type TokenTrackingState, initialTokenState } from "../ring/token.ts";
 
 /** The state of the connection to corosync. Quorum values count as current only while it is `answering`. */
 export type Connection =
@@ -21,7 +25,7 @@ export type Connection =
     } & ConnectionFailure);
 
 /** The values that are compared to detect changes. Each is missing until this corosync process has reported it. */
-interface LastKnown {
+interface LastKnownValues {
   readonly quorate?: boolean;
   readonly expectedVotes?: number;
   readonly totalVotes?: number;
@@ -39,7 +43,7 @@ export interface MemberChange {
 
 /** What is known about one corosync process. It is forgotten when corosync restarts. */
 interface CorosyncProcessState {
-  readonly known: LastKnown;
+  readonly known: LastKnownValues;
   /** The last answer to a poll: all nodes that corosync has seen since its start, starting with the local node. */
   readonly infos: readonly NodeInfo[];
   /** Whether `infos` was polled during a membership change, when votes are not final. */
@@ -61,7 +65,7 @@ interface CorosyncProcessState {
   /** Whether `corosync-cmapctl -C` has cleared the link counters, including the initial "down". */
   readonly areLinksCleared: boolean;
   /** The traffic of the last five minutes, oldest first. */
-  readonly traffic: readonly Traffic[];
+  readonly traffic: readonly TrafficSample[];
 }
 
 interface StateOptions {
@@ -75,7 +79,7 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly connection: Connection;
   /** Whether `corosync-lost` was reported, and `corosync-back` not yet. */
   readonly isLost: boolean;
-  readonly exit?: Exit | undefined;
+  readonly exit?: CorosyncExit | undefined;
   /** Whether corosync's PID file was there when the current connection was made. */
   readonly hadPidFile?: boolean;
   /** Identifies one run of corosync, from its start to its exit. The journal stores it under this name. */
@@ -108,7 +112,7 @@ export interface State extends CorosyncProcessState, StateOptions {
   readonly pauseCount: number;
   /** CLOCK_REALTIME of the newest pause that is counted. */
   readonly newestPauseMs: number;
-  readonly token: Token;
+  readonly token: TokenTrackingState;
   readonly tokenGaps: TokenGaps;
   readonly linkQualities: readonly LinkQuality[];
 
@@ -120,13 +124,13 @@ export interface State extends CorosyncProcessState, StateOptions {
 }
 
 /** A new state, and the changes that led to it. */
-export interface Transition {
+export interface StateTransition {
   readonly state: State;
   readonly changes: readonly Change[];
 }
 
 /** What is known when corosync has just started. */
-export const nothingKnown: CorosyncProcessState = {
+export const emptyCorosyncProcessState: CorosyncProcessState = {
   known: {},
   infos: [],
   isUndeclared: false,
@@ -146,7 +150,7 @@ export const nothingKnown: CorosyncProcessState = {
 export function initialState(now: Instant, options: StateOptions): State {
   return {
     ...options,
-    ...nothingKnown,
+    ...emptyCorosyncProcessState,
     connection: { kind: "connecting" },
     isLost: false,
     life: undefined,
@@ -162,10 +166,10 @@ export function initialState(now: Instant, options: StateOptions): State {
     isUnlisted: false,
     pauseCount: 0,
     newestPauseMs: now.realtimeMs,
-    token: unseenToken,
+    token: initialTokenState,
     tokenGaps: noTokenGaps,
     linkQualities: [],
-    counters: noCounts,
+    counters: zeroCounters,
     countedUntil: now,
     connectionErrors: {},
   };
@@ -174,7 +178,7 @@ export function initialState(now: Instant, options: StateOptions): State {
 /** The part of the state in the journal, as plain JSON. Another version may have saved less. */
 export interface SavedState {
   readonly life?: string | undefined;
-  readonly known?: LastKnown;
+  readonly known?: LastKnownValues;
   readonly isLost?: boolean;
   readonly config?: ClusterConfig | undefined;
   readonly counters?: Counters;
@@ -187,7 +191,7 @@ export interface SavedState {
   readonly isStopping?: boolean;
 }
 
-export function save(
+export function toSavedState(
   state: State,
   now: Instant,
   isStopping = false,
@@ -207,13 +211,16 @@ export function save(
 }
 
 /** The default for a saved configuration from an early version, which lacks the quorum options. */
-const withoutOptions = { quorum: {} };
+const emptyQuorumOptions = { quorum: {} };
 
 /** How often to save the state while nothing changes. */
 export const SAVE_INTERVAL_MS = 10_000;
 
 /** Continues from what an earlier process saved, if any. */
-export function resume(initial: State, saved: SavedState = {}): Transition {
+export function resumeFromSavedState(
+  initial: State,
+  saved: SavedState = {},
+): StateTransition {
   const at = initial.countedUntil;
   const { known = {}, isLost = false, config, isStopping = false } = saved;
   const { countedUntilMs = at.realtimeMs, savedAtMs = at.realtimeMs } = saved;
@@ -246,8 +253,8 @@ export function resume(initial: State, saved: SavedState = {}): Transition {
     life: hasBooted ? undefined : saved.life,
     known,
     isLost,
-    config: config && { ...withoutOptions, ...config },
-    counters: changes.reduce(count, counters),
+    config: config && { ...emptyQuorumOptions, ...config },
+    counters: changes.reduce(addChangeToCounters, counters),
     // The next poll adds the gap to the unobserved time.
     countedUntil: instantAt(at.realtimeMs - gapMs, at),
   };

@@ -6,8 +6,8 @@ import {
   type LinkQuality,
   type PingLoss,
   lossRatio,
-  lossWithin,
-  RECENT_MS,
+  pingLossWithin,
+  RECENT_WINDOW_MS,
   recentLatencySeconds,
   sustainedLatencySeconds,
 } from "./link-quality.ts";
@@ -22,21 +22,21 @@ export const degradationSigns = [
 export type DegradationSign = (typeof degradationSigns)[number];
 
 /** The latest statistics, and what was kept of earlier ones. */
-interface Measurements {
+interface NetworkMeasurements {
   readonly stats: CmapStats | undefined;
   readonly statsAt: Instant | undefined;
   readonly linkQualities: readonly LinkQuality[];
-  readonly traffic: readonly Traffic[];
+  readonly traffic: readonly TrafficSample[];
 }
 
 /** How many totem messages were received and retransmitted between two reads of the statistics. */
-export interface Traffic {
+export interface TrafficSample {
   readonly at: Instant;
   readonly received: number;
   readonly retransmits: number;
 }
 
-export interface JudgedLink {
+export interface LinkAssessment {
   readonly link: KnetLink;
   readonly loss: PingLoss;
   readonly recentLatencySeconds: number | undefined;
@@ -52,7 +52,7 @@ export const LOSS_WINDOW_MS = 300_000;
  * The loss ratio from which to warn. A healthy LAN loses nothing, and from 1% on links flap, because one lost ping can
  * take a link down.
  */
-const LOSS_RATIO = 0.01;
+const LOSS_WARNING_RATIO = 0.01;
 /** A warning needs at least this many lost pings, because with a long token timeout a single one is already over 1%. */
 const MIN_LOST_PINGS = 3;
 /** A warning needs packet loss in this many reads of the statistics, because one short outage can span two reads. */
@@ -73,76 +73,80 @@ const MIN_BURST_RETRANSMITS = 100;
  * A retransmit storm begins when retransmits reach this share of the received messages, which include the resent ones.
  * Random packet loss stays far below it.
  */
-const STORM_RATIO = 0.5;
+const RETRANSMIT_STORM_RATIO = 0.5;
 /** A retransmit storm is detected over this window, which covers two reads of the statistics. */
-const STORM_WINDOW_MS = 10_000;
+const RETRANSMIT_STORM_WINDOW_MS = 10_000;
 /** Caps the traffic history, because each membership change adds a read of the statistics to the regular ones. */
-const MAX_TRAFFIC_READS = 150;
+const MAX_TRAFFIC_SAMPLES = 150;
 
 /** Adds the traffic since the last read, and keeps that of the last five minutes. */
-export function followTraffic(
-  { traffic, stats: previous, statsAt }: Measurements,
+export function updateTrafficHistory(
+  { traffic, stats: previous, statsAt }: NetworkMeasurements,
   { totem }: CmapStats,
   at: Instant,
-): readonly Traffic[] {
+): readonly TrafficSample[] {
   const kept = trafficWithin(traffic, LOSS_WINDOW_MS, at);
   // Skip an interval that contains a membership change, because retransmits are normal then.
   if (previous?.totem.gathers !== totem.gathers) return kept;
-  const received = increase(
+  const received = counterIncrease(
     previous?.totem.messagesReceived,
     totem.messagesReceived,
   );
-  const retransmits = increase(previous?.totem.retransmits, totem.retransmits);
+  const retransmits = counterIncrease(
+    previous?.totem.retransmits,
+    totem.retransmits,
+  );
   const isRecent =
-    statsAt !== undefined && at.monotonicMs - statsAt.monotonicMs <= RECENT_MS;
+    statsAt !== undefined &&
+    at.monotonicMs - statsAt.monotonicMs <= RECENT_WINDOW_MS;
   if (!isRecent || received === undefined || retransmits === undefined)
     return kept;
-  return [...kept, { at, received, retransmits }].slice(-MAX_TRAFFIC_READS);
+  return [...kept, { at, received, retransmits }].slice(-MAX_TRAFFIC_SAMPLES);
 }
 
 /** The retransmits of the last minute, or 0 if they are normal. */
-export function constantRetransmits(
-  { traffic }: Measurements,
+export function abnormalRetransmitCount(
+  { traffic }: NetworkMeasurements,
   now: Instant,
 ): number {
   const { retransmits, received } = sumTraffic(
-    trafficWithin(traffic, RECENT_MS, now),
+    trafficWithin(traffic, RECENT_WINDOW_MS, now),
   );
   const affectedReads = trafficWithin(traffic, LOSS_WINDOW_MS, now).filter(
     (read) => read.retransmits > 0,
   ).length;
   const limit =
     affectedReads >= MIN_LOSSY_READS ? MIN_RETRANSMITS : MIN_BURST_RETRANSMITS;
-  return retransmits >= Math.max(limit, LOSS_RATIO * received)
+  return retransmits >= Math.max(limit, LOSS_WARNING_RATIO * received)
     ? retransmits
     : 0;
 }
 
 /** Whether most of the latest traffic was retransmits. */
 export function isRetransmitStorm(
-  measurements: Measurements,
+  measurements: NetworkMeasurements,
   now: Instant,
 ): boolean {
   const { retransmits, received } = sumTraffic(
-    trafficWithin(measurements.traffic, STORM_WINDOW_MS, now),
+    trafficWithin(measurements.traffic, RETRANSMIT_STORM_WINDOW_MS, now),
   );
   return (
-    constantRetransmits(measurements, now) > 0 &&
-    retransmits >= Math.max(MIN_RETRANSMITS, STORM_RATIO * received)
+    abnormalRetransmitCount(measurements, now) > 0 &&
+    retransmits >= Math.max(MIN_RETRANSMITS, RETRANSMIT_STORM_RATIO * received)
   );
 }
 
 /** @param lossWindowMs how far back lost pings count */
-export function judgeLinks(
-  { stats, linkQualities }: Measurements,
+export function assessLinks(
+  { stats, linkQualities }: NetworkMeasurements,
   lossWindowMs: number,
   now: Instant,
-): readonly JudgedLink[] {
+): readonly LinkAssessment[] {
   const usualMtus = highestMtus(linkQualities);
   return (stats?.links ?? []).flatMap((link) => {
     const quality = findLink(linkQualities, link);
     if (quality === undefined) return [];
-    const loss = lossWithin(quality, lossWindowMs, now);
+    const loss = pingLossWithin(quality, lossWindowMs, now);
     const usualMtuBytes = usualMtus.get(link.link) ?? 0;
     const signs: DegradationSign[] = [];
     if (isLossy(loss)) signs.push("loss");
@@ -164,7 +168,7 @@ function isLossy(loss: PingLoss): boolean {
   return (
     loss.lost >= MIN_LOST_PINGS &&
     loss.lossyReads >= MIN_LOSSY_READS &&
-    (lossRatio(loss) ?? 0) >= LOSS_RATIO
+    (lossRatio(loss) ?? 0) >= LOSS_WARNING_RATIO
   );
 }
 
@@ -187,16 +191,18 @@ function highestMtus(
 }
 
 function trafficWithin(
-  traffic: readonly Traffic[],
+  traffic: readonly TrafficSample[],
   windowMs: number,
   now: Instant,
-): readonly Traffic[] {
+): readonly TrafficSample[] {
   return traffic.filter(
     ({ at }) => now.monotonicMs - at.monotonicMs < windowMs,
   );
 }
 
-function sumTraffic(reads: readonly Traffic[]): Omit<Traffic, "at"> {
+function sumTraffic(
+  reads: readonly TrafficSample[],
+): Omit<TrafficSample, "at"> {
   return {
     received: reads.reduce((sum, read) => sum + read.received, 0),
     retransmits: reads.reduce((sum, read) => sum + read.retransmits, 0),
@@ -204,7 +210,7 @@ function sumTraffic(reads: readonly Traffic[]): Omit<Traffic, "at"> {
 }
 
 /** The increase of a counter, or undefined if the counter is unknown or was cleared. */
-function increase(
+function counterIncrease(
   from: number | undefined,
   to: number | undefined,
 ): number | undefined {

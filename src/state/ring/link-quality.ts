@@ -3,33 +3,33 @@ import type { LinkId } from "../cmap/cluster-config.ts";
 import {
   CMAP_INTERVAL_MS,
   type KnetLink,
-  type Pings,
+  type PingCounts,
 } from "../cmap/cmap-stats.ts";
 import type { Instant } from "../../instant.ts";
 
 export interface LinkQuality extends LinkId {
   /** The pings since the exporter started. */
-  readonly pings: Pings;
+  readonly pings: PingCounts;
   /** The measurements of the last ten minutes in buckets of about 30 s, oldest first. */
   readonly periods: readonly QualityPeriod[];
   /** knet's ping counters at the last read in which the count of replies had risen. undefined during an outage. */
-  readonly answeredUntil: Pings | undefined;
+  readonly answeredUntil: PingCounts | undefined;
   /**
    * The pings of the interval that ended at `answeredUntil`. They are counted only once another reply arrives, because
    * unanswered pings at the start of an outage must not count as packet loss.
    */
-  readonly unconfirmed: Pings;
-  readonly usualLatency: UsualLatency | undefined;
+  readonly unconfirmed: PingCounts;
+  readonly usualLatency: BaselineLatency | undefined;
 }
 
 /** The baseline for detecting a slow link: the lowest value of knet's average latency. */
-interface UsualLatency {
+interface BaselineLatency {
   readonly seconds: number;
   /** When the average was last near this value, by CLOCK_MONOTONIC. */
   readonly seenMs: number;
 }
 
-interface QualityPeriod extends PingLoss, Latency {
+interface QualityPeriod extends PingLoss, RoundTripTotals {
   /** The start, by CLOCK_MONOTONIC. */
   readonly startMs: number;
   /** The highest MTU of the period, or 0 if unknown. */
@@ -43,14 +43,14 @@ export interface PingLoss {
   readonly lossyReads: number;
 }
 
-interface Latency {
+interface RoundTripTotals {
   readonly roundTrips: number;
   /** A lower bound for the sum of the round trips. */
   readonly roundTripSeconds: number;
 }
 
 /** Two reads of a link in a row. `previous` is undefined if the counters have started anew in between. */
-interface LinkReads {
+interface ConsecutiveLinkReads {
   readonly previous: KnetLink | undefined;
   readonly link: KnetLink;
   readonly isMember: boolean;
@@ -58,29 +58,32 @@ interface LinkReads {
 }
 
 const QUALITY_PERIOD_MS = 30_000;
-export const RECENT_MS = 60_000;
+export const RECENT_WINDOW_MS = 60_000;
 const HISTORY_MS = 600_000;
 /** A higher latency counts as usual after this time, which is longer than any backup takes. */
 const NEW_BASELINE_AFTER_MS = 6 * 3_600_000;
 /** If more pings than this go unanswered in a row, the link is treated as down, and they do not count as packet loss. */
-const OUTAGE_PINGS = 10;
+const MAX_UNANSWERED_PINGS = 10;
 /** knet rounds its average latency down to whole microseconds with each ping reply. */
-const ROUNDING_SECONDS = 1e-6;
+const KNET_LATENCY_ROUNDING_SECONDS = 1e-6;
 /**
  * The default of `knet_ping_precision`. With more samples, recent latency is not derived, because knet's rounding would
  * cause an error of more than 2 ms.
  */
 const MAX_LATENCY_SAMPLES = 2048;
 
-const noPings: Pings = { sent: 0, answered: 0 };
-const noLatency: Latency = { roundTrips: 0, roundTripSeconds: 0 };
+const noPings: PingCounts = { sent: 0, answered: 0 };
+const noLatency: RoundTripTotals = { roundTrips: 0, roundTripSeconds: 0 };
 
-export function followLink(
+export function updateLinkQuality(
   before: LinkQuality | undefined,
-  reads: LinkReads,
+  reads: ConsecutiveLinkReads,
 ): LinkQuality {
   const { link, at } = reads;
-  const { confirmed, answeredUntil, unconfirmed } = followPings(before, reads);
+  const { confirmed, answeredUntil, unconfirmed } = updatePingCounts(
+    before,
+    reads,
+  );
   const lost = confirmed.sent - confirmed.answered;
   const { roundTrips, roundTripSeconds } = latencyBetween(reads);
   const total = before?.pings ?? noPings;
@@ -102,7 +105,7 @@ export function followLink(
     }),
     answeredUntil,
     unconfirmed,
-    usualLatency: followUsualLatency(before?.usualLatency, reads),
+    usualLatency: updateBaselineLatency(before?.usualLatency, reads),
   };
 }
 
@@ -110,13 +113,13 @@ export function followLink(
  * Sums the sent and lost pings in the window. A single missing reply is ignored, because it may still be in flight.
  * `lossyReads` always covers the whole history of ten minutes.
  */
-export function lossWithin(
+export function pingLossWithin(
   quality: LinkQuality,
   windowMs: number,
   now: Instant,
 ): PingLoss {
-  const { sent, lost } = sum(periodsWithin(quality, windowMs, now));
-  const { lossyReads } = sum(quality.periods);
+  const { sent, lost } = sumPeriods(periodsWithin(quality, windowMs, now));
+  const { lossyReads } = sumPeriods(quality.periods);
   return { sent, lost: lost > 1 ? lost : 0, lossyReads };
 }
 
@@ -133,9 +136,12 @@ export function recentLatencySeconds(
   link: KnetLink,
   now: Instant,
 ): number | undefined {
-  const least = meanSeconds(sum(periodsWithin(quality, RECENT_MS, now)));
+  const least = meanRoundTripSeconds(
+    sumPeriods(periodsWithin(quality, RECENT_WINDOW_MS, now)),
+  );
   if (least === undefined) return undefined;
-  const most = least + (link.latencySamples ?? 0) * ROUNDING_SECONDS;
+  const most =
+    least + (link.latencySamples ?? 0) * KNET_LATENCY_ROUNDING_SECONDS;
   const seconds = Math.max(0, least, Math.min(link.latencySeconds ?? 0, most));
   return Math.round(seconds * 1e6) / 1e6;
 }
@@ -146,19 +152,19 @@ export function sustainedLatencySeconds({
 }: LinkQuality): number | undefined {
   const means = periods
     .slice(-2)
-    .flatMap((period) => meanSeconds(period) ?? []);
+    .flatMap((period) => meanRoundTripSeconds(period) ?? []);
   return means.length > 1 ? Math.min(...means) : undefined;
 }
 
 /** The highest MTU of the last ten minutes; 0 if unknown. */
 export function highestMtuBytes({ periods }: LinkQuality): number {
-  return sum(periods).highestMtuBytes;
+  return sumPeriods(periods).highestMtuBytes;
 }
 
-function followUsualLatency(
-  usual: UsualLatency | undefined,
-  { link, at }: LinkReads,
-): UsualLatency | undefined {
+function updateBaselineLatency(
+  usual: BaselineLatency | undefined,
+  { link, at }: ConsecutiveLinkReads,
+): BaselineLatency | undefined {
   const { latencySeconds: seconds } = link;
   const seenMs = at.monotonicMs;
   if (seconds === undefined) return usual;
@@ -169,18 +175,21 @@ function followUsualLatency(
     : { seconds: Math.min(seconds, usual.seconds), seenMs };
 }
 
-interface PingStep extends Pick<LinkQuality, "answeredUntil" | "unconfirmed"> {
-  readonly confirmed: Pings;
+interface PingCountUpdate extends Pick<
+  LinkQuality,
+  "answeredUntil" | "unconfirmed"
+> {
+  readonly confirmed: PingCounts;
 }
 
 /**
  * Counts the pings since the last read. Pings to a node that is not a member, or over a link that is cut, are left out:
  * knet keeps sending them, but they are not packet loss.
  */
-function followPings(
+function updatePingCounts(
   before: LinkQuality | undefined,
-  { previous, link, isMember }: LinkReads,
-): PingStep {
+  { previous, link, isMember }: ConsecutiveLinkReads,
+): PingCountUpdate {
   const interrupted = {
     confirmed: noPings,
     unconfirmed: noPings,
@@ -204,7 +213,7 @@ function followPings(
       unconfirmed: { sent, answered },
       answeredUntil: pings,
     };
-  return sent > OUTAGE_PINGS
+  return sent > MAX_UNANSWERED_PINGS
     ? interrupted
     : { confirmed: noPings, unconfirmed, answeredUntil };
 }
@@ -213,7 +222,10 @@ function followPings(
  * Derives the sum of the round-trip times between two reads from the change in knet's average latency. Each ping reply
  * moves that average by (round trip − average) / samples.
  */
-function latencyBetween({ previous, link }: LinkReads): Latency {
+function latencyBetween({
+  previous,
+  link,
+}: ConsecutiveLinkReads): RoundTripTotals {
   const { pings, latencySeconds, latencySamples = Infinity } = link;
   if (previous?.pings === undefined || previous.latencySeconds === undefined)
     return noLatency;
@@ -237,7 +249,7 @@ function addToPeriods(
     newest !== undefined &&
     read.startMs - newest.startMs < QUALITY_PERIOD_MS
   ) {
-    return [...periods.slice(0, -1), merge(newest, read)];
+    return [...periods.slice(0, -1), mergePeriods(newest, read)];
   }
   return [
     ...periods.filter(({ startMs }) => read.startMs - startMs < HISTORY_MS),
@@ -260,8 +272,8 @@ function periodsWithin(
   );
 }
 
-function sum(periods: readonly QualityPeriod[]): QualityPeriod {
-  return periods.reduce(merge, {
+function sumPeriods(periods: readonly QualityPeriod[]): QualityPeriod {
+  return periods.reduce(mergePeriods, {
     startMs: 0,
     highestMtuBytes: 0,
     sent: 0,
@@ -272,7 +284,10 @@ function sum(periods: readonly QualityPeriod[]): QualityPeriod {
   });
 }
 
-function merge(first: QualityPeriod, second: QualityPeriod): QualityPeriod {
+function mergePeriods(
+  first: QualityPeriod,
+  second: QualityPeriod,
+): QualityPeriod {
   return {
     startMs: first.startMs,
     highestMtuBytes: Math.max(first.highestMtuBytes, second.highestMtuBytes),
@@ -284,9 +299,9 @@ function merge(first: QualityPeriod, second: QualityPeriod): QualityPeriod {
   };
 }
 
-function meanSeconds({
+function meanRoundTripSeconds({
   roundTrips,
   roundTripSeconds,
-}: Latency): number | undefined {
+}: RoundTripTotals): number | undefined {
   return roundTrips > 0 ? roundTripSeconds / roundTrips : undefined;
 }

@@ -1,9 +1,9 @@
 // The kinds of changes that are reported about the token.
-import type { Observed } from "../../instant.ts";
+import type { ObservationTime } from "../../instant.ts";
 
-export type TokenChange = TokenFacts & Observed;
+export type TokenChange = TokenChangePayload & ObservationTime;
 
-export type TokenFacts =
+export type TokenChangePayload =
   /** Near misses between `since` and `at`: the token came back, but after more than half its timeout. */
   | {
       readonly kind: "token-late";

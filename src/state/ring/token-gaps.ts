@@ -1,7 +1,7 @@
 // Counts the token delays (gaps) after which no node left, and reports near misses: delays of over half the timeout.
 import type { TokenChange } from "./token-change.ts";
-import { earlier, type Instant } from "../../instant.ts";
-import { LATE_TOKEN_SHARE, type TokenGap } from "./token.ts";
+import { subtractMs, type Instant } from "../../instant.ts";
+import { LATE_SHARE_OF_TIMEOUT, type TokenGap } from "./token.ts";
 
 /** The gaps of the token since the exporter started. */
 export interface TokenGaps {
@@ -13,13 +13,13 @@ export interface TokenGaps {
   /** The recent gaps, oldest first. */
   readonly recent: readonly TokenGap[];
   /** Near misses that are not in the journal yet. */
-  readonly unreported: NearMisses | undefined;
+  readonly unreported: LateTokenSummary | undefined;
   /** CLOCK_MONOTONIC of the last report, and how long to wait after it. */
   readonly reportedMs: number;
   readonly pauseMs: number;
 }
 
-interface NearMisses {
+interface LateTokenSummary {
   readonly since: Instant;
   readonly count: number;
   readonly longest: TokenGap;
@@ -30,10 +30,10 @@ const HOUR_MS = 60 * MINUTE_MS;
 /** The longest token gap is reported for this long, so that even the longest usable scrape interval catches it. */
 const LONGEST_GAP_WINDOW_MS = 5 * MINUTE_MS;
 /** Caps the list of recent gaps. With the default token timeout, no more late tokens than this fit into an hour. */
-const MAX_RECENT = 2_400;
+const MAX_RECENT_GAPS = 2_400;
 
 export const noTokenGaps: TokenGaps = {
-  counts: [0.25, LATE_TOKEN_SHARE, 0.75, 1].map((share) => ({
+  counts: [0.25, LATE_SHARE_OF_TIMEOUT, 0.75, 1].map((share) => ({
     share,
     count: 0,
   })),
@@ -47,7 +47,7 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
   const kept = gaps.recent.filter((each) =>
     endedWithin(
       each,
-      reachesShareOfTimeout(each, LATE_TOKEN_SHARE)
+      reachesShareOfTimeout(each, LATE_SHARE_OF_TIMEOUT)
         ? HOUR_MS
         : LONGEST_GAP_WINDOW_MS,
       gap.endedAt,
@@ -55,7 +55,7 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
   );
   // A lost token is not a near miss, because it is recorded as `token-lost`.
   const isNearMiss =
-    reachesShareOfTimeout(gap, LATE_TOKEN_SHARE) &&
+    reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) &&
     !reachesShareOfTimeout(gap, 1);
   return {
     ...gaps,
@@ -63,9 +63,9 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
       share,
       count: reachesShareOfTimeout(gap, share) ? count + 1 : count,
     })),
-    recent: [...kept, gap].slice(-MAX_RECENT),
+    recent: [...kept, gap].slice(-MAX_RECENT_GAPS),
     unreported: isNearMiss
-      ? addNearMiss(gaps.unreported, gap)
+      ? addLateToken(gaps.unreported, gap)
       : gaps.unreported,
   };
 }
@@ -75,7 +75,7 @@ export function addGap(gaps: TokenGaps, gap: TokenGap): TokenGaps {
  * between reports doubles from a minute up to an hour, so that they cannot push incidents out of the journal.
  * @param isUrgent report without waiting, because an incident is beginning that the late tokens may explain
  */
-export function reportNearMisses(
+export function reportLateTokens(
   gaps: TokenGaps,
   at: Instant,
   isUrgent: boolean,
@@ -107,17 +107,17 @@ export function reportNearMisses(
 }
 
 /** Summarizes the late tokens of the last hour, including token losses after which the membership stayed the same. */
-export function lateInLastHour(
+export function lateTokensInLastHour(
   { recent }: TokenGaps,
   now: Instant,
-): NearMisses | undefined {
+): LateTokenSummary | undefined {
   return recent
     .filter(
       (gap) =>
-        reachesShareOfTimeout(gap, LATE_TOKEN_SHARE) &&
+        reachesShareOfTimeout(gap, LATE_SHARE_OF_TIMEOUT) &&
         endedWithin(gap, HOUR_MS, now),
     )
-    .reduce<NearMisses | undefined>(addNearMiss, undefined);
+    .reduce<LateTokenSummary | undefined>(addLateToken, undefined);
 }
 
 /** The longest gap of the last five minutes; 0 if there was none. */
@@ -127,9 +127,16 @@ export function longestGapMs({ recent }: TokenGaps, now: Instant): number {
     .reduce((longestMs, { gapMs }) => Math.max(longestMs, gapMs), 0);
 }
 
-function addNearMiss(known: NearMisses | undefined, gap: TokenGap): NearMisses {
+function addLateToken(
+  known: LateTokenSummary | undefined,
+  gap: TokenGap,
+): LateTokenSummary {
   if (known === undefined)
-    return { since: earlier(gap.endedAt, gap.gapMs), count: 1, longest: gap };
+    return {
+      since: subtractMs(gap.endedAt, gap.gapMs),
+      count: 1,
+      longest: gap,
+    };
   const longest = gap.gapMs > known.longest.gapMs ? gap : known.longest;
   return { since: known.since, count: known.count + 1, longest };
 }

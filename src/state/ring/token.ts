@@ -4,16 +4,16 @@
 // and makes them gather members. They recognize the loss by how long the gathering takes: after a clean stop it ends at
 // once, after a failure only with the consensus timeout.
 import type { TokenChange } from "./token-change.ts";
-import type { Timers } from "../cmap/cluster-config.ts";
-import { earlier, type Instant } from "../../instant.ts";
+import type { TotemTimeouts } from "../cmap/cluster-config.ts";
+import { subtractMs, type Instant } from "../../instant.ts";
 import type { TokenSample } from "../cmap/token-sample.ts";
 
-export interface Token {
+export interface TokenTrackingState {
   /** The latest sample. Samples are rare while the token circulates normally. */
   readonly sample?: TokenSample;
   /** How long the token has been away, at least. 0 while it circulates. */
   readonly awayMs: number;
-  readonly gathering?: Gathering | undefined;
+  readonly gathering?: GatherPhase | undefined;
   readonly loss?: TokenLoss | undefined;
   /** A token loss that has just ended. It is kept until the next poll shows whether the members are still the same. */
   readonly endedLoss?: (TokenLoss & { readonly backAt: Instant }) | undefined;
@@ -23,7 +23,7 @@ export interface Token {
   readonly backMs: number;
 }
 
-interface Gathering {
+interface GatherPhase {
   readonly since: Instant;
   /** How long the gathering has lasted at least, as of the latest sample. */
   readonly lastedMs: number;
@@ -42,14 +42,14 @@ export interface TokenGap {
   readonly timeoutMs: number;
 }
 
-export interface Membership {
+export interface NewMembershipInfo {
   readonly haveMembersChanged: boolean;
   /** Whether the exporter watched the membership form. If not, it may have formed long before it was noticed. */
   readonly wasWatched: boolean;
 }
 
-export interface TokenStep {
-  readonly token: Token;
+export interface TokenUpdate {
+  readonly token: TokenTrackingState;
   readonly changes: readonly TokenChange[];
   readonly gap?: TokenGap;
 }
@@ -60,7 +60,7 @@ export interface CurrentToken {
   readonly timeoutSeconds: number;
 }
 
-export const unseenToken: Token = {
+export const initialTokenState: TokenTrackingState = {
   awayMs: 0,
   formedMs: -Infinity,
   membersChangedMs: -Infinity,
@@ -68,17 +68,17 @@ export const unseenToken: Token = {
 };
 
 /** Beyond this share of its timeout, the token is late. */
-export const LATE_TOKEN_SHARE = 0.5;
+export const LATE_SHARE_OF_TIMEOUT = 0.5;
 /** If gathering members takes this share of the consensus timeout, a node has failed, and the token counts as lost. */
-const FAILED_GATHERING_SHARE = 0.75;
+const LOST_SHARE_OF_CONSENSUS = 0.75;
 
 export function tokenAfterSample(
-  before: Token,
+  before: TokenTrackingState,
   sample: TokenSample,
-  timers: Timers,
+  timers: TotemTimeouts,
   at: Instant,
-): TokenStep {
-  const token: Token = {
+): TokenUpdate {
+  const token: TokenTrackingState = {
     ...before,
     sample,
     // Cap the token's absence at the age of the membership, because a lagging sample may not show that the token is back.
@@ -86,18 +86,18 @@ export function tokenAfterSample(
       0,
       Math.min(sample.awayMs, at.monotonicMs - before.formedMs),
     ),
-    gathering: gatheringAfter(before, sample, at),
+    gathering: gatherPhaseAfterSample(before, sample, at),
   };
   const isCirculating = sample.hasArrived && token.gathering === undefined;
   const isLost =
     token.loss !== undefined ||
-    hasTimedOut(before, sample) ||
+    hasNewTokenTimeout(before, sample) ||
     token.awayMs >= timers.tokenMs ||
     (token.gathering?.lastedMs ?? 0) >=
-      FAILED_GATHERING_SHARE * timers.consensusMs;
+      LOST_SHARE_OF_CONSENSUS * timers.consensusMs;
   if (isLost) {
-    const lost = markLost(token, timers, at);
-    return isCirculating ? endLoss(lost, at) : lost;
+    const lost = markTokenLost(token, timers, at);
+    return isCirculating ? endTokenLoss(lost, at) : lost;
   }
   const isSameRing = sample.memberships === before.sample?.memberships;
   if (!isCirculating || !isSameRing || before.awayMs === 0)
@@ -111,16 +111,16 @@ export function tokenAfterSample(
  * because cmap does not answer until the sync has ended.
  */
 export function tokenAfterMembership(
-  before: Token,
-  { haveMembersChanged, wasWatched }: Membership,
-  timers: Timers,
+  before: TokenTrackingState,
+  { haveMembersChanged, wasWatched }: NewMembershipInfo,
+  timers: TotemTimeouts,
   at: Instant,
-): TokenStep {
+): TokenUpdate {
   const isLost = wasWatched && hasWaitedForConsensus(before, timers, at);
   const step = isLost
-    ? markLost(before, timers, at)
+    ? markTokenLost(before, timers, at)
     : { token: before, changes: [] };
-  const token: Token = {
+  const token: TokenTrackingState = {
     ...step.token,
     awayMs: 0,
     gathering: undefined,
@@ -129,7 +129,7 @@ export function tokenAfterMembership(
       ? at.monotonicMs
       : before.membersChangedMs,
   };
-  return endLoss({ token, changes: step.changes }, at);
+  return endTokenLoss({ token, changes: step.changes }, at);
 }
 
 /**
@@ -137,10 +137,10 @@ export function tokenAfterMembership(
  * membership callbacks have arrived.
  */
 export function tokenAfterPoll(
-  before: Token,
-  { tokenMs }: Timers,
+  before: TokenTrackingState,
+  { tokenMs }: TotemTimeouts,
   at: Instant,
-): TokenStep {
+): TokenUpdate {
   const { endedLoss: loss } = before;
   if (loss === undefined || at.monotonicMs < loss.backAt.monotonicMs)
     return { token: before, changes: [] };
@@ -152,8 +152,8 @@ export function tokenAfterPoll(
 }
 
 export function describeToken(
-  { loss, awayMs, gathering }: Token,
-  { tokenMs }: Timers,
+  { loss, awayMs, gathering }: TokenTrackingState,
+  { tokenMs }: TotemTimeouts,
   now: Instant,
 ): CurrentToken {
   const timeoutSeconds = tokenMs / 1e3;
@@ -163,7 +163,7 @@ export function describeToken(
   }
   // While totem gathers members, any delay is overdue, because another node has probably missed the token much longer.
   const isOverdue =
-    awayMs > (gathering === undefined ? LATE_TOKEN_SHARE * tokenMs : 0);
+    awayMs > (gathering === undefined ? LATE_SHARE_OF_TIMEOUT * tokenMs : 0);
   return {
     state: isOverdue ? "overdue" : "circulating",
     ageSeconds: awayMs / 1e3,
@@ -171,11 +171,11 @@ export function describeToken(
   };
 }
 
-function gatheringAfter(
-  { sample: previous, gathering, formedMs }: Token,
+function gatherPhaseAfterSample(
+  { sample: previous, gathering, formedMs }: TokenTrackingState,
   sample: TokenSample,
   at: Instant,
-): Gathering | undefined {
+): GatherPhase | undefined {
   if (sample.memberships !== previous?.memberships) return undefined;
   if (gathering !== undefined) {
     const lastedMs =
@@ -191,8 +191,8 @@ function gatheringAfter(
  * Whether corosync's counter of token losses shows a new loss. An increase is ignored if no token was sampled since the
  * last loss ended, because it then belongs to that loss, which was already reported.
  */
-function hasTimedOut(
-  { sample: previous, backMs }: Token,
+function hasNewTokenTimeout(
+  { sample: previous, backMs }: TokenTrackingState,
   sample: TokenSample,
 ): boolean {
   return (
@@ -207,21 +207,26 @@ function hasTimedOut(
  * sample may have shown that in time.
  */
 function hasWaitedForConsensus(
-  { gathering, sample }: Token,
-  { consensusMs }: Timers,
+  { gathering, sample }: TokenTrackingState,
+  { consensusMs }: TotemTimeouts,
   at: Instant,
 ): boolean {
   if (gathering === undefined || sample === undefined) return false;
   const limitMs = Math.max(
-    FAILED_GATHERING_SHARE * consensusMs - sample.lagMs,
+    LOST_SHARE_OF_CONSENSUS * consensusMs - sample.lagMs,
     consensusMs / 2,
   );
   return at.monotonicMs - gathering.since.monotonicMs >= limitMs;
 }
 
 /** Begins a loss of the token, or continues it. */
-function markLost(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
-  const seenAt = token.loss?.seenAt ?? lastSeen(token, tokenMs, at);
+function markTokenLost(
+  token: TokenTrackingState,
+  { tokenMs }: TotemTimeouts,
+  at: Instant,
+): TokenUpdate {
+  const seenAt =
+    token.loss?.seenAt ?? estimateTokenLastSeen(token, tokenMs, at);
   const gapMs = Math.max(token.loss?.gapMs ?? tokenMs, token.awayMs);
   return {
     token: { ...token, loss: { seenAt, gapMs } },
@@ -236,8 +241,8 @@ function markLost(token: Token, { tokenMs }: Timers, at: Instant): TokenStep {
  * Estimates when the token last circulated before a loss. Tokens that arrived within one token timeout before totem began
  * to gather members are ignored, because they were only resent copies.
  */
-function lastSeen(
-  { sample, gathering, formedMs }: Token,
+function estimateTokenLastSeen(
+  { sample, gathering, formedMs }: TokenTrackingState,
   tokenMs: number,
   at: Instant,
 ): Instant {
@@ -247,11 +252,14 @@ function lastSeen(
   const provenMs = gathering === undefined ? -Infinity : formedMs;
   const sampledMs = sample?.seenAt.monotonicMs ?? Infinity;
   const seenMs = Math.max(provenMs, Math.min(sampledMs, timedOutMs - tokenMs));
-  return earlier(at, at.monotonicMs - seenMs);
+  return subtractMs(at, at.monotonicMs - seenMs);
 }
 
 /** Ends the loss, if there is one. */
-function endLoss({ token, changes }: TokenStep, at: Instant): TokenStep {
+function endTokenLoss(
+  { token, changes }: TokenUpdate,
+  at: Instant,
+): TokenUpdate {
   const { loss } = token;
   if (loss === undefined) return { token, changes };
   const gapMs = Math.max(0, at.monotonicMs - loss.seenAt.monotonicMs);

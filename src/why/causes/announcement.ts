@@ -2,26 +2,26 @@
 // announces that it leaves, and the other nodes drop it at once. After a crash they wait for their timeouts.
 import { tokenHoldMs } from "../clocks/timers.ts";
 import type { NodeId } from "../records.ts";
-import { LINK_READ_MS } from "../timeline/links.ts";
-import { runStateOf, wereApart } from "../timeline/lookups.ts";
+import { LINK_READ_DELAY_MS } from "../timeline/links.ts";
+import { runStateOf, wereInDifferentPartitions } from "../timeline/lookups.ts";
 import type { Downtime, Timeline } from "../timeline/timeline.ts";
-import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
-import type { Departure } from "./departure.ts";
+import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import type { NodeDeparture } from "./departure.ts";
 import { wasDownAround } from "./downtime-match.ts";
 
-export type Announcement =
+export type LeaveMessageStatus =
   | "received"
   /** The other nodes would have received an announcement, and did not. */
   | "missing"
   | "unknown";
 
 /** Decides whether the other nodes received corosync's leave message, for an exit after which they dropped the node. */
-export function announcementAtDrop(
+export function leaveMessageIfDropped(
   { startMs: exitMs }: Downtime,
-  departure: Departure,
-): Announcement {
+  departure: NodeDeparture,
+): LeaveMessageStatus {
   const { drops, droppedMs, token, isOnlyOne } = departure;
-  const delay = dropDelay(departure, exitMs);
+  const delay = classifyDelayAfterExit(departure, exitMs);
   const wereLinksUp = drops.every(
     ({ links }) => links.kind === "up" || links.kind === "down-later",
   );
@@ -35,10 +35,12 @@ export function announcementAtDrop(
   if (token !== "lost" && (wereLinksUp || wasDroppedForIt)) return "received";
 
   // A missing leave message indicates a crash only if the ring worked, because a broken ring would not have delivered it.
-  const wasRingWhole = isOnlyOne && !wereTimeoutsRunning(departure, exitMs);
+  const wasRingWhole =
+    isOnlyOne && !hadTokenStoppedBeforeExit(departure, exitMs);
   const haveOthersWaited =
     token === "unknown"
-      ? delay === "timeouts" || wereLinksDownBefore(droppedMs + LINK_READ_MS)
+      ? delay === "timeouts" ||
+        wereLinksDownBefore(droppedMs + LINK_READ_DELAY_MS)
       : token === "lost";
   return wasRingWhole && haveOthersWaited ? "missing" : "unknown";
 }
@@ -47,10 +49,10 @@ export function announcementAtDrop(
  * Judges an exit for which no node dropped this one. corosync's leave message counts as missing if the ring worked and
  * another member was running that would have received it.
  */
-export function announcementWithoutDrop(
+export function leaveMessageIfNotDropped(
   exit: Downtime,
   timeline: Timeline,
-): Announcement {
+): LeaveMessageStatus {
   const { startMs } = exit;
   const hasListener = partitionPeersOf(exit, timeline).some(
     (other) =>
@@ -68,13 +70,18 @@ export function partitionPeersOf(
   return timeline.nodeIds.filter(
     (other) =>
       other !== node &&
-      !wereApart(timeline, [node, other], startMs - RECORDING_LAG_MS, startMs),
+      !wereInDifferentPartitions(
+        timeline,
+        [node, other],
+        startMs - RECORDING_LAG_MS,
+        startMs,
+      ),
   );
 }
 
 /** How long after corosync's exit the others dropped the node. */
-function dropDelay(
-  { droppedMs, timers }: Departure,
+function classifyDelayAfterExit(
+  { droppedMs, timers }: NodeDeparture,
   exitMs: number,
 ): "none" | "timeouts" | "unclear" {
   if (!timers.areKnown) return "unclear";
@@ -86,13 +93,14 @@ function dropDelay(
 }
 
 /** Whether the token had stopped well before the exit, judging by the time at which the node was dropped. */
-function wereTimeoutsRunning(
-  { droppedMs, timers }: Departure,
+function hadTokenStoppedBeforeExit(
+  { droppedMs, timers }: NodeDeparture,
   exitMs: number,
 ): boolean {
   const lastTokenMs = droppedMs - timers.detectionMs;
   return (
-    timers.areKnown && exitMs > lastTokenMs + tokenHoldMs(timers) + SKEW_MS
+    timers.areKnown &&
+    exitMs > lastTokenMs + tokenHoldMs(timers) + CROSS_NODE_SKEW_MS
   );
 }
 
@@ -108,7 +116,7 @@ function wasRingBroken(
       .during(startMs, startMs)
       .some((stall) => stall.startMs < stalledBeforeMs) ||
     separations
-      .of(node, startMs, startMs + timers.detectionMs + SKEW_MS)
+      .of(node, startMs, startMs + timers.detectionMs + CROSS_NODE_SKEW_MS)
       .some(
         (each) =>
           each.startMs > startMs - RECORDING_LAG_MS && each.token !== "kept",

@@ -1,16 +1,16 @@
 // Classifies each membership change: which dropped nodes may have been down, and which were running but lost contact.
-import { groupByTime, lengthOf, nodesOf } from "../periods.ts";
-import type { Separation, Timeline } from "../timeline/timeline.ts";
-import { SKEW_MS } from "../tolerances.ts";
-import { type Departure, departureOf } from "./departure.ts";
-import { signOfLife } from "./signs-of-life.ts";
+import { groupByTime, periodLengthMs, nodesOf } from "../periods.ts";
+import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import { type NodeDeparture, findNodeDeparture } from "./departure.ts";
+import { findSignOfLife } from "./signs-of-life.ts";
 
 /** One membership change in which nodes lost contact with each other at about the same time. */
-export interface Breakup {
+export interface MembershipBreakup {
   /** The nodes that others dropped, and that are not known to have run. */
-  readonly departures: readonly Departure[];
+  readonly departures: readonly NodeDeparture[];
   /** The losses of contact between nodes that were both running, which are blamed on the network. */
-  readonly betweenRunning: readonly Separation[];
+  readonly betweenRunning: readonly NodePairSeparation[];
   /** For `--debug`: the nodes that were dropped but did not drop the others, and why they count as running all the same. */
   readonly signsOfLife: readonly string[];
 }
@@ -18,57 +18,61 @@ export interface Breakup {
 /** A membership that corosync replaces within this time was only a step towards the next one. */
 const TRANSIENT_MEMBERSHIP_MS = 3_000;
 
-export function findBreakups(timeline: Timeline): readonly Breakup[] {
+export function findMembershipBreakups(
+  timeline: Timeline,
+): readonly MembershipBreakup[] {
   return groupSeparations(timeline).map((group) =>
-    classifySeparations(withoutBystanders(group), timeline),
+    classifySeparations(withoutTransientSeparations(group), timeline),
   );
 }
 
 /** Groups losses of contact by time. If two nodes rejoin and lose contact again, the second loss starts a new group. */
 function groupSeparations({
   separations,
-}: Timeline): readonly (readonly Separation[])[] {
-  return groupByTime(separations.all, () => SKEW_MS).flatMap((close) => {
-    const groups: [Separation, ...Separation[]][] = [];
-    for (const separation of close) {
-      const group = groups.at(-1);
-      if (group && separation.togetherSinceMs <= group[0].startMs)
-        group.push(separation);
-      else groups.push([separation]);
-    }
-    return groups;
-  });
+}: Timeline): readonly (readonly NodePairSeparation[])[] {
+  return groupByTime(separations.all, () => CROSS_NODE_SKEW_MS).flatMap(
+    (close) => {
+      const groups: [NodePairSeparation, ...NodePairSeparation[]][] = [];
+      for (const separation of close) {
+        const group = groups.at(-1);
+        if (group && separation.togetherSinceMs <= group[0].startMs)
+          group.push(separation);
+        else groups.push([separation]);
+      }
+      return groups;
+    },
+  );
 }
 
 /**
  * If some links failed, ignores brief losses of contact between nodes whose links stayed up. Those are a side effect of a
  * fault that ends just as corosync forms the new membership.
  */
-function withoutBystanders(
-  separations: readonly Separation[],
-): readonly Separation[] {
+function withoutTransientSeparations(
+  separations: readonly NodePairSeparation[],
+): readonly NodePairSeparation[] {
   const haveLinksFailed = separations.some(
     ({ links }) => links.kind === "down",
   );
-  const isOfBystanders = (each: Separation) =>
+  const isOfBystanders = (each: NodePairSeparation) =>
     each.links.kind === "up" &&
     each.token === "lost" &&
-    lengthOf(each) < TRANSIENT_MEMBERSHIP_MS;
+    periodLengthMs(each) < TRANSIENT_MEMBERSHIP_MS;
   return haveLinksFailed
     ? separations.filter((each) => !isOfBystanders(each))
     : separations;
 }
 
 function classifySeparations(
-  separations: readonly Separation[],
+  separations: readonly NodePairSeparation[],
   timeline: Timeline,
-): Breakup {
-  const departures: Departure[] = [];
+): MembershipBreakup {
+  const departures: NodeDeparture[] = [];
   const signsOfLife: string[] = [];
   for (const node of nodesOf(separations)) {
-    const departure = departureOf(node, separations, timeline);
+    const departure = findNodeDeparture(node, separations, timeline);
     if (departure === undefined) continue;
-    const sign = signOfLife(departure, timeline);
+    const sign = findSignOfLife(departure, timeline);
     if (sign === undefined) departures.push(departure);
     else signsOfLife.push(`node ${node} ${sign}`);
   }

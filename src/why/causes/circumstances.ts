@@ -3,15 +3,15 @@ import { groupBy } from "../../groups.ts";
 import { indexPeriods } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import type {
-  Degradation,
+  NetworkDegradation,
   Timeline,
-  VotesChange,
+  ExpectedVotesChange,
 } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import { QUORUM_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { faultBehindExpectedVotes } from "./consequences.ts";
-import { canBeNetwork, type Fault } from "./fault.ts";
+import { canBeNetworkFailure, type Fault } from "./fault.ts";
 
-export function withCircumstances(
+export function addDegradationAndForcedQuorum(
   faults: readonly Fault[],
   timeline: Timeline,
 ): readonly Fault[] {
@@ -24,7 +24,7 @@ export function withCircumstances(
   );
   return faults.map((fault) => ({
     ...fault,
-    degradations: canBeNetwork[fault.cause]
+    degradations: canBeNetworkFailure[fault.cause]
       ? degradationsBefore(fault, timeline)
       : [],
     forcedQuorum: forced.get(fault) ?? [],
@@ -38,10 +38,10 @@ export function withCircumstances(
 function degradationsBefore(
   { startMs, noticedMs, nodes }: Fault,
   { degradations, timersAt }: Timeline,
-): readonly Degradation[] {
+): readonly NetworkDegradation[] {
   const untilMs = Math.max(noticedMs, startMs + timersAt(startMs).tokenMs);
   return degradations
-    .during(startMs - SKEW_MS, untilMs + SKEW_MS)
+    .during(startMs - CROSS_NODE_SKEW_MS, untilMs + CROSS_NODE_SKEW_MS)
     .map((each) => ({
       ...each,
       links: each.links.filter(
@@ -55,7 +55,7 @@ function degradationsBefore(
  * such a partition does not count: it sees the votes fall too, but got quorum by joining.
  */
 function hasRestoredQuorum(
-  { nodes, startMs, isDecrease }: VotesChange,
+  { nodes, startMs, isDecrease }: ExpectedVotesChange,
   { quorumLosses, contactLosses }: Timeline,
 ): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];

@@ -1,14 +1,14 @@
 // Attributes token stalls, link failures and vote changes to known faults, so they are not reported as separate faults.
-import { linkDelayMs, tokenHoldMs } from "../clocks/timers.ts";
+import { linkDownDetectionMs, tokenHoldMs } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import type {
   Downtime,
   LinkFailure,
-  Stall,
+  TokenStall,
   Timeline,
-  VotesChange,
+  ExpectedVotesChange,
 } from "../timeline/timeline.ts";
-import { LAST_SIGN_MS, SKEW_MS } from "../tolerances.ts";
+import { RESET_TIME_TOLERANCE_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /** The faults that were found so far, and the timeline. */
@@ -26,7 +26,11 @@ export function faultBehindDowntime(
   { faults }: KnownFaults,
 ): Fault | undefined {
   return faults
-    .of(node, startMs - LAST_SIGN_MS, endMs + LAST_SIGN_MS)
+    .of(
+      node,
+      startMs - RESET_TIME_TOLERANCE_MS,
+      endMs + RESET_TIME_TOLERANCE_MS,
+    )
     .find(({ downtimes }) =>
       downtimes.some((each) => each.node === node && each.startMs === startMs),
     );
@@ -37,18 +41,18 @@ export function faultBehindDowntime(
  * nodes resume or rejoin.
  */
 export function faultBehindStall(
-  { startMs, latestStartMs, endMs }: Stall,
+  { startMs, latestStartMs, endMs }: TokenStall,
   { faults, timeline }: KnownFaults,
 ): Fault | undefined {
-  const slackMs = SKEW_MS + tokenHoldMs(timeline.timersAt(startMs));
+  const slackMs = CROSS_NODE_SKEW_MS + tokenHoldMs(timeline.timersAt(startMs));
   const isAtBeginning = (fault: Fault) =>
     startMs < fault.lastNoticedMs + slackMs;
   const isAtEnd = (fault: Fault) =>
-    fault.endMs < Infinity && endMs > fault.endMs - SKEW_MS;
+    fault.endMs < Infinity && endMs > fault.endMs - CROSS_NODE_SKEW_MS;
   const isAtResume = (fault: Fault) =>
     fault.downtimes.some((each) => Math.abs(each.endMs - startMs) < slackMs);
   return faults
-    .during(startMs - SKEW_MS, latestStartMs + slackMs)
+    .during(startMs - CROSS_NODE_SKEW_MS, latestStartMs + slackMs)
     .findLast(
       (fault) =>
         isAtBeginning(fault) ||
@@ -69,7 +73,7 @@ function isRejoining(
     ({ nodes, endMs, links }) =>
       endMs > atMs &&
       links.kind !== "up" &&
-      linksOf(nodes).at(atMs + SKEW_MS).kind === "up",
+      linksOf(nodes).at(atMs + CROSS_NODE_SKEW_MS).kind === "up",
   );
 }
 
@@ -82,12 +86,12 @@ export function faultBehindLinkFailure(
   { faults, timeline }: KnownFaults,
 ): Fault | undefined {
   const { startMs, link } = failure;
-  const delayMs = linkDelayMs(timeline.timersAt(startMs));
+  const delayMs = linkDownDetectionMs(timeline.timersAt(startMs));
   const isOtherLinkFault = ({ cause, links, lastNoticedMs }: Fault) =>
     cause === "link" &&
     (!links.includes(link) || startMs > lastNoticedMs + delayMs);
   return faults
-    .during(startMs - delayMs, startMs + SKEW_MS)
+    .during(startMs - delayMs, startMs + CROSS_NODE_SKEW_MS)
     .findLast(
       (fault) => sharesNode(fault, failure) && !isOtherLinkFault(fault),
     );
@@ -112,11 +116,11 @@ export function faultBehindQdeviceLoss(
  * Finds the fault that explains a change of expected votes, which are lowered while nodes are away and rise on return.
  */
 export function faultBehindExpectedVotes(
-  { startMs, isDecrease }: VotesChange,
+  { startMs, isDecrease }: ExpectedVotesChange,
   known: KnownFaults,
 ): Fault | undefined {
   return faultsAffectingVotes(startMs, known).findLast(
-    ({ endMs }) => isDecrease || endMs < startMs + SKEW_MS,
+    ({ endMs }) => isDecrease || endMs < startMs + CROSS_NODE_SKEW_MS,
   );
 }
 
@@ -154,7 +158,10 @@ function faultsAffectingVotes(
   lookBackMs = 0,
 ): readonly Fault[] {
   return faults
-    .during(atMs - lookBackMs - SETTLE_AFTER_RETURN_MS, atMs + SKEW_MS)
+    .during(
+      atMs - lookBackMs - SETTLE_AFTER_RETURN_MS,
+      atMs + CROSS_NODE_SKEW_MS,
+    )
     .filter(({ cause }) => cause !== "link");
 }
 

@@ -1,6 +1,6 @@
 // Creates a fault by picking its cause from a table of rules over named facts. All causes are decided through this file.
 import type { Cause } from "../../api/incidents.ts";
-import type { Extent } from "./extent.ts";
+import type { FaultExtent } from "./extent.ts";
 import type { Uncertainty, Fault } from "./fault.ts";
 
 export interface RuleTable<Facts> {
@@ -20,12 +20,12 @@ interface CauseRule<Facts> extends CauseConclusion {
   readonly when: (evidence: Facts) => boolean;
 }
 
-export function decide<Facts extends object>(
+export function createFaultByRules<Facts extends object>(
   { rules, otherwise }: RuleTable<Facts>,
   evidence: Facts,
-  extent: Extent,
+  extent: FaultExtent,
 ): Fault {
-  return conclude(
+  return createFaultWithCause(
     rules.find(({ when }) => when(evidence)) ?? otherwise,
     extent,
     evidence,
@@ -33,9 +33,9 @@ export function decide<Facts extends object>(
 }
 
 /** Decides without a table, for an observation that can have only one cause. */
-export function conclude(
+export function createFaultWithCause(
   { name, cause, uncertainty }: CauseConclusion,
-  extent: Extent,
+  extent: FaultExtent,
   evidence: object = {},
 ): Fault {
   return {

@@ -1,26 +1,29 @@
 // Finds departures: the other nodes dropped a node from the membership, but it did not record dropping them.
 import type { Group } from "../../groups.ts";
 import type { TotemTimers } from "../clocks/timers.ts";
-import { concerns } from "../periods.ts";
+import { involvesNode } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { beginsInUndatedPause } from "../timeline/lookups.ts";
-import { isReportedBy, tokenBefore } from "../timeline/losses.ts";
-import type { Separation, Timeline } from "../timeline/timeline.ts";
+import {
+  wasStartRecordedBy,
+  tokenStateBeforeDrops,
+} from "../timeline/losses.ts";
+import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
 import {
   type DowntimeMatch,
-  type Drop,
-  matchDowntime,
+  type MembershipDrop,
+  findDowntimeBehindDrop,
 } from "./downtime-match.ts";
 import {
-  dateDowntime,
-  type Extent,
-  immediateExtent,
-  timedOutExtent,
+  estimateDowntimeStartMs,
+  type FaultExtent,
+  extentOfImmediateDrop,
+  extentOfDropByTimeout,
 } from "./extent.ts";
 
-export interface Departure extends Drop, DowntimeMatch {
+export interface NodeDeparture extends MembershipDrop, DowntimeMatch {
   /** All separations that began at about that time, also between other nodes. */
-  readonly breakup: readonly Separation[];
+  readonly breakup: readonly NodePairSeparation[];
   /**
    * Whether the node and its clock were paused at an unknown time around the drop, so its own timestamps are unreliable.
    */
@@ -31,13 +34,13 @@ export interface Departure extends Drop, DowntimeMatch {
  * Collects the evidence about a node that others dropped from the membership. Returns undefined if nobody dropped it, or
  * if it also dropped most of those nodes, which proves that it was running.
  */
-export function departureOf(
+export function findNodeDeparture(
   node: NodeId,
-  breakup: readonly Separation[],
+  breakup: readonly NodePairSeparation[],
   timeline: Timeline,
-): Departure | undefined {
+): NodeDeparture | undefined {
   const byOthers = breakup
-    .filter(concerns(node))
+    .filter(involvesNode(node))
     .filter(({ reports }) => reports.some(({ by }) => by !== node));
   if (byOthers[0] === undefined) return undefined;
   const isInUndatedPause = beginsInUndatedPause(timeline, {
@@ -45,23 +48,23 @@ export function departureOf(
     startMs: byOthers[0].startMs,
   });
   const [first, ...rest] = byOthers.filter(
-    (each) => isInUndatedPause || !isReportedBy(each, node),
+    (each) => isInUndatedPause || !wasStartRecordedBy(each, node),
   );
   if (first === undefined) return undefined;
-  const drops: Group<Separation> = [first, ...rest];
+  const drops: Group<NodePairSeparation> = [first, ...rest];
   if (2 * drops.length < byOthers.length) return undefined;
 
-  const drop: Drop = {
+  const drop: MembershipDrop = {
     node,
     droppedMs: first.startMs,
     timers: timeline.timersAt(first.startMs),
     drops,
     isOnlyOne: drops.length === breakup.length,
-    token: tokenBefore(drops),
+    token: tokenStateBeforeDrops(drops),
   };
   const match = isInUndatedPause
     ? { downtime: undefined, ruledOut: [] }
-    : matchDowntime(drop, timeline);
+    : findDowntimeBehindDrop(drop, timeline);
   return { ...drop, ...match, breakup, isInUndatedPause };
 }
 
@@ -70,16 +73,16 @@ export function departureOf(
  * @param isTimeoutLikely whether the others waited for their timeouts; used if their journals do not show the token
  */
 export function departureExtent(
-  { node, drops, downtime, timers, token }: Departure,
+  { node, drops, downtime, timers, token }: NodeDeparture,
   isTimeoutLikely: boolean,
   timeline: Timeline,
-): Extent {
+): FaultExtent {
   const hasTimedOut = token === "unknown" ? isTimeoutLikely : token === "lost";
   const seen = hasTimedOut
-    ? timedOutExtent(drops, timeline)
-    : immediateExtent(drops);
+    ? extentOfDropByTimeout(drops, timeline)
+    : extentOfImmediateDrop(drops);
   const startMs = downtime
-    ? dateDowntime(downtime, seen.startMs, timers)
+    ? estimateDowntimeStartMs(downtime, seen.startMs, timers)
     : seen.startMs;
   return {
     ...seen,

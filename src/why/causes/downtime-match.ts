@@ -1,31 +1,35 @@
 // Finds the downtime in a node's own journal, if any, that explains why the others dropped it.
 import type { Group } from "../../groups.ts";
 import type { TotemTimers } from "../clocks/timers.ts";
-import { lengthOf } from "../periods.ts";
+import { periodLengthMs } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { contactLossesOf, shutdownAfter } from "../timeline/lookups.ts";
-import type { TokenBefore } from "../timeline/losses.ts";
+import type { TokenStateBeforeDrop } from "../timeline/losses.ts";
 import {
   type Downtime,
-  isDated,
-  isFreeze,
-  type Separation,
+  hasKnownTime,
+  isHangOrPause,
+  type NodePairSeparation,
   type Timeline,
 } from "../timeline/timeline.ts";
-import { LAST_SIGN_MS, RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
-import { lastTokenBefore } from "./extent.ts";
+import {
+  RESET_TIME_TOLERANCE_MS,
+  RECORDING_LAG_MS,
+  CROSS_NODE_SKEW_MS,
+} from "../tolerances.ts";
+import { lastTokenTimeMs } from "./extent.ts";
 
 /** What the other nodes recorded when they dropped a node from the membership. */
-export interface Drop {
+export interface MembershipDrop {
   readonly node: NodeId;
   /** When the node was first dropped. */
   readonly droppedMs: number;
   readonly timers: TotemTimers;
   /** The losses of contact with this node that only its peers recorded. */
-  readonly drops: Group<Separation>;
+  readonly drops: Group<NodePairSeparation>;
   /** Whether nobody else was separated at that time. */
   readonly isOnlyOne: boolean;
-  readonly token: TokenBefore;
+  readonly token: TokenStateBeforeDrop;
 }
 
 export interface DowntimeMatch {
@@ -34,13 +38,13 @@ export interface DowntimeMatch {
   readonly ruledOut: readonly string[];
 }
 
-interface DropContext extends Drop {
+interface DropContext extends MembershipDrop {
   /** Until when the ring is known to have worked. */
   readonly lastTokenMs: number | undefined;
   readonly timeline: Timeline;
 }
 
-interface Objection {
+interface DowntimeExclusionRule {
   readonly name: string;
   readonly holds: (downtime: Downtime, drop: DropContext) => boolean;
 }
@@ -49,26 +53,29 @@ interface Objection {
  * How long after being dropped a node can still record its own failure: a hang is noticed only after the exporter's
  * timeout, and the node's clock can be off.
  */
-export const OWN_RECORD_LAG_MS = 2 * SKEW_MS;
+export const OWN_FAILURE_RECORD_LAG_MS = 2 * CROSS_NODE_SKEW_MS;
 /** In a host shutdown, systemd stops the exporter within this time after corosync. */
 const EXPORTER_STOP_DELAY_MS = 3_000;
 
-const objections: readonly Objection[] = [
-  { name: "undated", holds: (downtime) => !isDated(downtime) },
+const downtimeExclusionRules: readonly DowntimeExclusionRule[] = [
+  { name: "undated", holds: (downtime) => !hasKnownTime(downtime) },
   { name: "over-before-last-token", holds: wasOverBeforeLastToken },
   { name: "rejoined-since", holds: hasRejoinedSince },
-  { name: "exporter-ended-earlier", holds: hadExporterEndedEarlier },
+  { name: "exporter-ended-earlier", holds: hadExporterStoppedBeforeFault },
   { name: "shutdown-without-announcement", holds: isUnannouncedShutdown },
-  { name: "of-another-absence", holds: isOfAnotherAbsence },
+  { name: "of-another-absence", holds: belongsToOtherAbsence },
   { name: "freeze-too-short", holds: isFreezeTooShort },
   { name: "pause-too-late", holds: isPauseTooLate },
 ];
 
 /** Finds why a node was dropped: the first of its downtimes around that time that none of `objections` rules out. */
-export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
+export function findDowntimeBehindDrop(
+  drop: MembershipDrop,
+  timeline: Timeline,
+): DowntimeMatch {
   const { node, drops, droppedMs, timers, token } = drop;
   const lastTokenMs =
-    token === "kept" ? droppedMs : lastTokenBefore(drops, timeline);
+    token === "kept" ? droppedMs : lastTokenTimeMs(drops, timeline);
   // If the timeouts are unknown, they may be longer than assumed. Links fail before any timeout, so look back to their
   // failure.
   const [{ links }] = drops;
@@ -79,10 +86,12 @@ export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
   const ruledOut: string[] = [];
   for (const downtime of timeline.downtimes.of(
     node,
-    earliestFailure(firstSignMs, timers),
-    droppedMs + OWN_RECORD_LAG_MS,
+    earliestFailureTimeMs(firstSignMs, timers),
+    droppedMs + OWN_FAILURE_RECORD_LAG_MS,
   )) {
-    const objection = objections.find(({ holds }) => holds(downtime, context));
+    const objection = downtimeExclusionRules.find(({ holds }) =>
+      holds(downtime, context),
+    );
     if (objection === undefined) return { downtime, ruledOut };
     ruledOut.push(`${downtime.kind} ${objection.name}`);
   }
@@ -90,11 +99,11 @@ export function matchDowntime(drop: Drop, timeline: Timeline): DowntimeMatch {
 }
 
 /** Returns the earliest time at which a node can have failed, given that corosync dropped it at `droppedMs`. */
-export function earliestFailure(
+export function earliestFailureTimeMs(
   droppedMs: number,
   { detectionMs }: TotemTimers,
 ): number {
-  return droppedMs - detectionMs - SKEW_MS;
+  return droppedMs - detectionMs - CROSS_NODE_SKEW_MS;
 }
 
 /** Whether a node had a downtime so close to a change of membership that it may have missed the change. */
@@ -106,8 +115,8 @@ export function wasDownAround(
   return (
     downtimes.of(
       node,
-      earliestFailure(atMs, timersAt(atMs)),
-      atMs + OWN_RECORD_LAG_MS,
+      earliestFailureTimeMs(atMs, timersAt(atMs)),
+      atMs + OWN_FAILURE_RECORD_LAG_MS,
     ).length > 0
   );
 }
@@ -130,13 +139,16 @@ export function isPartOfShutdown(
 
 /**
  * Rules out a downtime that ended before the token last circulated, because it cannot have caused the drop. A restart
- * must have ended `SKEW_MS` earlier than a hang or pause, because corosync has to rejoin after it.
+ * must have ended `CROSS_NODE_SKEW_MS` earlier than a hang or pause, because corosync has to rejoin after it.
  */
 function wasOverBeforeLastToken(
   downtime: Downtime,
   { lastTokenMs = 0 }: DropContext,
 ): boolean {
-  return downtime.endMs <= lastTokenMs - (isFreeze(downtime) ? 0 : SKEW_MS);
+  return (
+    downtime.endMs <=
+    lastTokenMs - (isHangOrPause(downtime) ? 0 : CROSS_NODE_SKEW_MS)
+  );
 }
 
 /** Rules out a downtime after which the node rejoined while the token still circulated: the drop has another reason. */
@@ -156,15 +168,18 @@ function hasRejoinedSince(
  * Rules out a reboot or reset if the exporter had stopped recording before the node failed. The boot then does not show
  * how the node failed, because another fault may have come first.
  */
-function hadExporterEndedEarlier(
+function hadExporterStoppedBeforeFault(
   { kind, startMs }: Downtime,
   { droppedMs, timers, token, lastTokenMs }: DropContext,
 ): boolean {
   if (kind === "rebooted")
-    return token === "lost" || startMs <= earliestFailure(droppedMs, timers);
+    return (
+      token === "lost" || startMs <= earliestFailureTimeMs(droppedMs, timers)
+    );
   if (kind !== "reset" || !timers.areKnown) return false;
   return (
-    startMs <= (lastTokenMs ?? droppedMs - timers.detectionMs) - LAST_SIGN_MS
+    startMs <=
+    (lastTokenMs ?? droppedMs - timers.detectionMs) - RESET_TIME_TOLERANCE_MS
   );
 }
 
@@ -180,7 +195,7 @@ function isUnannouncedShutdown(
 }
 
 /** Whether the downtime belongs to a different absence of the node: after it rejoined, or before its previous join. */
-function isOfAnotherAbsence(
+function belongsToOtherAbsence(
   { startMs, endMs }: Downtime,
   { drops: [drop] }: DropContext,
 ): boolean {
@@ -196,9 +211,9 @@ function isFreezeTooShort(
   { droppedMs, timers }: DropContext,
 ): boolean {
   return (
-    isFreeze(downtime) &&
+    isHangOrPause(downtime) &&
     downtime.endMs < droppedMs &&
-    lengthOf(downtime) < timers.tokenMs / 2 - RECORDING_LAG_MS
+    periodLengthMs(downtime) < timers.tokenMs / 2 - RECORDING_LAG_MS
   );
 }
 
@@ -213,6 +228,6 @@ function isPauseTooLate(
   return (
     downtime.kind === "paused" &&
     downtime.startMs >= droppedMs - timers.tokenMs / 2 &&
-    lengthOf(downtime) <= timers.detectionMs
+    periodLengthMs(downtime) <= timers.detectionMs
   );
 }

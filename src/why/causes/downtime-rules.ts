@@ -1,26 +1,38 @@
 // Decides the cause of an exit, hang, pause or reboot in a node's own journal, whether or not others dropped the node.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import { pauseExcessMs, rejoinMs, tokenHoldMs } from "../clocks/timers.ts";
-import { lengthOf } from "../periods.ts";
-import { shutdownAfter, wasWatching, wereApart } from "../timeline/lookups.ts";
+import {
+  pauseOverestimateMs,
+  maxRejoinDelayMs,
+  tokenHoldMs,
+} from "../clocks/timers.ts";
+import { periodLengthMs } from "../periods.ts";
+import {
+  shutdownAfter,
+  wasRunningAndRecording,
+  wereInDifferentPartitions,
+} from "../timeline/lookups.ts";
 import {
   type Downtime,
   type DowntimeKind,
-  isDated,
-  type Stall,
+  hasKnownTime,
+  type TokenStall,
   type Timeline,
 } from "../timeline/timeline.ts";
-import { LAST_SIGN_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import { RESET_TIME_TOLERANCE_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import {
-  type Announcement,
-  announcementAtDrop,
-  announcementWithoutDrop,
+  type LeaveMessageStatus,
+  leaveMessageIfDropped,
+  leaveMessageIfNotDropped,
   partitionPeersOf,
 } from "./announcement.ts";
-import { decide, type RuleTable } from "./decide.ts";
-import { type Departure, departureExtent } from "./departure.ts";
-import { dateDowntime, type Extent, extentOf } from "./extent.ts";
+import { createFaultByRules, type RuleTable } from "./decide.ts";
+import { type NodeDeparture, departureExtent } from "./departure.ts";
+import {
+  estimateDowntimeStartMs,
+  type FaultExtent,
+  faultExtentOf,
+} from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
 interface DowntimeEvidence {
@@ -31,7 +43,7 @@ interface DowntimeEvidence {
   /** For an exit, whether the PID file was left behind. Undefined if the exporter could not tell. */
   readonly hasCrashed?: boolean | undefined;
   /** For an exit, whether corosync announced it to the other nodes. */
-  readonly announcement?: Announcement;
+  readonly announcement?: LeaveMessageStatus;
   /** For an exit, whether a clean shutdown of the host followed at once. */
   readonly isBeforeShutdown?: boolean;
   /** For a reboot that the exporter did not see, whether other nodes stalled or were reset at that time. */
@@ -109,21 +121,24 @@ function isStartOfShutdown(evidence: DowntimeEvidence): boolean {
 }
 
 /** A downtime with its evidence, ready for the rules to decide its cause. */
-export interface DowntimeCase extends Extent {
+export interface DowntimeWithEvidence extends FaultExtent {
   readonly downtimes: Group<Downtime>;
   readonly evidence: DowntimeEvidence;
 }
 
-export function downtimeFault({ evidence, ...extent }: DowntimeCase): Fault {
-  return decide(downtimeRules, evidence, extent);
+export function downtimeFault({
+  evidence,
+  ...extent
+}: DowntimeWithEvidence): Fault {
+  return createFaultByRules(downtimeRules, evidence, extent);
 }
 
 /** Collects the evidence of a downtime for which the others dropped the node. */
-export function droppedCase(
+export function evidenceForDroppedNode(
   downtime: Downtime,
-  departure: Departure,
+  departure: NodeDeparture,
   timeline: Timeline,
-): DowntimeCase {
+): DowntimeWithEvidence {
   const { kind } = downtime;
   const evidence: DowntimeEvidence = {
     record: kind,
@@ -132,7 +147,7 @@ export function droppedCase(
     ...(kind === "ended" &&
       exitEvidence(
         downtime,
-        announcementAtDrop(downtime, departure),
+        leaveMessageIfDropped(downtime, departure),
         timeline,
       )),
     ruledOut: departure.ruledOut,
@@ -141,7 +156,7 @@ export function droppedCase(
     kind === "shut-down" || kind === "rebooted" || isCleanStop(evidence);
   return {
     ...departureExtent(departure, !isClean, timeline),
-    downtimes: withShutdown(downtime, evidence, timeline),
+    downtimes: withFollowingShutdown(downtime, evidence, timeline),
     evidence,
   };
 }
@@ -150,20 +165,20 @@ export function droppedCase(
  * Collects the evidence of a downtime for which nobody dropped the node, because it was no longer a member or was back
  * before the timeouts ran out.
  */
-export function undroppedCase(
+export function evidenceForUndroppedNode(
   downtime: Downtime,
   timeline: Timeline,
-): DowntimeCase {
+): DowntimeWithEvidence {
   const { kind, startMs } = downtime;
   const stall = firstStallOnOtherNode(downtime, timeline);
   const evidence: DowntimeEvidence = {
     record: kind,
     isDropped: false,
-    isContradicted: isContradicted(downtime, timeline),
+    isContradicted: isContradictedByPeers(downtime, timeline),
     ...(kind === "ended" &&
       exitEvidence(
         downtime,
-        announcementWithoutDrop(downtime, timeline),
+        leaveMessageIfNotDropped(downtime, timeline),
         timeline,
       )),
     ...(kind === "rebooted" && {
@@ -172,19 +187,23 @@ export function undroppedCase(
     }),
   };
   return {
-    ...extentOf([downtime]),
-    startMs: dateDowntime(downtime, stall?.startMs, timeline.timersAt(startMs)),
+    ...faultExtentOf([downtime]),
+    startMs: estimateDowntimeStartMs(
+      downtime,
+      stall?.startMs,
+      timeline.timersAt(startMs),
+    ),
     blockedMs:
       kind === "paused" && !evidence.isContradicted
-        ? blockedByPause(downtime, timeline)
+        ? timeBlockedByPauseMs(downtime, timeline)
         : 0,
-    downtimes: withShutdown(downtime, evidence, timeline),
+    downtimes: withFollowingShutdown(downtime, evidence, timeline),
     evidence,
   };
 }
 
 /** Adds the host shutdown that directly followed a stop of corosync, so that both are reported as one fault. */
-function withShutdown(
+function withFollowingShutdown(
   downtime: Downtime,
   evidence: DowntimeEvidence,
   timeline: Timeline,
@@ -197,14 +216,14 @@ function withShutdown(
 
 function exitEvidence(
   exit: Downtime,
-  announcement: Announcement,
+  announcement: LeaveMessageStatus,
   timeline: Timeline,
 ): Partial<DowntimeEvidence> {
   return {
     hasCrashed: exit.hasCrashed,
     announcement,
     isBeforeShutdown:
-      isDated(exit) && shutdownAfter(timeline, exit) !== undefined,
+      hasKnownTime(exit) && shutdownAfter(timeline, exit) !== undefined,
   };
 }
 
@@ -212,7 +231,7 @@ function exitEvidence(
 function firstStallOnOtherNode(
   { node, startMs, endMs }: Downtime,
   { stalls, timersAt }: Timeline,
-): Stall | undefined {
+): TokenStall | undefined {
   const fromMs = startMs - tokenHoldMs(timersAt(startMs)) - RECORDING_LAG_MS;
   return stalls
     .during(startMs, endMs)
@@ -231,18 +250,21 @@ function wereOthersReset(
     );
 }
 
-function isContradicted(
+function isContradictedByPeers(
   { node, startMs, endMs }: Downtime,
   timeline: Timeline,
 ): boolean {
   const timers = timeline.timersAt(startMs);
   const untilMs = Math.min(endMs, timeline.nowMs);
-  if (!timers.areKnown || untilMs - startMs < rejoinMs(timers) + LAST_SIGN_MS)
+  if (
+    !timers.areKnown ||
+    untilMs - startMs < maxRejoinDelayMs(timers) + RESET_TIME_TOLERANCE_MS
+  )
     return false;
   return timeline.answering.some(
     (other) =>
-      wasWatching(timeline, other, startMs, untilMs) &&
-      !wereApart(
+      wasRunningAndRecording(timeline, other, startMs, untilMs) &&
+      !wereInDifferentPartitions(
         timeline,
         [node, other],
         startMs,
@@ -256,10 +278,13 @@ function isContradicted(
  * Estimates how long a pause blocked the cluster. A paused member holds up the token until it resumes or is dropped,
  * whether or not another node recorded that.
  */
-function blockedByPause(pause: Downtime, timeline: Timeline): number {
+function timeBlockedByPauseMs(pause: Downtime, timeline: Timeline): number {
   const timers = timeline.timersAt(pause.startMs);
   if (!timers.areKnown || partitionPeersOf(pause, timeline).length === 0)
     return 0;
-  const certainMs = Math.max(0, lengthOf(pause) - pauseExcessMs(timers));
+  const certainMs = Math.max(
+    0,
+    periodLengthMs(pause) - pauseOverestimateMs(timers),
+  );
   return Math.min(certainMs, timers.detectionMs);
 }

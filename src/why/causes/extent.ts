@@ -2,26 +2,30 @@
 // cause.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import { pauseExcessMs, type TotemTimers } from "../clocks/timers.ts";
+import { pauseOverestimateMs, type TotemTimers } from "../clocks/timers.ts";
 import {
   commonNodes,
-  firstStart,
-  lastEnd,
+  earliestStartMs,
+  latestEndMs,
   maxOf,
   minOf,
   nodesOf,
   type Period,
 } from "../periods.ts";
-import { dateLinkFailure } from "../timeline/links.ts";
-import { isReportedBy, type LossPeriod } from "../timeline/losses.ts";
-import type { Downtime, Separation, Timeline } from "../timeline/timeline.ts";
+import { estimateLinkFailureTime } from "../timeline/links.ts";
+import { wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
+import type {
+  Downtime,
+  NodePairSeparation,
+  Timeline,
+} from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
 
 /**
  * The nodes, times and observations of a fault. `startMs` is when it happened, which can be a minute before it
  * was noticed.
  */
-export interface Extent extends Period {
+export interface FaultExtent extends Period {
   /** When the fault was first recorded, which is usually when its nodes were dropped. */
   readonly noticedMs: number;
   /** When the last node recorded the beginning of the fault, or when it last recurred. */
@@ -32,7 +36,7 @@ export interface Extent extends Period {
   readonly blockedMs: number;
   /** The numbers of the links that failed, if any. */
   readonly links: readonly number[];
-  readonly separations: readonly Separation[];
+  readonly separations: readonly NodePairSeparation[];
   /** Each downtime belongs to at most one fault. */
   readonly downtimes: readonly Downtime[];
   /** The reboots and resets that followed the fault before the node had rejoined. */
@@ -40,14 +44,14 @@ export interface Extent extends Period {
 }
 
 /** The exporter reports a hang only after it has waited this long for an answer. */
-const HANG_WAIT_MS = 3_000;
+const HANG_DETECTION_DELAY_MS = 3_000;
 
-export function extentOf(periods: readonly Period[]): Extent {
-  const startMs = firstStart(periods);
+export function faultExtentOf(periods: readonly Period[]): FaultExtent {
+  const startMs = earliestStartMs(periods);
   return {
     nodes: commonNodes(periods),
     startMs,
-    endMs: lastEnd(periods),
+    endMs: latestEndMs(periods),
     noticedMs: startMs,
     lastNoticedMs: maxOf(periods, (period) => period.startMs),
     times: 1,
@@ -63,11 +67,11 @@ export function extentOf(periods: readonly Period[]): Extent {
  * Returns the nodes and times of failures that may have been flapping. Both nodes of a pair report each flap, so `times`
  * counts only one node's reports.
  */
-export function flappingExtent(
+export function extentWithFlapCount(
   losses: readonly (Period & Pick<LossPeriod, "reports">)[],
-): Extent {
+): FaultExtent {
   return {
-    ...extentOf(losses),
+    ...faultExtentOf(losses),
     lastNoticedMs: maxOf(losses, ({ reports }) =>
       maxOf(reports, ({ atMs }) => atMs),
     ),
@@ -79,21 +83,23 @@ export function flappingExtent(
 }
 
 /** The extent of a fault whose nodes were dropped as soon as it happened. */
-export function immediateExtent(separations: readonly Separation[]): Extent {
-  return { ...flappingExtent(separations), separations };
+export function extentOfImmediateDrop(
+  separations: readonly NodePairSeparation[],
+): FaultExtent {
+  return { ...extentWithFlapCount(separations), separations };
 }
 
 /** A node that was dropped by timeout failed earlier, so date the fault from the last token. */
-export function timedOutExtent(
-  separations: readonly Separation[],
+export function extentOfDropByTimeout(
+  separations: readonly NodePairSeparation[],
   timeline: Timeline,
-): Extent {
-  const extent = immediateExtent(separations);
+): FaultExtent {
+  const extent = extentOfImmediateDrop(separations);
   const { noticedMs } = extent;
   const timers = timeline.timersAt(noticedMs);
   const { areKnown, detectionMs } = timers;
   const lastTokenMs =
-    lastTokenBefore(separations, timeline) ??
+    lastTokenTimeMs(separations, timeline) ??
     noticedMs - (areKnown ? detectionMs : 0);
   const linksDownMs = minOf(separations, ({ links }) =>
     links.kind === "down" ? links.downMs : Infinity,
@@ -101,7 +107,7 @@ export function timedOutExtent(
   const linksUpMs = minOf(separations, ({ links }) =>
     links.kind === "down" && areKnown ? links.lastUpMs : -Infinity,
   );
-  const linkFailure = dateLinkFailure(linksUpMs, timers);
+  const linkFailure = estimateLinkFailureTime(linksUpMs, timers);
   // If the links still worked after the token was last seen, an earlier fault stopped the token. Then date this fault by
   // the link failure instead.
   const failedMs =
@@ -116,18 +122,18 @@ export function timedOutExtent(
 }
 
 /** When the token was last seen, if the nodes that dropped others had recorded its loss. */
-export function lastTokenBefore(
-  separations: readonly Separation[],
+export function lastTokenTimeMs(
+  separations: readonly NodePairSeparation[],
   { stalls }: Timeline,
 ): number | undefined {
-  const atMs = firstStart(separations);
+  const atMs = earliestStartMs(separations);
   const lost = stalls
     .during(atMs - RECORDING_LAG_MS, atMs)
     .filter(
       ({ isTokenLost, nodes }) =>
         isTokenLost &&
         nodes.some((node) =>
-          separations.some((each) => isReportedBy(each, node)),
+          separations.some((each) => wasStartRecordedBy(each, node)),
         ),
     );
   return lost.length === 0 ? undefined : maxOf(lost, ({ startMs }) => startMs);
@@ -137,7 +143,7 @@ export function lastTokenBefore(
  * Estimates when a downtime began. For a reset, hang or pause, the node's own journal gives only a range, so take the
  * time in that range that is closest to what the other nodes saw.
  */
-export function dateDowntime(
+export function estimateDowntimeStartMs(
   { kind, startMs }: Downtime,
   seenByOthersMs: number | undefined,
   timers: TotemTimers,
@@ -153,19 +159,19 @@ export function dateDowntime(
     case "reset":
       return within(startMs, startMs + SAVE_INTERVAL_MS);
     case "hung":
-      return within(startMs - HANG_WAIT_MS, startMs);
+      return within(startMs - HANG_DETECTION_DELAY_MS, startMs);
     case "paused":
-      return within(startMs, startMs + pauseExcessMs(timers));
+      return within(startMs, startMs + pauseOverestimateMs(timers));
   }
 }
 
 /** @param group sorted by start */
-export function joinExtents(group: Group<Extent>): Extent {
+export function mergeFaultExtents(group: Group<FaultExtent>): FaultExtent {
   const [{ startMs, times, links }] = group;
   return {
     nodes: nodesOf(group),
     startMs,
-    endMs: lastEnd(group),
+    endMs: latestEndMs(group),
     noticedMs: minOf(group, ({ noticedMs }) => noticedMs),
     lastNoticedMs: maxOf(group, ({ lastNoticedMs }) => lastNoticedMs),
     times,

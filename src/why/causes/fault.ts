@@ -3,22 +3,22 @@ import type { Cause } from "../../api/incidents.ts";
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import type {
-  Degradation,
+  NetworkDegradation,
   DowntimeKind,
-  VotesChange,
+  ExpectedVotesChange,
 } from "../timeline/timeline.ts";
-import type { Extent } from "./extent.ts";
+import type { FaultExtent } from "./extent.ts";
 
-/** A failure of some nodes with its cause. Only `decide()` creates a fault, and nothing changes the cause afterwards. */
-export interface Fault extends Extent {
+/** A failure of some nodes with its cause. Only `createFaultByRules()` creates a fault, and nothing changes the cause afterwards. */
+export interface Fault extends FaultExtent {
   readonly cause: Cause;
   readonly uncertainty: Uncertainty | undefined;
   /** The rule that matched, for each of the faults that were joined into this one. */
   readonly decisions: readonly RuleMatch[];
   /** What the network was like in the minute before. */
-  readonly degradations: readonly Degradation[];
+  readonly degradations: readonly NetworkDegradation[];
   /** The decreases of expected votes that restored quorum while the fault lasted. */
-  readonly forcedQuorum: readonly VotesChange[];
+  readonly forcedQuorum: readonly ExpectedVotesChange[];
 }
 
 /** Which rule decided a cause, for `why --debug`. */
@@ -50,7 +50,7 @@ export type Uncertainty =
   | "found-late";
 
 /** Whether a failure of the ring network can be behind a cause. */
-export const canBeNetwork: Readonly<Record<Cause, boolean>> = {
+export const canBeNetworkFailure: Readonly<Record<Cause, boolean>> = {
   "shut-down": false,
   stopped: false,
   crashed: false,
@@ -83,7 +83,7 @@ export function keepsRingUnstable({ cause }: Fault): boolean {
 }
 
 /** The nodes that had a boot of this kind after a fault. */
-export function bootedAfter(
+export function nodesBootedAfterFault(
   { boots }: Pick<Fault, "boots">,
   kind: DowntimeKind,
 ): readonly NodeId[] {

@@ -1,61 +1,64 @@
 // Assigns every exit, hang, pause and reboot that a node recorded at a known time to exactly one fault.
 import { groupBy } from "../../groups.ts";
 import {
-  concerns,
+  involvesNode,
   indexPeriods,
-  lengthOf,
+  periodLengthMs,
   type PeriodIndex,
   sortByStart,
 } from "../periods.ts";
 import {
   type Downtime,
-  isBoot,
-  isDated,
+  isHostReboot,
+  hasKnownTime,
   type Timeline,
 } from "../timeline/timeline.ts";
-import { SKEW_MS } from "../tolerances.ts";
-import type { Departure } from "./departure.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import type { NodeDeparture } from "./departure.ts";
 import {
-  type DowntimeCase,
+  type DowntimeWithEvidence,
   downtimeFault,
-  droppedCase,
-  undroppedCase,
+  evidenceForDroppedNode,
+  evidenceForUndroppedNode,
 } from "./downtime-rules.ts";
-import type { Extent } from "./extent.ts";
+import type { FaultExtent } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 import { isReset, resetFaults } from "./reset-rules.ts";
 
 /** A corosync that starts, or cannot send, often reports a pause of up to this length. */
-const USUAL_PAUSE_MS = 3_000;
+const MAX_HARMLESS_PAUSE_MS = 3_000;
 
 /**
  * Adds the recorded downtimes to the known faults. Resets are handled last, because a reset that follows another fault of
  * its node is fencing, and must not count towards a power failure of several hosts.
  */
-export function withDowntimes(
+export function addDowntimeFaults(
   known: readonly Fault[],
-  departures: readonly Departure[],
+  departures: readonly NodeDeparture[],
   timeline: Timeline,
 ): readonly Fault[] {
-  const dropped = droppedCases(departures, timeline);
+  const dropped = downtimesOfDroppedNodes(departures, timeline);
   const droppedResets = dropped.filter(isReset);
   const ofDrops = [
     ...known,
     ...dropped.filter((each) => !isReset(each)).map(downtimeFault),
   ];
-  const undropped = undroppedCases([...ofDrops, ...droppedResets], timeline);
+  const undropped = downtimesOfUndroppedNodes(
+    [...ofDrops, ...droppedResets],
+    timeline,
+  );
 
   const earlier = indexPeriods([
     ...ofDrops,
     ...droppedResets,
-    ...undropped.filter((each) => !bootOf(each)),
+    ...undropped.filter((each) => !findBootDowntime(each)),
   ]);
   const bootsAfter = groupBy(undropped, (each) =>
     faultBeforeBoot(each, earlier),
   );
-  const attached = new Set<DowntimeCase>();
+  const attached = new Set<DowntimeWithEvidence>();
   const withBoots = ofDrops.map((fault) => {
-    const boots = firstOfEachNode(bootsAfter.get(fault) ?? []);
+    const boots = firstBootOfEachNode(bootsAfter.get(fault) ?? []);
     for (const boot of boots) attached.add(boot);
     return withLaterDowntimes(
       fault,
@@ -73,7 +76,7 @@ export function withDowntimes(
 
 /** The downtimes that belong to none of these faults yet. */
 export function downtimesWithoutFault(
-  extents: readonly Extent[],
+  extents: readonly FaultExtent[],
   { downtimes }: Timeline,
 ): readonly Downtime[] {
   const claimed = new Set(extents.flatMap((extent) => extent.downtimes));
@@ -89,50 +92,51 @@ export function withLaterDowntimes(
   return {
     ...fault,
     downtimes: [...fault.downtimes, ...downtimes],
-    boots: [...fault.boots, ...downtimes.filter(isBoot)],
+    boots: [...fault.boots, ...downtimes.filter(isHostReboot)],
   };
 }
 
 /** The sides of a split can drop a node at different times for the same downtime. Only the first drop is used. */
-function droppedCases(
-  departures: readonly Departure[],
+function downtimesOfDroppedNodes(
+  departures: readonly NodeDeparture[],
   timeline: Timeline,
-): readonly DowntimeCase[] {
+): readonly DowntimeWithEvidence[] {
   return [...groupBy(departures, ({ downtime }) => downtime)].flatMap(
     ([downtime, [first]]) =>
-      downtime ? droppedCase(downtime, first, timeline) : [],
+      downtime ? evidenceForDroppedNode(downtime, first, timeline) : [],
   );
 }
 
 /** Exits of corosync are matched before boots, because an exit and the shutdown that follows it are one fault. */
-function undroppedCases(
-  dropped: readonly Extent[],
+function downtimesOfUndroppedNodes(
+  dropped: readonly FaultExtent[],
   timeline: Timeline,
-): readonly DowntimeCase[] {
+): readonly DowntimeWithEvidence[] {
   const absences = indexPeriods(dropped);
   const ofCorosync = downtimesWithoutFault(dropped, timeline)
     .filter(
       (each) =>
-        isDated(each) &&
-        !isBoot(each) &&
-        !isNegligible(each, absences, timeline),
+        hasKnownTime(each) &&
+        !isHostReboot(each) &&
+        !isShortPauseWhileAbsent(each, absences, timeline),
     )
-    .map((each) => undroppedCase(each, timeline));
+    .map((each) => evidenceForUndroppedNode(each, timeline));
   const ofHosts = downtimesWithoutFault([...dropped, ...ofCorosync], timeline)
-    .filter((each) => isDated(each) && isBoot(each))
-    .map((each) => undroppedCase(each, timeline));
+    .filter((each) => hasKnownTime(each) && isHostReboot(each))
+    .map((each) => evidenceForUndroppedNode(each, timeline));
   return [...ofCorosync, ...ofHosts];
 }
 
 /** Whether the downtime is a short pause of a node that had already been dropped, which is not worth reporting. */
-function isNegligible(
+function isShortPauseWhileAbsent(
   downtime: Downtime,
-  absences: PeriodIndex<Extent>,
+  absences: PeriodIndex<FaultExtent>,
   { timersAt }: Timeline,
 ): boolean {
   const { kind, node, startMs, endMs } = downtime;
   const isShort =
-    lengthOf(downtime) <= Math.max(USUAL_PAUSE_MS, timersAt(startMs).tokenMs);
+    periodLengthMs(downtime) <=
+    Math.max(MAX_HARMLESS_PAUSE_MS, timersAt(startMs).tokenMs);
   return (
     kind === "paused" && isShort && absences.of(node, startMs, endMs).length > 0
   );
@@ -143,25 +147,26 @@ function isNegligible(
  * rejoined yet. The text will say "Then node3 was reset", so no other fault of the node may lie in between.
  */
 function faultBeforeBoot(
-  later: DowntimeCase,
-  faults: PeriodIndex<Extent>,
-): Extent | undefined {
-  const boot = bootOf(later);
+  later: DowntimeWithEvidence,
+  faults: PeriodIndex<FaultExtent>,
+): FaultExtent | undefined {
+  const boot = findBootDowntime(later);
   if (boot === undefined) return undefined;
   const { node, startMs, endMs } = boot;
   const fault = faults.of(node, startMs, endMs).at(-1);
-  if (fault === undefined || bootOf(fault)) return undefined;
-  const drops = fault.separations.filter(concerns(node));
+  if (fault === undefined || findBootDowntime(fault)) return undefined;
+  const drops = fault.separations.filter(involvesNode(node));
   const wasStillOut =
-    drops.length > 0 && drops.every((each) => each.endMs > endMs - SKEW_MS);
+    drops.length > 0 &&
+    drops.every((each) => each.endMs > endMs - CROSS_NODE_SKEW_MS);
   const isLatestFault = faults.of(node, fault.startMs, endMs).at(-1) === fault;
   return wasStillOut && isLatestFault ? fault : undefined;
 }
 
 /** Only a node's first boot belongs to the fault before it, so that each round of a fence loop gets its own time. */
-function firstOfEachNode(
-  boots: readonly DowntimeCase[],
-): readonly DowntimeCase[] {
+function firstBootOfEachNode(
+  boots: readonly DowntimeWithEvidence[],
+): readonly DowntimeWithEvidence[] {
   const byNode = groupBy(
     sortByStart(boots),
     ({ downtimes }) => downtimes[0].node,
@@ -169,6 +174,6 @@ function firstOfEachNode(
   return [...byNode.values()].map(([first]) => first);
 }
 
-function bootOf({ downtimes }: Extent): Downtime | undefined {
-  return downtimes.find(isBoot);
+function findBootDowntime({ downtimes }: FaultExtent): Downtime | undefined {
+  return downtimes.find(isHostReboot);
 }

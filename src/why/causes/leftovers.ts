@@ -1,12 +1,12 @@
 // Faults for which no node was dropped: stalls, links and votes that no other fault explains.
 import type { Group } from "../../groups.ts";
-import { linkUpMs } from "../clocks/timers.ts";
+import { linkUpDetectionMs } from "../clocks/timers.ts";
 import {
-  concerns,
-  firstStart,
+  involvesNode,
+  earliestStartMs,
   groupByTime,
-  lastEnd,
-  lengthOf,
+  latestEndMs,
+  periodLengthMs,
   maxOf,
   nodesOf,
   type Period,
@@ -15,14 +15,18 @@ import {
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { beginsInUndatedPause, downtimesAndGaps } from "../timeline/lookups.ts";
-import { isReported } from "../timeline/losses.ts";
+import { wasStartRecorded } from "../timeline/losses.ts";
 import type {
   LinkFailure,
-  Stall,
+  TokenStall,
   Timeline,
-  VotesChange,
+  ExpectedVotesChange,
 } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS, RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import {
+  QUORUM_LAG_MS,
+  RECORDING_LAG_MS,
+  CROSS_NODE_SKEW_MS,
+} from "../tolerances.ts";
 import {
   faultBehindExpectedVotes,
   faultBehindLinkFailure,
@@ -31,22 +35,30 @@ import {
   faultBehindStall,
   type KnownFaults,
 } from "./consequences.ts";
-import { conclude, decide, type RuleTable } from "./decide.ts";
-import { type Extent, extentOf, flappingExtent } from "./extent.ts";
+import {
+  createFaultWithCause,
+  createFaultByRules,
+  type RuleTable,
+} from "./decide.ts";
+import {
+  type FaultExtent,
+  faultExtentOf,
+  extentWithFlapCount,
+} from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
 /** Causes come before their consequences: each search reports only what the earlier ones have not explained. */
-export const leftoverSearches: readonly ((
+export const remainingFaultFinders: readonly ((
   known: KnownFaults,
 ) => readonly Fault[])[] = [
   stallsWithLinkFailures,
-  otherStalls,
-  linkFailures,
-  linksThatStayedDown,
-  qdeviceLosses,
-  qdevicesThatStayedAway,
-  expectedVotesChanges,
-  quorumLosses,
+  unexplainedStallFaults,
+  linkFailureFaults,
+  lastingLinkFailureFaults,
+  qdeviceVoteLossFaults,
+  lastingQdeviceLossFaults,
+  expectedVotesFaults,
+  unexplainedQuorumLossFaults,
 ];
 
 interface RingEvidence {
@@ -86,51 +98,62 @@ const ringRules: RuleTable<RingEvidence> = {
 };
 
 /** Exporters read links and votes at intervals, each at its own time. What they report within this time is one fault. */
-const SAME_FAULT_MS = 18_000;
+const SAME_FAULT_WINDOW_MS = 18_000;
 
 function stallsWithLinkFailures(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  return unexplained(timeline.stalls.all, faultBehindStall, known).flatMap(
-    (stalls) => {
-      const failures = linkFailuresDuring(stalls, known);
-      if (failures.length === 0) return [];
-      const isCutOff = failures.some(({ nodes, startMs }) => {
-        const links = timeline.linksOf(nodes).at(startMs);
-        return "downMs" in links && links.downMs < lastEnd(stalls) + SKEW_MS;
-      });
-      const extent: Extent = {
-        ...linkExtent(failures),
-        startMs: firstStart([...stalls, ...failures]),
-        lastNoticedMs: (stalls.at(-1) ?? stalls[0]).startMs,
-        // An interruption is over when the token is back, even if the links then fail again for another reason.
-        ...(isCutOff && { endMs: lastEnd(stalls), times: countStalls(stalls) }),
-      };
-      return decide(
-        ringRules,
-        {
-          hasLinkFailed: true,
-          isCutOff,
-          mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline),
-        },
-        extent,
+  return groupUnexplainedPeriods(
+    timeline.stalls.all,
+    faultBehindStall,
+    known,
+  ).flatMap((stalls) => {
+    const failures = linkFailuresDuring(stalls, known);
+    if (failures.length === 0) return [];
+    const isCutOff = failures.some(({ nodes, startMs }) => {
+      const links = timeline.linksOf(nodes).at(startMs);
+      return (
+        "downMs" in links &&
+        links.downMs < latestEndMs(stalls) + CROSS_NODE_SKEW_MS
       );
-    },
-  );
+    });
+    const extent: FaultExtent = {
+      ...linkExtent(failures),
+      startMs: earliestStartMs([...stalls, ...failures]),
+      lastNoticedMs: (stalls.at(-1) ?? stalls[0]).startMs,
+      // An interruption is over when the token is back, even if the links then fail again for another reason.
+      ...(isCutOff && {
+        endMs: latestEndMs(stalls),
+        times: countStalls(stalls),
+      }),
+    };
+    return createFaultByRules(
+      ringRules,
+      {
+        hasLinkFailed: true,
+        isCutOff,
+        mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline),
+      },
+      extent,
+    );
+  });
 }
 
-function otherStalls(known: KnownFaults): readonly Fault[] {
+function unexplainedStallFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
-  return unexplained(timeline.stalls.all, faultBehindStall, known).map(
-    (stalls) =>
-      decide(
-        ringRules,
-        {
-          hasLinkFailed: false,
-          isCutOff: false,
-          mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline),
-        },
-        { ...extentOf(stalls), times: countStalls(stalls) },
-      ),
+  return groupUnexplainedPeriods(
+    timeline.stalls.all,
+    faultBehindStall,
+    known,
+  ).map((stalls) =>
+    createFaultByRules(
+      ringRules,
+      {
+        hasLinkFailed: false,
+        isCutOff: false,
+        mayNodeHaveLeft: mayNodeHaveLeft(stalls, timeline),
+      },
+      { ...faultExtentOf(stalls), times: countStalls(stalls) },
+    ),
   );
 }
 
@@ -138,24 +161,26 @@ function otherStalls(known: KnownFaults): readonly Fault[] {
  * Turns unexplained link failures into faults. Those around a pause of unknown time are skipped, because a node that
  * resumes loses its links for a moment.
  */
-function linkFailures(known: KnownFaults): readonly Fault[] {
+function linkFailureFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const all = timeline.linkFailures.all.filter(
     (failure) => !beginsInUndatedPause(timeline, failure),
   );
-  return unexplained(all, faultBehindLinkFailure, known).map((failures) => {
-    const evidence = {
-      hasLinkFailed: true,
-      isCutOff: failures.every((each) =>
-        isLastLinkToSilentNode(each, timeline),
-      ),
-      mayNodeHaveLeft: mayNodeHaveLeft(failures, timeline),
-    };
-    return decide(ringRules, evidence, linkExtent(failures));
-  });
+  return groupUnexplainedPeriods(all, faultBehindLinkFailure, known).map(
+    (failures) => {
+      const evidence = {
+        hasLinkFailed: true,
+        isCutOff: failures.every((each) =>
+          isLastLinkToNodeWithoutJournal(each, timeline),
+        ),
+        mayNodeHaveLeft: mayNodeHaveLeft(failures, timeline),
+      };
+      return createFaultByRules(ringRules, evidence, linkExtent(failures));
+    },
+  );
 }
 
-function linksThatStayedDown(known: KnownFaults): readonly Fault[] {
+function lastingLinkFailureFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const failures = timeline.linkFailures.all
     .filter(
@@ -163,17 +188,17 @@ function linksThatStayedDown(known: KnownFaults): readonly Fault[] {
         episodes.length === 1 && timeline.timersAt(startMs).links.length > 1,
     )
     .flatMap((failure) =>
-      outlastingItsFault(
+      lossRemainingAfterFault(
         failure,
-        linkUpMs(timeline.timersAt(failure.startMs)),
+        linkUpDetectionMs(timeline.timersAt(failure.startMs)),
         known,
       ),
     )
-    .filter((failure) => !isLastLinkToSilentNode(failure, timeline));
-  return groupByTime(failures, () => SAME_FAULT_MS).map((group) =>
-    conclude(
+    .filter((failure) => !isLastLinkToNodeWithoutJournal(failure, timeline));
+  return groupByTime(failures, () => SAME_FAULT_WINDOW_MS).map((group) =>
+    createFaultWithCause(
       { name: "link-stayed-down", cause: "link" },
-      { ...linkExtent(group), times: 1, lastNoticedMs: firstStart(group) },
+      { ...linkExtent(group), times: 1, lastNoticedMs: earliestStartMs(group) },
     ),
   );
 }
@@ -182,67 +207,75 @@ function linksThatStayedDown(known: KnownFaults): readonly Fault[] {
  * Turns unexplained losses of the quorum device's vote into faults. Those around a pause of unknown time are skipped,
  * because a node that resumes loses that vote for a moment.
  */
-function qdeviceLosses(known: KnownFaults): readonly Fault[] {
+function qdeviceVoteLossFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const losses = timeline.qdeviceLosses.all.filter(
-    (loss) => isReported(loss) && !beginsInUndatedPause(timeline, loss),
+    (loss) => wasStartRecorded(loss) && !beginsInUndatedPause(timeline, loss),
   );
-  return unexplained(losses, faultBehindQdeviceLoss, known).map((group) =>
-    conclude(
-      { name: "device-stopped-voting", cause: "qdevice" },
-      extentOf(group),
+  return groupUnexplainedPeriods(losses, faultBehindQdeviceLoss, known).map(
+    (group) =>
+      createFaultWithCause(
+        { name: "device-stopped-voting", cause: "qdevice" },
+        faultExtentOf(group),
+      ),
+  );
+}
+
+function lastingQdeviceLossFaults(known: KnownFaults): readonly Fault[] {
+  const { timeline } = known;
+  const losses = timeline.qdeviceLosses.all
+    .filter(wasStartRecorded)
+    .flatMap((loss) =>
+      lossRemainingAfterFault(loss, timeline.qdeviceWaitMs, known),
+    );
+  return groupByTime(losses, () => SAME_FAULT_WINDOW_MS).map((group) =>
+    createFaultWithCause(
+      { name: "device-stayed-away", cause: "qdevice" },
+      faultExtentOf(group),
     ),
   );
 }
 
-function qdevicesThatStayedAway(known: KnownFaults): readonly Fault[] {
-  const { timeline } = known;
-  const losses = timeline.qdeviceLosses.all
-    .filter(isReported)
-    .flatMap((loss) => outlastingItsFault(loss, timeline.qdeviceWaitMs, known));
-  return groupByTime(losses, () => SAME_FAULT_MS).map((group) =>
-    conclude({ name: "device-stayed-away", cause: "qdevice" }, extentOf(group)),
-  );
-}
-
-function expectedVotesChanges(known: KnownFaults): readonly Fault[] {
+function expectedVotesFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const changes = timeline.expectedVotes.all.filter(
     (change) => !isRaisedByNewVoter(change, timeline),
   );
-  return unexplained(changes, faultBehindExpectedVotes, known).map((group) =>
-    conclude(
-      { name: "expected-votes-changed", cause: "expected" },
-      extentOf(group),
-    ),
+  return groupUnexplainedPeriods(changes, faultBehindExpectedVotes, known).map(
+    (group) =>
+      createFaultWithCause(
+        { name: "expected-votes-changed", cause: "expected" },
+        faultExtentOf(group),
+      ),
   );
 }
 
-function quorumLosses(known: KnownFaults): readonly Fault[] {
-  const losses = known.timeline.quorumLosses.all.filter(isReported);
-  return unexplained(losses, faultBehindQuorumChange, known).map((group) =>
-    conclude(
-      { name: "nothing-explains-quorum-loss", cause: "quorum" },
-      extentOf(group),
-    ),
+function unexplainedQuorumLossFaults(known: KnownFaults): readonly Fault[] {
+  const losses = known.timeline.quorumLosses.all.filter(wasStartRecorded);
+  return groupUnexplainedPeriods(losses, faultBehindQuorumChange, known).map(
+    (group) =>
+      createFaultWithCause(
+        { name: "nothing-explains-quorum-loss", cause: "quorum" },
+        faultExtentOf(group),
+      ),
   );
 }
 
 /** Returns the periods that no known fault explains, grouped by their start times. */
-function unexplained<Item extends Period>(
+function groupUnexplainedPeriods<Item extends Period>(
   periods: readonly Item[],
   faultBehind: (period: Item, known: KnownFaults) => Fault | undefined,
   known: KnownFaults,
 ): readonly Group<Item>[] {
   const remaining = periods.filter((period) => !faultBehind(period, known));
-  return groupByTime(remaining, () => SAME_FAULT_MS);
+  return groupByTime(remaining, () => SAME_FAULT_WINDOW_MS);
 }
 
 /**
  * A link or vote that failed together with a node becomes a fault of its own if it is still missing `recoveryMs` after
  * the node is back.
  */
-function outlastingItsFault<Item extends Period>(
+function lossRemainingAfterFault<Item extends Period>(
   loss: Item,
   recoveryMs: number,
   { faults, timeline }: KnownFaults,
@@ -254,7 +287,7 @@ function outlastingItsFault<Item extends Period>(
     ...downtimesAndGaps(timeline, node, startMs, endMs),
   ]);
   const rest = subtractPeriods({ nodes, startMs, endMs }, explained).find(
-    (part) => lengthOf(part) > recoveryMs,
+    (part) => periodLengthMs(part) > recoveryMs,
   );
   return rest ? [{ ...loss, startMs: rest.startMs }] : [];
 }
@@ -263,7 +296,7 @@ function outlastingItsFault<Item extends Period>(
  * Whether no link was left to a node whose journal could not be read. That node may then have gone down itself, which
  * only its own journal could rule out.
  */
-function isLastLinkToSilentNode(
+function isLastLinkToNodeWithoutJournal(
   { nodes, startMs }: LinkFailure,
   { linksOf, answering }: Timeline,
 ): boolean {
@@ -278,7 +311,7 @@ function mayNodeHaveLeft(
   { answering, contactLosses, nodeIds, stalls }: Timeline,
 ): boolean {
   const [{ startMs }] = periods;
-  const endMs = lastEnd(periods);
+  const endMs = latestEndMs(periods);
   const hasNodeLeft = contactLosses
     .during(startMs, endMs + RECORDING_LAG_MS)
     .some((each) => each.startMs > startMs);
@@ -298,7 +331,7 @@ function mayNodeHaveLeft(
  * Whether expected votes rose only because a node or the quorum device joined. That never causes a lasting quorum loss.
  */
 function isRaisedByNewVoter(
-  { nodes, startMs, isDecrease }: VotesChange,
+  { nodes, startMs, isDecrease }: ExpectedVotesChange,
   timeline: Timeline,
 ): boolean {
   const [fromMs, untilMs] = [startMs - QUORUM_LAG_MS, startMs + QUORUM_LAG_MS];
@@ -314,41 +347,49 @@ function isRaisedByNewVoter(
 }
 
 /** Counts the stalls as seen by the node that saw most of them. */
-function countStalls(stalls: Group<Stall>): number {
+function countStalls(stalls: Group<TokenStall>): number {
   return maxOf(nodesOf(stalls), (node) =>
-    stalls.filter(concerns(node)).reduce((sum, { times }) => sum + times, 0),
+    stalls
+      .filter(involvesNode(node))
+      .reduce((sum, { times }) => sum + times, 0),
   );
 }
 
 /** The link failures that no fault explains, and that began while the token was away or were read just afterwards. */
 function linkFailuresDuring(
-  stalls: Group<Stall>,
+  stalls: Group<TokenStall>,
   known: KnownFaults,
 ): readonly LinkFailure[] {
-  const fromMs = stalls[0].startMs - SKEW_MS;
+  const fromMs = stalls[0].startMs - CROSS_NODE_SKEW_MS;
   return known.timeline.linkFailures
-    .during(fromMs, lastEnd(stalls) + SKEW_MS)
+    .during(fromMs, latestEndMs(stalls) + CROSS_NODE_SKEW_MS)
     .filter(
       (failure) =>
         failure.startMs >= fromMs && !faultBehindLinkFailure(failure, known),
     );
 }
 
-function linkExtent(failures: readonly LinkFailure[]): Extent {
+function linkExtent(failures: readonly LinkFailure[]): FaultExtent {
   const links = [...new Set(failures.map(({ link }) => link))].sort(
     (a, b) => a - b,
   );
-  return { ...flappingExtent(failures), nodes: smallerSide(failures), links };
+  return {
+    ...extentWithFlapCount(failures),
+    nodes: nodesToBlameForLinks(failures),
+    links,
+  };
 }
 
 /**
  * Picks the nodes to blame for link failures: those that lost the link to most of the others. If that does not cover
  * every failure, returns all nodes involved.
  */
-function smallerSide(failures: readonly LinkFailure[]): readonly NodeId[] {
+function nodesToBlameForLinks(
+  failures: readonly LinkFailure[],
+): readonly NodeId[] {
   const all = nodesOf(failures);
   const side = all.filter((node) => {
-    const peers = nodesOf(failures.filter(concerns(node))).length - 1;
+    const peers = nodesOf(failures.filter(involvesNode(node))).length - 1;
     return 2 * peers > all.length;
   });
   const isEnough = failures.every(({ nodes }) =>

@@ -5,8 +5,8 @@ import { runStateOf } from "../timeline/lookups.ts";
 import type { LossPeriod } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { KnownFaults } from "./consequences.ts";
-import { conclude } from "./decide.ts";
-import { extentOf } from "./extent.ts";
+import { createFaultWithCause } from "./decide.ts";
+import { faultExtentOf } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 
 interface MissingNode {
@@ -18,7 +18,7 @@ interface MissingNode {
 export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
   const { timeline } = known;
   const missing = timeline.nodeIds.flatMap(
-    (node) => asMissing(node, known) ?? [],
+    (node) => findUnexplainedAbsence(node, known) ?? [],
   );
   const losses = missing.map(({ loss }) => loss);
   // If only one journal is available and its node reaches no other node, blame that node: it may be the one that failed.
@@ -29,22 +29,22 @@ export function missingNodeFaults(known: KnownFaults): readonly Fault[] {
     hasStayedAlone(reporter, losses, timeline)
   ) {
     return [
-      conclude(
+      createFaultWithCause(
         { name: "reached-nobody", cause: "alone", uncertainty: "found-late" },
-        { ...extentOf(losses), nodes: [reporter] },
+        { ...faultExtentOf(losses), nodes: [reporter] },
       ),
     ];
   }
   return missing.map(({ node, loss }) =>
-    conclude(
+    createFaultWithCause(
       { name: "found-missing", cause: "vanished", uncertainty: "found-late" },
-      { ...extentOf([loss]), nodes: [node] },
+      { ...faultExtentOf([loss]), nodes: [node] },
     ),
   );
 }
 
 /** Returns undefined if a running node has this node as a member, or a known fault explains its absence. */
-function asMissing(
+function findUnexplainedAbsence(
   node: NodeId,
   { faults, timeline }: KnownFaults,
 ): MissingNode | undefined {
@@ -72,7 +72,7 @@ function hasStayedAlone(
   { nodeIds, contactLosses }: Timeline,
 ): boolean {
   if (losses.length === 0) return false;
-  const { lastNoticedMs } = extentOf(losses);
+  const { lastNoticedMs } = faultExtentOf(losses);
   const unreached = nodesOf(
     contactLosses
       .of(node, lastNoticedMs, lastNoticedMs)

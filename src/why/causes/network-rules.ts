@@ -1,27 +1,27 @@
 // Decides which kind of network failure made running nodes lose contact with each other.
 import { nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { isReported } from "../timeline/losses.ts";
-import type { Separation, Timeline } from "../timeline/timeline.ts";
-import { SKEW_MS } from "../tolerances.ts";
-import type { Breakup } from "./breakups.ts";
-import { decide, type RuleTable } from "./decide.ts";
-import { type Extent, timedOutExtent } from "./extent.ts";
+import { wasStartRecorded } from "../timeline/losses.ts";
+import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import type { MembershipBreakup } from "./breakups.ts";
+import { createFaultByRules, type RuleTable } from "./decide.ts";
+import { type FaultExtent, extentOfDropByTimeout } from "./extent.ts";
 import type { Fault } from "./fault.ts";
-import { haveVotesFallen } from "./removal.ts";
+import { haveExpectedVotesFallen } from "./removal.ts";
 import {
   hadLinkUp,
-  sidesByLinks,
-  sidesByMembers,
-  type Suspect,
-  suspectsAmong,
+  partitionsFromLinkStates,
+  partitionsFromMemberships,
+  type SuspectPartition,
+  partitionsToBlame,
 } from "./sides.ts";
 
 interface NetworkEvidence {
   /** How many of the separated pairs of nodes still had a working link. */
   readonly linksUp: "all" | "some" | "none" | "evicted";
   /** The kind of partition to blame, or undefined if the nodes did not split into clear partitions. */
-  readonly suspect: Suspect["kind"] | undefined;
+  readonly suspect: SuspectPartition["kind"] | undefined;
   readonly haveVotesFallen: boolean;
   /** The source from which the sides were derived, for `--debug`. */
   readonly sidesFrom?: "links" | "quorum-device" | "memberships";
@@ -29,7 +29,7 @@ interface NetworkEvidence {
 }
 
 /** The rules for a cluster that split into clear partitions. */
-export const sideRules: RuleTable<Pick<NetworkEvidence, "suspect">> = {
+export const partitionRules: RuleTable<Pick<NetworkEvidence, "suspect">> = {
   rules: [
     {
       name: "one-node-cut-off",
@@ -70,26 +70,28 @@ const networkRules: RuleTable<NetworkEvidence> = {
         suspect === "one-node" && haveVotesFallen,
       cause: "removed",
     },
-    ...sideRules.rules,
+    ...partitionRules.rules,
   ],
-  otherwise: sideRules.otherwise,
+  otherwise: partitionRules.otherwise,
 };
 
 /**
  * When a quorum device chooses between two partitions, the loser loses its vote at most this long before the split is
  * noticed. An earlier loss means that the node could not reach the device.
  */
-const QDEVICE_CHOICE_MS = 2_000;
+const QDEVICE_DECISION_LEAD_MS = 2_000;
 
 /** Returns one fault for each partition that was cut off, or a single fault if there are no clear partitions. */
 export function networkFaults(
-  { betweenRunning: separations, signsOfLife }: Breakup,
+  { betweenRunning: separations, signsOfLife }: MembershipBreakup,
   timeline: Timeline,
 ): readonly Fault[] {
   if (separations.length === 0) return [];
-  const linksUp = shareWithLinkUp(separations);
+  const linksUp = summarizeLinkStates(separations);
   const sides =
-    linksUp === "all" ? undefined : findSuspects(separations, timeline);
+    linksUp === "all"
+      ? undefined
+      : findSuspectPartitions(separations, timeline);
   if (sides === undefined) {
     // If only some pairs lost their links, the other separations merely follow from that.
     const broken =
@@ -103,8 +105,8 @@ export function networkFaults(
       signsOfLife,
     };
     return [
-      decide(networkRules, evidence, {
-        ...timedOutExtent(broken, timeline),
+      createFaultByRules(networkRules, evidence, {
+        ...extentOfDropByTimeout(broken, timeline),
         separations,
       }),
     ];
@@ -113,18 +115,19 @@ export function networkFaults(
     const own = separations.filter((each) =>
       nodes.some((node) => each.nodes.includes(node)),
     );
-    const extent: Extent = {
-      ...timedOutExtent(own, timeline),
-      nodes: linksUp === "evicted" ? droppedSide(nodes, own) : nodes,
+    const extent: FaultExtent = {
+      ...extentOfDropByTimeout(own, timeline),
+      nodes:
+        linksUp === "evicted" ? nodesToBlameByMembership(nodes, own) : nodes,
     };
     const evidence = {
       linksUp,
       suspect: kind,
-      haveVotesFallen: haveVotesFallen(extent, timeline),
+      haveVotesFallen: haveExpectedVotesFallen(extent, timeline),
       sidesFrom: sides.from,
       signsOfLife,
     };
-    return decide(networkRules, evidence, extent);
+    return createFaultByRules(networkRules, evidence, extent);
   });
 }
 
@@ -132,9 +135,9 @@ export function networkFaults(
  * Picks the nodes to name when link events were evicted and only memberships are left. Returns the suspects if other
  * nodes recorded dropping them, and otherwise the nodes that were recorded as dropped.
  */
-function droppedSide(
+function nodesToBlameByMembership(
   suspects: readonly NodeId[],
-  separations: readonly Separation[],
+  separations: readonly NodePairSeparation[],
 ): readonly NodeId[] {
   const dropped = nodesOf(separations).filter((node) =>
     separations.some(
@@ -146,8 +149,8 @@ function droppedSide(
   return areAllDropped || dropped.length === 0 ? suspects : dropped;
 }
 
-function shareWithLinkUp(
-  separations: readonly Separation[],
+function summarizeLinkStates(
+  separations: readonly NodePairSeparation[],
 ): NetworkEvidence["linksUp"] {
   if (separations.some(({ links }) => links.kind === "evicted"))
     return "evicted";
@@ -155,28 +158,28 @@ function shareWithLinkUp(
   return separations.some(hadLinkUp) ? "some" : "none";
 }
 
-interface Suspects {
+interface SuspectPartitions {
   readonly from: NonNullable<NetworkEvidence["sidesFrom"]>;
-  readonly suspects: readonly Suspect[];
+  readonly suspects: readonly SuspectPartition[];
 }
 
 /**
  * Finds the partitions that were cut off, trying the most reliable evidence first: link states, the quorum device, then
  * memberships. Memberships are not used if they separate nodes that had a working link.
  */
-function findSuspects(
-  separations: readonly Separation[],
+function findSuspectPartitions(
+  separations: readonly NodePairSeparation[],
   timeline: Timeline,
-): Suspects | undefined {
-  const byLinks = sidesByLinks(separations, timeline);
-  if (byLinks) return { from: "links", suspects: suspectsAmong(byLinks) };
+): SuspectPartitions | undefined {
+  const byLinks = partitionsFromLinkStates(separations, timeline);
+  if (byLinks) return { from: "links", suspects: partitionsToBlame(byLinks) };
   if (separations.some(hadLinkUp)) return undefined;
-  const nodes = cutOffFromQdevice(separations, timeline);
+  const nodes = nodesCutOffFromQdevice(separations, timeline);
   return nodes
     ? { from: "quorum-device", suspects: [{ kind: "one-node", nodes }] }
     : {
         from: "memberships",
-        suspects: suspectsAmong(sidesByMembers(separations)),
+        suspects: partitionsToBlame(partitionsFromMemberships(separations)),
       };
 }
 
@@ -184,17 +187,19 @@ function findSuspects(
  * Returns which of two separated nodes was cut off: the one that also lost the quorum device, before the device can have
  * chosen a side.
  */
-function cutOffFromQdevice(
-  separations: readonly Separation[],
+function nodesCutOffFromQdevice(
+  separations: readonly NodePairSeparation[],
   timeline: Timeline,
 ): readonly NodeId[] | undefined {
   if (separations.length > 1) return undefined;
-  const { startMs, noticedMs } = timedOutExtent(separations, timeline);
+  const { startMs, noticedMs } = extentOfDropByTimeout(separations, timeline);
   const [loss, another] = nodesOf(separations).flatMap((node) =>
-    timeline.qdeviceLosses.of(node, noticedMs, noticedMs + SKEW_MS),
+    timeline.qdeviceLosses.of(node, noticedMs, noticedMs + CROSS_NODE_SKEW_MS),
   );
-  if (loss === undefined || another || !isReported(loss)) return undefined;
+  if (loss === undefined || another || !wasStartRecorded(loss))
+    return undefined;
   const isSameFailure =
-    loss.startMs > startMs && loss.startMs < noticedMs - QDEVICE_CHOICE_MS;
+    loss.startMs > startMs &&
+    loss.startMs < noticedMs - QDEVICE_DECISION_LEAD_MS;
   return isSameFailure ? loss.nodes : undefined;
 }

@@ -3,9 +3,9 @@ import type { Cause } from "../../api/incidents.ts";
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf, type Period, sortByStart } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { isBoot } from "../timeline/timeline.ts";
-import { FLAP_MS, RECORDING_LAG_MS } from "../tolerances.ts";
-import { joinExtents } from "./extent.ts";
+import { isHostReboot } from "../timeline/timeline.ts";
+import { FAULT_REPEAT_WINDOW_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import { mergeFaultExtents } from "./extent.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 import { hadLinkUp } from "./sides.ts";
 
@@ -13,7 +13,7 @@ import { hadLinkUp } from "./sides.ts";
  * Simultaneous faults with these causes are not merged, because their rules have already grouped the nodes: by partition,
  * or as hosts that failed together.
  */
-const decidedForGroups: readonly Cause[] = [
+const causesAlreadyGrouped: readonly Cause[] = [
   "isolated",
   "split",
   "reset",
@@ -21,13 +21,15 @@ const decidedForGroups: readonly Cause[] = [
 ];
 
 /** Merges faults with the same cause that hit different nodes at the same time. */
-export function joinSimultaneous(faults: readonly Fault[]): readonly Fault[] {
+export function mergeSimultaneousFaults(
+  faults: readonly Fault[],
+): readonly Fault[] {
   return groupSimultaneous(
     faults,
     ({ cause, uncertainty }) => `${cause} ${uncertainty ?? ""}`,
     (first, next) =>
-      !decidedForGroups.includes(first.cause) && beganTogether(first, next),
-  ).map(join);
+      !causesAlreadyGrouped.includes(first.cause) && beganTogether(first, next),
+  ).map(mergeFaults);
 }
 
 /**
@@ -65,7 +67,9 @@ export function beganTogether(first: Period, next: Period): boolean {
 /**
  * Merges a fault with its repetitions: the same cause on the same nodes soon after it ended, with no other fault between.
  */
-export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
+export function mergeRepeatedFaults(
+  faults: readonly Fault[],
+): readonly Fault[] {
   const groups: [Fault, ...Fault[]][] = [];
   const latest = new Map<NodeId, [Fault, ...Fault[]]>();
   for (const fault of sortByStart(faults)) {
@@ -85,26 +89,29 @@ export function joinRepeated(faults: readonly Fault[]): readonly Fault[] {
     for (const node of nodes) latest.set(node, group);
   }
   return groups.map((group) => ({
-    ...join(group),
+    ...mergeFaults(group),
     nodes: group[0].nodes,
-    times: countTimes(group),
+    times: countOccurrences(group),
   }));
 }
 
 function isRepetition(group: Group<Fault>, next: Fault): boolean {
   const last = group.at(-1) ?? group[0];
   const endMs = minOf([last, ...last.downtimes], (each) => each.endMs);
-  if (next.noticedMs > endMs + FLAP_MS || last.downtimes.some(isBoot))
+  if (
+    next.noticedMs > endMs + FAULT_REPEAT_WINDOW_MS ||
+    last.downtimes.some(isHostReboot)
+  )
     return false;
   // An unstable ring keeps forming memberships that look like other faults, so count those as repetitions of any cause.
   if (keepsRingUnstable(group[0]))
     return next.downtimes.length === 0 && next.separations.some(hadLinkUp);
-  return areAlike(last, next);
+  return haveSameCauseAndNodes(last, next);
 }
 
 /** Counts how often nodes left. If a partition that is already cut off splits further, that does not count again. */
-function countTimes(group: Group<Fault>): number {
-  const alike = group.filter((each) => areAlike(group[0], each));
+function countOccurrences(group: Group<Fault>): number {
+  const alike = group.filter((each) => haveSameCauseAndNodes(group[0], each));
   const isStillOut = (fault: Fault, index: number) =>
     fault.downtimes.length === 0 &&
     !keepsRingUnstable(fault) &&
@@ -112,7 +119,7 @@ function countTimes(group: Group<Fault>): number {
   return alike.length - alike.filter(isStillOut).length;
 }
 
-function areAlike(a: Fault, b: Fault): boolean {
+function haveSameCauseAndNodes(a: Fault, b: Fault): boolean {
   return (
     a.cause === b.cause &&
     a.uncertainty === b.uncertainty &&
@@ -120,11 +127,11 @@ function areAlike(a: Fault, b: Fault): boolean {
   );
 }
 
-function join(group: Group<Fault>): Fault {
+function mergeFaults(group: Group<Fault>): Fault {
   if (group.length === 1) return group[0];
   return {
     ...group[0],
-    ...joinExtents(group),
+    ...mergeFaultExtents(group),
     decisions: group.flatMap(({ decisions }) => decisions),
   };
 }

@@ -1,12 +1,12 @@
 // Why several hosts went down together without a shutdown.
 import type { Group } from "../../groups.ts";
 import { SAVE_INTERVAL_MS } from "../../state/quorum/state.ts";
-import { firstStart, maxOf } from "../periods.ts";
+import { earliestStartMs, maxOf } from "../periods.ts";
 import type { Downtime, Timeline } from "../timeline/timeline.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
-import { decide, type RuleTable } from "./decide.ts";
-import { type DowntimeCase, downtimeFault } from "./downtime-rules.ts";
-import { joinExtents } from "./extent.ts";
+import { createFaultByRules, type RuleTable } from "./decide.ts";
+import { type DowntimeWithEvidence, downtimeFault } from "./downtime-rules.ts";
+import { mergeFaultExtents } from "./extent.ts";
 import type { Fault } from "./fault.ts";
 import { groupSimultaneous } from "./repeats.ts";
 
@@ -28,12 +28,12 @@ const resetRules: RuleTable<ResetEvidence> = {
 };
 
 /** Whether the downtime is a reset, whose cause depends on which other hosts were reset at that time. */
-export function isReset({ evidence }: DowntimeCase): boolean {
+export function isReset({ evidence }: DowntimeWithEvidence): boolean {
   return evidence.record === "reset" && !evidence.isContradicted;
 }
 
 export function resetFaults(
-  resets: readonly DowntimeCase[],
+  resets: readonly DowntimeWithEvidence[],
   timeline: Timeline,
 ): readonly Fault[] {
   return groupSimultaneous(
@@ -41,7 +41,9 @@ export function resetFaults(
     () => "reset",
     (a, b) => wentDownTogether(a.downtimes[0], b.downtimes[0], timeline),
   ).map((group) =>
-    group.length === 1 ? downtimeFault(group[0]) : commonFault(group, timeline),
+    group.length === 1
+      ? downtimeFault(group[0])
+      : simultaneousResetFault(group, timeline),
   );
 }
 
@@ -54,7 +56,7 @@ function wentDownTogether(
   b: Downtime,
   { separations }: Timeline,
 ): boolean {
-  const fromMs = firstStart([a, b]);
+  const fromMs = earliestStartMs([a, b]);
   const untilMs = Math.max(a.startMs, b.startMs);
   if (untilMs - fromMs >= SAVE_INTERVAL_MS + RECORDING_LAG_MS) return false;
   return !separations
@@ -65,8 +67,11 @@ function wentDownTogether(
     );
 }
 
-function commonFault(group: Group<DowntimeCase>, { stalls }: Timeline): Fault {
-  const extent = joinExtents(group);
+function simultaneousResetFault(
+  group: Group<DowntimeWithEvidence>,
+  { stalls }: Timeline,
+): Fault {
+  const extent = mergeFaultExtents(group);
   const wereAllBlocked = extent.downtimes.every(({ node, startMs }) =>
     stalls
       .of(node, startMs - RECORDING_LAG_MS, startMs)
@@ -77,5 +82,9 @@ function commonFault(group: Group<DowntimeCase>, { stalls }: Timeline): Fault {
     extent.startMs,
     maxOf(extent.downtimes, (each) => each.startMs),
   );
-  return decide(resetRules, { wereAllBlocked }, { ...extent, startMs });
+  return createFaultByRules(
+    resetRules,
+    { wereAllBlocked },
+    { ...extent, startMs },
+  );
 }

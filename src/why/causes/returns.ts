@@ -1,10 +1,16 @@
 // When the nodes of a fault are back: members again, and with quorum.
-import { concerns, lastEnd, maxOf, minOf, nodesOf } from "../periods.ts";
+import {
+  involvesNode,
+  latestEndMs,
+  maxOf,
+  minOf,
+  nodesOf,
+} from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { contactLossesOf, quorateFrom } from "../timeline/lookups.ts";
+import { contactLossesOf, nextQuorateTimeMs } from "../timeline/lookups.ts";
 import type { LossPeriod } from "../timeline/losses.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import { QUORUM_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { type Fault, keepsRingUnstable } from "./fault.ts";
 
 /**
@@ -18,14 +24,20 @@ export function extendUntilNodesReturn(
   if (keepsRingUnstable(fault)) return fault;
   return {
     ...fault,
-    endMs: maxOf(fault.nodes, (node) => backAt(node, fault, timeline)),
+    endMs: maxOf(fault.nodes, (node) =>
+      nodeRecoveryTimeMs(node, fault, timeline),
+    ),
   };
 }
 
-function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
-  const downtimes = fault.downtimes.filter(concerns(node));
+function nodeRecoveryTimeMs(
+  node: NodeId,
+  fault: Fault,
+  timeline: Timeline,
+): number {
+  const downtimes = fault.downtimes.filter(involvesNode(node));
   const droppedMs = maxOf(
-    fault.separations.filter(concerns(node)),
+    fault.separations.filter(involvesNode(node)),
     ({ startMs }) => startMs,
   );
   const fromMs = Math.max(
@@ -33,34 +45,43 @@ function backAt(node: NodeId, fault: Fault, timeline: Timeline): number {
     droppedMs,
     maxOf(downtimes, ({ startMs }) => startMs),
   );
-  const resumedMs = lastEnd(downtimes);
+  const resumedMs = latestEndMs(downtimes);
   // A node that nobody has dropped has nobody to rejoin. It is back as soon as it runs with quorum.
   const hasToRejoin =
     downtimes.length === 0 ||
-    droppedMs >= fromMs - SKEW_MS ||
-    isShutOut(node, resumedMs, timeline);
-  let backMs = hasToRejoin ? Infinity : quorateFrom(timeline, node, resumedMs);
+    droppedMs >= fromMs - CROSS_NODE_SKEW_MS ||
+    haveOthersQuorumWithout(node, resumedMs, timeline);
+  let backMs = hasToRejoin
+    ? Infinity
+    : nextQuorateTimeMs(timeline, node, resumedMs);
   for (const loss of timeline.reunionsOf(node, fromMs)) {
     if (loss.endMs >= backMs) break;
-    backMs = Math.min(backMs, quorateTogetherFrom(loss, node, timeline));
+    backMs = Math.min(backMs, quorumTimeAfterRejoinMs(loss, node, timeline));
   }
   return backMs;
 }
 
 /** Whether others have quorum without the node. */
-function isShutOut(node: NodeId, atMs: number, timeline: Timeline): boolean {
+function haveOthersQuorumWithout(
+  node: NodeId,
+  atMs: number,
+  timeline: Timeline,
+): boolean {
   return nodesOf(timeline.contactLosses.of(node, atMs, atMs)).some(
-    (other) => other !== node && quorateFrom(timeline, other, atMs) === atMs,
+    (other) =>
+      other !== node && nextQuorateTimeMs(timeline, other, atMs) === atMs,
   );
 }
 
 /** Returns the time from which two nodes had quorum after they met again, or Infinity if they parted before that. */
-function quorateTogetherFrom(
+function quorumTimeAfterRejoinMs(
   { nodes, endMs }: LossPeriod,
   node: NodeId,
   timeline: Timeline,
 ): number {
-  const quorateMs = minOf(nodes, (each) => quorateFrom(timeline, each, endMs));
+  const quorateMs = minOf(nodes, (each) =>
+    nextQuorateTimeMs(timeline, each, endMs),
+  );
   if (quorateMs <= endMs + QUORUM_LAG_MS) return quorateMs;
   const haveParted = [
     ...timeline.downtimes.of(node, quorateMs, quorateMs),

@@ -1,15 +1,20 @@
 // Works out the partitions (sides) into which a network failure split the nodes, and which of them to blame.
 import { groupBy } from "../../groups.ts";
-import { rejoinMs } from "../clocks/timers.ts";
-import { concerns, firstStart, nodesOf, type Period } from "../periods.ts";
+import { maxRejoinDelayMs } from "../clocks/timers.ts";
+import {
+  involvesNode,
+  earliestStartMs,
+  nodesOf,
+  type Period,
+} from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { contactLossesOf, runStateOf } from "../timeline/lookups.ts";
-import type { Separation, Timeline } from "../timeline/timeline.ts";
+import type { NodePairSeparation, Timeline } from "../timeline/timeline.ts";
 
 /** Groups of nodes that reached each other, and nobody else. */
-type Sides = readonly (readonly NodeId[])[];
+type NodePartitions = readonly (readonly NodeId[])[];
 
-export interface Suspect {
+export interface SuspectPartition {
   readonly kind: "one-node" | "group" | "everyone";
   readonly nodes: readonly NodeId[];
 }
@@ -17,7 +22,9 @@ export interface Suspect {
 /**
  * Blames all partitions but the largest. If each node was alone, blames all, since nothing shows whose network failed.
  */
-export function suspectsAmong(sides: Sides): readonly Suspect[] {
+export function partitionsToBlame(
+  sides: NodePartitions,
+): readonly SuspectPartition[] {
   if (sides.every((side) => side.length === 1))
     return [{ kind: "everyone", nodes: sides.flat() }];
   const [, ...smaller] = [...sides].sort((a, b) => b.length - a.length);
@@ -28,9 +35,11 @@ export function suspectsAmong(sides: Sides): readonly Suspect[] {
 }
 
 /** Groups the nodes that lost contact with the same nodes, because they still reached each other. */
-export function sidesByMembers(pairs: readonly Period[]): Sides {
+export function partitionsFromMemberships(
+  pairs: readonly Period[],
+): NodePartitions {
   const lostBy = (node: NodeId) =>
-    nodesOf(pairs.filter(concerns(node)))
+    nodesOf(pairs.filter(involvesNode(node)))
       .filter((each) => each !== node)
       .join();
   return [...groupBy(nodesOf(pairs), lostBy).values()];
@@ -41,16 +50,16 @@ export function sidesByMembers(pairs: readonly Period[]): Sides {
  * they then separate nodes that reach each other, or do not include them yet. Returns undefined if the links agree with
  * the memberships, or show no clear partitions.
  */
-export function sidesByLinks(
-  separations: readonly Separation[],
+export function partitionsFromLinkStates(
+  separations: readonly NodePairSeparation[],
   timeline: Timeline,
-): Sides | undefined {
-  const atMs = firstStart(separations);
+): NodePartitions | undefined {
+  const atMs = earliestStartMs(separations);
   const areLinked = (a: NodeId, b: NodeId) =>
     a === b ||
     timeline.linksOf(a < b ? [a, b] : [b, a]).beforeDrop(atMs).kind === "up";
   // A link without any record counts as up, so only a common membership proves that two nodes reached each other.
-  const joinedMs = atMs + rejoinMs(timeline.timersAt(atMs));
+  const joinedMs = atMs + maxRejoinDelayMs(timeline.timersAt(atMs));
   const haveJoined = (a: NodeId, b: NodeId) =>
     contactLossesOf(timeline, [a, b], atMs).every(
       ({ endMs }) => endMs <= joinedMs,
@@ -69,7 +78,7 @@ export function sidesByLinks(
   );
 }
 
-export function hadLinkUp({ links }: Separation): boolean {
+export function hadLinkUp({ links }: NodePairSeparation): boolean {
   return links.kind === "up";
 }
 
@@ -80,7 +89,7 @@ export function hadLinkUp({ links }: Separation): boolean {
 function cleanPartitions(
   nodes: readonly NodeId[],
   areLinked: (a: NodeId, b: NodeId) => boolean,
-): Sides | undefined {
+): NodePartitions | undefined {
   const byReach = groupBy(nodes, (node) =>
     nodes.filter((other) => areLinked(node, other)).join(),
   );

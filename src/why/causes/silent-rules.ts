@@ -2,20 +2,30 @@
 import type { Group } from "../../groups.ts";
 import { minOf, nodesOf } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { wasWatching, wereApart } from "../timeline/lookups.ts";
+import {
+  wasRunningAndRecording,
+  wereInDifferentPartitions,
+} from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { decide, type RuleTable } from "./decide.ts";
-import { type Departure, departureExtent } from "./departure.ts";
-import { earliestFailure, OWN_RECORD_LAG_MS } from "./downtime-match.ts";
-import { type Extent, joinExtents, lastTokenBefore } from "./extent.ts";
+import { createFaultByRules, type RuleTable } from "./decide.ts";
+import { type NodeDeparture, departureExtent } from "./departure.ts";
+import {
+  earliestFailureTimeMs,
+  OWN_FAILURE_RECORD_LAG_MS,
+} from "./downtime-match.ts";
+import {
+  type FaultExtent,
+  mergeFaultExtents,
+  lastTokenTimeMs,
+} from "./extent.ts";
 import type { Fault } from "./fault.ts";
-import { haveVotesFallen } from "./removal.ts";
+import { haveExpectedVotesFallen } from "./removal.ts";
 import { beganTogether, groupSimultaneous } from "./repeats.ts";
 
 /** The evidence about nodes that left together, and in the same way. */
-interface SilentEvidence {
-  readonly ownJournal: OwnJournal;
-  readonly appearance: Appearance;
+interface UnexplainedDropEvidence {
+  readonly ownJournal: OwnJournalEvidence;
+  readonly appearance: DepartureSeenByPeers;
   /** Whether several nodes left, and the node that reports them has no other member left. */
   readonly areAllOthers: boolean;
   readonly haveVotesFallen: boolean;
@@ -23,10 +33,11 @@ interface SilentEvidence {
   readonly ruledOut: readonly string[];
 }
 
-type OwnJournal = "undated-pause" | "claims-all-was-well" | "says-nothing";
-type Appearance = "clean-stop" | "links-up" | "unreachable";
+type OwnJournalEvidence =
+  "undated-pause" | "claims-all-was-well" | "says-nothing";
+type DepartureSeenByPeers = "clean-stop" | "links-up" | "unreachable";
 
-const silentRules: RuleTable<SilentEvidence> = {
+const unexplainedDropRules: RuleTable<UnexplainedDropEvidence> = {
   rules: [
     {
       name: "dropped-in-undated-pause",
@@ -41,7 +52,7 @@ const silentRules: RuleTable<SilentEvidence> = {
       cause: "vanished",
       uncertainty: "not-noticed",
     },
-    { name: "lost-all-others", when: isAlone, cause: "alone" },
+    { name: "lost-all-others", when: hasLostAllPeers, cause: "alone" },
     {
       name: "left-as-votes-fell",
       when: ({ haveVotesFallen }) => haveVotesFallen,
@@ -62,11 +73,11 @@ const silentRules: RuleTable<SilentEvidence> = {
 };
 
 /** If the only node that can report has lost all others, it may itself be the one that failed. */
-function isAlone({
+function hasLostAllPeers({
   ownJournal,
   appearance,
   areAllOthers,
-}: SilentEvidence): boolean {
+}: UnexplainedDropEvidence): boolean {
   return (
     ownJournal === "says-nothing" &&
     appearance === "unreachable" &&
@@ -74,57 +85,57 @@ function isAlone({
   );
 }
 
-interface SilentNode
+interface UnexplainedDrop
   extends
-    Extent,
-    Pick<SilentEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
+    FaultExtent,
+    Pick<UnexplainedDropEvidence, "ownJournal" | "appearance" | "ruledOut"> {}
 
 /**
  * The assumed upper bound for unknown timeouts: a little more than the token + consensus that cloud providers recommend.
  */
-const LONGEST_USUAL_DETECTION_MS = 75_000;
+const MAX_FAILURE_DETECTION_MS = 75_000;
 
 /** The faults for the departures that no downtime explains. */
-export function silentFaults(
-  departures: readonly Departure[],
+export function unexplainedDropFaults(
+  departures: readonly NodeDeparture[],
   timeline: Timeline,
 ): readonly Fault[] {
   const nodes = departures
     .filter(({ downtime }) => downtime === undefined)
-    .map((departure): SilentNode => {
+    .map((departure): UnexplainedDrop => {
       const wereLinksDown = departure.drops.some(
         ({ links }) => links.kind === "down",
       );
       return {
         ...departureExtent(departure, wereLinksDown, timeline),
-        ownJournal: ownJournalOf(departure, timeline),
-        appearance: appearanceOf(departure, timeline),
+        ownJournal: classifyOwnJournal(departure, timeline),
+        appearance: classifyAsSeenByPeers(departure, timeline),
         ruledOut: departure.ruledOut,
       };
     });
-  const keyOf = ({ ownJournal, appearance }: SilentNode) =>
+  const keyOf = ({ ownJournal, appearance }: UnexplainedDrop) =>
     `${ownJournal} ${appearance}`;
   return groupSimultaneous(nodes, keyOf, beganTogether).map((group) =>
-    faultOfSilentNodes(group, timeline),
+    faultOfUnexplainedDrops(group, timeline),
   );
 }
 
-function faultOfSilentNodes(
-  group: Group<SilentNode>,
+function faultOfUnexplainedDrops(
+  group: Group<UnexplainedDrop>,
   timeline: Timeline,
 ): Fault {
-  const extent = joinExtents(group);
-  const evidence: SilentEvidence = {
+  const extent = mergeFaultExtents(group);
+  const evidence: UnexplainedDropEvidence = {
     ownJournal: group[0].ownJournal,
     appearance: group[0].appearance,
     areAllOthers: group.length > 1 && isReporterAlone(extent, timeline),
-    haveVotesFallen: haveVotesFallen(extent, timeline),
+    haveVotesFallen: haveExpectedVotesFallen(extent, timeline),
     ruledOut: group.flatMap(({ ruledOut }) => ruledOut),
   };
-  return decide(
-    silentRules,
+  return createFaultByRules(
+    unexplainedDropRules,
     evidence,
-    isAlone(evidence) ? extentOfReporter(extent) : extent,
+    hasLostAllPeers(evidence) ? attributeToReportingNode(extent) : extent,
   );
 }
 
@@ -132,14 +143,14 @@ function faultOfSilentNodes(
  * Whether the one node that recorded these departures has no other member left. Nodes that were already missing, such as
  * a spare that is switched off, count as gone.
  */
-function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
-  const [reporter, another] = reportersOf(extent);
+function isReporterAlone(extent: FaultExtent, timeline: Timeline): boolean {
+  const [reporter, another] = reportingNodesOf(extent);
   if (reporter === undefined || another !== undefined) return false;
   return timeline.nodeIds.every(
     (node) =>
       node === reporter ||
       extent.nodes.includes(node) ||
-      wereApart(timeline, [reporter, node], extent.noticedMs),
+      wereInDifferentPartitions(timeline, [reporter, node], extent.noticedMs),
   );
 }
 
@@ -147,34 +158,44 @@ function isReporterAlone(extent: Extent, timeline: Timeline): boolean {
  * Turns the departure of all others into a fault of the node that reported it. That node is alone until the first of the
  * others is back.
  */
-function extentOfReporter(extent: Extent): Extent {
+function attributeToReportingNode(extent: FaultExtent): FaultExtent {
   return {
     ...extent,
-    nodes: reportersOf(extent),
+    nodes: reportingNodesOf(extent),
     endMs: minOf(extent.separations, ({ endMs }) => endMs),
   };
 }
 
-function reportersOf({ nodes, separations }: Extent): readonly NodeId[] {
+function reportingNodesOf({
+  nodes,
+  separations,
+}: FaultExtent): readonly NodeId[] {
   return nodesOf(separations).filter((node) => !nodes.includes(node));
 }
 
-function ownJournalOf(
-  { node, droppedMs, timers, isInUndatedPause }: Departure,
+function classifyOwnJournal(
+  { node, droppedMs, timers, isInUndatedPause }: NodeDeparture,
   timeline: Timeline,
-): OwnJournal {
+): OwnJournalEvidence {
   if (isInUndatedPause) return "undated-pause";
   // Unknown timeouts may be longer than assumed, and the failure that much earlier.
   const fromMs = timers.areKnown
-    ? earliestFailure(droppedMs, timers)
-    : droppedMs - LONGEST_USUAL_DETECTION_MS;
+    ? earliestFailureTimeMs(droppedMs, timers)
+    : droppedMs - MAX_FAILURE_DETECTION_MS;
   const wasWell =
-    wasWatching(timeline, node, fromMs, droppedMs + OWN_RECORD_LAG_MS) &&
-    timeline.stalls.of(node, droppedMs, droppedMs).length === 0;
+    wasRunningAndRecording(
+      timeline,
+      node,
+      fromMs,
+      droppedMs + OWN_FAILURE_RECORD_LAG_MS,
+    ) && timeline.stalls.of(node, droppedMs, droppedMs).length === 0;
   return wasWell ? "claims-all-was-well" : "says-nothing";
 }
 
-function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
+function classifyAsSeenByPeers(
+  departure: NodeDeparture,
+  timeline: Timeline,
+): DepartureSeenByPeers {
   const states = departure.drops.map(({ links }) => links.kind);
   // Leaving without a token loss is a clean stop only if the links did not stay up, because a corosync that fails to
   // receive messages also leaves that way. Ignore the links of a removed node: a reload can delete them before they are
@@ -196,10 +217,10 @@ function appearanceOf(departure: Departure, timeline: Timeline): Appearance {
 
 /** Whether a link to the node failed while the token was lost. In a long stall it can be up again before the drop. */
 function hasLinkFailedInStall(
-  { node, drops, droppedMs }: Departure,
+  { node, drops, droppedMs }: NodeDeparture,
   timeline: Timeline,
 ): boolean {
-  const fromMs = lastTokenBefore(drops, timeline);
+  const fromMs = lastTokenTimeMs(drops, timeline);
   return (
     fromMs !== undefined &&
     timeline.linkFailures

@@ -1,11 +1,11 @@
 // Finds running nodes that fail to join each other for longer than any known fault explains. The network failure behind
 // that began unobserved, for example while one of the nodes was down.
-import { assumedPeriodOf } from "../clocks/standstills.ts";
-import { linkUpMs, rejoinMs } from "../clocks/timers.ts";
+import { assumedPausePeriod } from "../clocks/pauses.ts";
+import { linkUpDetectionMs, maxRejoinDelayMs } from "../clocks/timers.ts";
 import {
-  concernsAll,
+  involvesAllNodes,
   groupByTime,
-  lastEnd,
+  latestEndMs,
   maxOf,
   minOf,
   nodesOf,
@@ -13,46 +13,50 @@ import {
   subtractPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { dateLinkFailure } from "../timeline/links.ts";
+import { estimateLinkFailureTime } from "../timeline/links.ts";
 import {
   downtimesAndGaps,
   undatedPausesIn,
-  wereApart,
+  wereInDifferentPartitions,
 } from "../timeline/lookups.ts";
-import { isReportedBy, type LossPeriod } from "../timeline/losses.ts";
-import { isBoot, type Timeline } from "../timeline/timeline.ts";
-import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import { wasStartRecordedBy, type LossPeriod } from "../timeline/losses.ts";
+import { isHostReboot, type Timeline } from "../timeline/timeline.ts";
+import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import type { KnownFaults } from "./consequences.ts";
-import { decide } from "./decide.ts";
-import { extentOf } from "./extent.ts";
-import { canBeNetwork, type Fault } from "./fault.ts";
-import { sideRules } from "./network-rules.ts";
+import { createFaultByRules } from "./decide.ts";
+import { faultExtentOf } from "./extent.ts";
+import { canBeNetworkFailure, type Fault } from "./fault.ts";
+import { partitionRules } from "./network-rules.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
-import { sidesByMembers, suspectsAmong } from "./sides.ts";
+import { partitionsFromMemberships, partitionsToBlame } from "./sides.ts";
 
-export function stayedApartFaults(known: KnownFaults): readonly Fault[] {
+export function failedToRejoinFaults(known: KnownFaults): readonly Fault[] {
   const { faults, timeline } = known;
   // A failure of the network, or a removal, explains its separations however long they last.
   const explained = new Set(
     faults.all
-      .filter(({ cause }) => canBeNetwork[cause] || cause === "removed")
-      .filter((fault) => !isStillOutAfterPause(fault))
+      .filter(({ cause }) => canBeNetworkFailure[cause] || cause === "removed")
+      .filter((fault) => !isStillAbsentAfterPause(fault))
       .flatMap(({ separations }) => separations.map(({ loss }) => loss)),
   );
   const unexplained = timeline.contactLosses.all
     .filter((loss) => !explained.has(loss))
     .flatMap(
       (loss) =>
-        firstUnexplainedPart(sinceLinksFailed(loss, timeline), known) ?? [],
+        firstUnexplainedPart(backdateToLinkFailure(loss, timeline), known) ??
+        [],
     );
-  return groupByTime(unexplained, () => SKEW_MS).flatMap((pairs) =>
-    suspectsAmong(
-      sidesByMembers([...pairs, ...otherLastingLosses(pairs, timeline)]),
+  return groupByTime(unexplained, () => CROSS_NODE_SKEW_MS).flatMap((pairs) =>
+    partitionsToBlame(
+      partitionsFromMemberships([
+        ...pairs,
+        ...concurrentContactLosses(pairs, timeline),
+      ]),
     ).map(({ kind, nodes }) => {
-      const fault = decide(
-        sideRules,
+      const fault = createFaultByRules(
+        partitionRules,
         { suspect: kind, isFoundLate: true },
-        { ...extentOf(pairs), nodes },
+        { ...faultExtentOf(pairs), nodes },
       );
       return extendUntilNodesReturn(
         { ...fault, uncertainty: "found-late" },
@@ -66,7 +70,7 @@ export function stayedApartFaults(known: KnownFaults): readonly Fault[] {
  * Moves the start of a loss of contact back to when the links failed. The nodes can drop each other much later, because
  * each attempt to join restarts the timeouts.
  */
-function sinceLinksFailed(
+function backdateToLinkFailure(
   loss: LossPeriod,
   { linksOf, timersAt }: Timeline,
 ): LossPeriod {
@@ -74,7 +78,7 @@ function sinceLinksFailed(
   const links = linksOf(nodes).beforeDrop(startMs);
   const failure =
     links.kind === "down"
-      ? dateLinkFailure(links.lastUpMs, timersAt(startMs))
+      ? estimateLinkFailureTime(links.lastUpMs, timersAt(startMs))
       : undefined;
   return failure
     ? { ...loss, startMs: Math.min(startMs, failure.likelyMs) }
@@ -88,58 +92,61 @@ function firstUnexplainedPart(
 ): Period | undefined {
   const { timeline } = known;
   const timers = timeline.timersAt(loss.startMs);
-  if (!outlastsLinkUp(loss, timeline) || !timers.areKnown) return undefined;
-  if (!loss.nodes.every((node) => isWitness(node, loss, timeline)))
+  if (!exceedsLinkStartupTime(loss, timeline) || !timers.areKnown)
     return undefined;
-  const parts = subtractPeriods(loss, explainedParts(loss, known));
+  if (
+    !loss.nodes.every((node) => hasReliableRecordOfLoss(node, loss, timeline))
+  )
+    return undefined;
+  const parts = subtractPeriods(loss, periodsExplainingLoss(loss, known));
   if (timers.links.length > 0)
-    return parts.flatMap((part) => timesWithoutLinks(part, timeline))[0];
+    return parts.flatMap((part) => periodsWithLinksDown(part, timeline))[0];
   // Without knet there are no link states, so only a long wait to join shows a failure. Time without the token is
   // subtracted, because totem admits no node during a membership change.
   const stalls = timeline.stalls.during(loss.startMs, loss.endMs);
   return parts.find((part) =>
     subtractPeriods(part, stalls).some((idle) =>
-      outlastsLinkUp(idle, timeline),
+      exceedsLinkStartupTime(idle, timeline),
     ),
   );
 }
 
 /** Whether a node has recorded the loss, and its journal shows when corosync ran. */
-function isWitness(
+function hasReliableRecordOfLoss(
   node: NodeId,
   loss: LossPeriod,
   timeline: Timeline,
 ): boolean {
   const { startMs, endMs, foundBy = [] } = loss;
-  if (!isReportedBy(loss, node) && !foundBy.includes(node)) return false;
+  if (!wasStartRecordedBy(loss, node) && !foundBy.includes(node)) return false;
   if (timeline.recordingStarts.has(node)) return true;
   // An older exporter records its own start but not corosync's, so rely on its journal only if it ran throughout.
-  const fromMs = startMs - rejoinMs(timeline.timersAt(startMs));
+  const fromMs = startMs - maxRejoinDelayMs(timeline.timersAt(startMs));
   return (
     timeline.recordingDowntimes.has(node) &&
     timeline.gaps.of(node, fromMs, endMs).length === 0 &&
-    !timeline.downtimes.of(node, fromMs, endMs).some(isBoot)
+    !timeline.downtimes.of(node, fromMs, endMs).some(isHostReboot)
   );
 }
 
 /** The times in which one of the two nodes may not have run, or a known fault kept them apart. */
-function explainedParts(
+function periodsExplainingLoss(
   loss: LossPeriod,
   { faults, timeline }: KnownFaults,
 ): readonly Period[] {
   const { nodes, startMs, endMs } = loss;
   const keepingApart = nodes
     .flatMap((node) => faults.of(node, startMs, endMs))
-    .filter((fault) => keepsApart(fault, loss, timeline))
+    .filter((fault) => explainsContactLoss(fault, loss, timeline))
     .map((fault) =>
-      isStillOutAfterPause(fault)
-        ? { ...fault, endMs: lastEnd(timesNotRunning(fault, timeline)) }
+      isStillAbsentAfterPause(fault)
+        ? { ...fault, endMs: latestEndMs(periodsPossiblyDown(fault, timeline)) }
         : fault,
     );
-  return [...timesNotRunning(loss, timeline), ...keepingApart];
+  return [...periodsPossiblyDown(loss, timeline), ...keepingApart];
 }
 
-function timesNotRunning(
+function periodsPossiblyDown(
   period: Period,
   timeline: Timeline,
 ): readonly Period[] {
@@ -148,14 +155,14 @@ function timesNotRunning(
     ...nodes.flatMap((node) =>
       downtimesAndGaps(timeline, node, startMs, endMs),
     ),
-    ...undatedPausesIn(timeline, period).map(assumedPeriodOf),
+    ...undatedPausesIn(timeline, period).map(assumedPausePeriod),
   ];
 }
 
 /**
  * Whether a node that was paused has still not rejoined. Its exporter answers, so the pause is over and cannot be why.
  */
-function isStillOutAfterPause({ uncertainty, endMs }: Fault): boolean {
+function isStillAbsentAfterPause({ uncertainty, endMs }: Fault): boolean {
   return uncertainty === "stood-still" && endMs === Infinity;
 }
 
@@ -163,41 +170,45 @@ function isStillOutAfterPause({ uncertainty, endMs }: Fault): boolean {
  * Whether a fault explains why two nodes have no contact. Any network fault does, except that one between nodes A and B
  * does not explain why node C reaches neither of them.
  */
-function keepsApart(
+function explainsContactLoss(
   fault: Fault,
   loss: LossPeriod,
   timeline: Timeline,
 ): boolean {
-  if (fault.cause !== "apart") return canBeNetwork[fault.cause];
+  if (fault.cause !== "apart") return canBeNetworkFailure[fault.cause];
   const third = loss.nodes.find((node) => !fault.nodes.includes(node));
   if (third === undefined) return true;
   const atMs =
     Math.min(loss.endMs, fault.endMs, timeline.nowMs) - RECORDING_LAG_MS;
-  return fault.nodes.some((node) => !wereApart(timeline, [third, node], atMs));
+  return fault.nodes.some(
+    (node) => !wereInDifferentPartitions(timeline, [third, node], atMs),
+  );
 }
 
 /**
  * Finds the times in `part` from which the links between two running nodes stayed down for longer than knet needs to
  * bring them up. There can be several, because links can come up and fail again before the nodes have joined.
  */
-function timesWithoutLinks(
+function periodsWithLinksDown(
   part: Period,
   timeline: Timeline,
 ): readonly Period[] {
   const { nodes, startMs, endMs } = part;
   const laterFailures = timeline.linkFailures
     .of(nodes[0] ?? 0, startMs, endMs)
-    .filter(concernsAll(nodes))
+    .filter(involvesAllNodes(nodes))
     .flatMap(({ episodes }) => episodes)
     .filter((episode) => episode.startMs > startMs);
   return [part, ...laterFailures].flatMap(({ startMs: fromMs }) => {
-    if (!outlastsLinkUp({ ...part, startMs: fromMs }, timeline)) return [];
+    if (!exceedsLinkStartupTime({ ...part, startMs: fromMs }, timeline))
+      return [];
     const timers = timeline.timersAt(fromMs);
-    const dueMs = fromMs + linkUpMs(timers);
+    const dueMs = fromMs + linkUpDetectionMs(timers);
     const links = timeline.linksOf(nodes).at(dueMs);
     if (links.kind !== "down" || links.downMs > dueMs) return [];
     const failedMs =
-      dateLinkFailure(links.lastUpMs, timers, startMs)?.likelyMs ?? fromMs;
+      estimateLinkFailureTime(links.lastUpMs, timers, startMs)?.likelyMs ??
+      fromMs;
     return {
       ...part,
       startMs: Math.max(links.lastUpMs > startMs ? startMs : fromMs, failedMs),
@@ -205,18 +216,20 @@ function timesWithoutLinks(
   });
 }
 
-function outlastsLinkUp(
+function exceedsLinkStartupTime(
   { startMs, endMs }: Period,
   { nowMs, timersAt }: Timeline,
 ): boolean {
-  return Math.min(endMs, nowMs) - startMs > linkUpMs(timersAt(startMs));
+  return (
+    Math.min(endMs, nowMs) - startMs > linkUpDetectionMs(timersAt(startMs))
+  );
 }
 
 /**
  * Returns the other losses of contact among the same nodes that lasted throughout `pairs`, which are needed to work out
  * the partitions. Pairs that may have a working link are left out, because they are only slow to join.
  */
-function otherLastingLosses(
+function concurrentContactLosses(
   pairs: readonly Period[],
   { contactLosses, linksOf, nowMs }: Timeline,
 ): readonly Period[] {

@@ -4,18 +4,18 @@ import { groupBy } from "../../groups.ts";
 import { indexPeriods, type PeriodIndex } from "../periods.ts";
 import {
   type Downtime,
-  isBoot,
-  isDated,
+  isHostReboot,
+  hasKnownTime,
   type Timeline,
 } from "../timeline/timeline.ts";
-import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import { isPartOfShutdown } from "./downtime-match.ts";
-import { downtimeFault, undroppedCase } from "./downtime-rules.ts";
+import { downtimeFault, evidenceForUndroppedNode } from "./downtime-rules.ts";
 import type { Fault } from "./fault.ts";
 import { downtimesWithoutFault, withLaterDowntimes } from "./history.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
 
-export interface UndatedPart extends Downtime {
+export interface UndatedDowntime extends Downtime {
   /** What the node's own record says. Missing for a reboot that the exporter did not see. */
   readonly cause: Cause | undefined;
 }
@@ -24,17 +24,22 @@ export interface UndatedPart extends Downtime {
  * Attaches each downtime of unknown time to the fault during which its node was absent. If there is no such fault, the
  * downtime becomes a fault of its own, with a guessed time.
  */
-export function withUndated(
+export function addUndatedDowntimes(
   faults: readonly Fault[],
   timeline: Timeline,
 ): readonly Fault[] {
   const index = indexPeriods(faults);
   const undated = groupBy(
-    [...undatedDowntimes(faults, timeline), ...pausesWhileOut(index, timeline)],
-    (downtime) => faultAround(downtime, index),
+    [
+      ...unassignedUndatedDowntimes(faults, timeline),
+      ...pausesDuringOtherFaults(index, timeline),
+    ],
+    (downtime) => faultOverlappingDowntime(downtime, index),
   );
   const guessed = (undated.get(undefined) ?? [])
-    .map((downtime) => downtimeFault(undroppedCase(downtime, timeline)))
+    .map((downtime) =>
+      downtimeFault(evidenceForUndroppedNode(downtime, timeline)),
+    )
     .map((fault) =>
       extendUntilNodesReturn({ ...fault, uncertainty: "undated" }, timeline),
     );
@@ -47,17 +52,17 @@ export function withUndated(
 }
 
 /** The downtimes that are reported as a part of a fault, but without a time. */
-export function undatedParts({
+export function undatedDowntimesOfFault({
   downtimes,
   uncertainty,
-}: Fault): readonly UndatedPart[] {
+}: Fault): readonly UndatedDowntime[] {
   if (uncertainty === "undated") return [];
   return downtimes
-    .filter((downtime) => !isDated(downtime))
-    .map((downtime) => ({ ...downtime, cause: recordedAs(downtime) }));
+    .filter((downtime) => !hasKnownTime(downtime))
+    .map((downtime) => ({ ...downtime, cause: recordedCauseOf(downtime) }));
 }
 
-function recordedAs({ kind, hasCrashed }: Downtime): Cause | undefined {
+function recordedCauseOf({ kind, hasCrashed }: Downtime): Cause | undefined {
   if (kind === "rebooted") return undefined;
   if (kind !== "ended" || hasCrashed === undefined) return kind;
   return hasCrashed ? "crashed" : "stopped";
@@ -67,19 +72,19 @@ function recordedAs({ kind, hasCrashed }: Downtime): Cause | undefined {
  * Returns the downtimes without a known time. corosync's exit during a shutdown is left out, because the shutdown is
  * reported.
  */
-function undatedDowntimes(
+function unassignedUndatedDowntimes(
   faults: readonly Fault[],
   timeline: Timeline,
 ): readonly Downtime[] {
   return downtimesWithoutFault(faults, timeline).filter(
     (downtime) =>
-      !isDated(downtime) &&
-      (isBoot(downtime) || !isPartOfShutdown(downtime, timeline)),
+      !hasKnownTime(downtime) &&
+      (isHostReboot(downtime) || !isPartOfShutdown(downtime, timeline)),
   );
 }
 
 /** Returns the pauses of unknown time that fell entirely within another fault, when the node had already been dropped. */
-function pausesWhileOut(
+function pausesDuringOtherFaults(
   faults: PeriodIndex<Fault>,
   { undatedPauses }: Timeline,
 ): readonly Downtime[] {
@@ -92,7 +97,8 @@ function pausesWhileOut(
       );
       const isOut = around.some(
         (fault) =>
-          fault.startMs < startMs + SKEW_MS && fault.endMs > endMs - SKEW_MS,
+          fault.startMs < startMs + CROSS_NODE_SKEW_MS &&
+          fault.endMs > endMs - CROSS_NODE_SKEW_MS,
       );
       return isOut && !isReported
         ? { kind: "paused", node, nodes, startMs, endMs, isUndated: true }
@@ -101,7 +107,7 @@ function pausesWhileOut(
 }
 
 /** The latest fault of the node at the assumed beginning of the downtime, or else the first one during it. */
-function faultAround(
+function faultOverlappingDowntime(
   { node, startMs, endMs }: Downtime,
   faults: PeriodIndex<Fault>,
 ): Fault | undefined {

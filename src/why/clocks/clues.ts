@@ -1,22 +1,22 @@
 // Classifies journal events for clock correction. In clocks/, only this file, sightings.ts and timers.ts look at event
 // kinds. What events mean for the cluster is decided in timeline/, after their times have been corrected.
-import type { UsedEvent, UsedKind } from "../events.ts";
+import type { AnalyzedEvent, AnalyzedEventKind } from "../events.ts";
 import type { NodeId } from "../records.ts";
 
-interface WithEvent {
-  readonly event: UsedEvent;
+interface EntryWithEvent {
+  readonly event: AnalyzedEvent;
 }
 
 /** When a node records one of these events, other nodes record a failure at the same time. */
-const failures: readonly UsedKind[] = [
+const failureEventKinds: readonly AnalyzedEventKind[] = [
   "token-lost",
   "node-left",
   "corosync-lost",
 ];
 
 /** If a node records one of these events while the others cannot see it, it was running rather than paused. */
-const signsOfLife: readonly UsedKind[] = [
-  ...failures,
+const signOfLifeEventKinds: readonly AnalyzedEventKind[] = [
+  ...failureEventKinds,
   "token-late",
   "link-down",
   "corosync-back",
@@ -25,36 +25,36 @@ const signsOfLife: readonly UsedKind[] = [
   "host-booted",
 ];
 
-export function isFailure({ event }: WithEvent): boolean {
-  return failures.includes(event.kind);
+export function isFailureEvent({ event }: EntryWithEvent): boolean {
+  return failureEventKinds.includes(event.kind);
 }
 
-export function isSignOfLife({ event }: WithEvent): boolean {
-  return signsOfLife.includes(event.kind);
+export function isSignOfLife({ event }: EntryWithEvent): boolean {
+  return signOfLifeEventKinds.includes(event.kind);
 }
 
 /** Whether the event has a CLOCK_MONOTONIC timestamp. Older versions record only the wall clock. */
-export function isMonotonic({ event }: WithEvent): boolean {
+export function hasMonotonicTime({ event }: EntryWithEvent): boolean {
   return event.monotonicSeconds !== undefined;
 }
 
-export function isBootEntry({ event }: WithEvent): boolean {
+export function isBootEntry({ event }: EntryWithEvent): boolean {
   return event.kind === "host-booted";
 }
 
-export function isBootAfterStop({ event }: WithEvent): boolean {
+export function isBootAfterStop({ event }: EntryWithEvent): boolean {
   return event.kind === "host-booted" && event.wasStopped;
 }
 
 /** Whether this is an exporter start without saved state. Such an exporter cannot tell whether the host has rebooted. */
-export function mayFollowBoot({ event }: WithEvent): boolean {
+export function isStartWithoutSavedState({ event }: EntryWithEvent): boolean {
   return event.kind === "exporter-started" && event.since === undefined;
 }
 
 /** For a boot event, CLOCK_MONOTONIC of the previous boot at its last sign of life. */
 export function previousUptimeSeconds({
   event,
-}: WithEvent): number | undefined {
+}: EntryWithEvent): number | undefined {
   return event.kind === "host-booted" ? event.sinceMonotonicSeconds : undefined;
 }
 
@@ -62,30 +62,32 @@ export function previousUptimeSeconds({
  * Whether the event is written later than its timestamp. A pause is read from corosync's statistics afterwards, but gets
  * the time at which it ended.
  */
-export function isBackdated({ event }: WithEvent): boolean {
+export function isBackdated({ event }: EntryWithEvent): boolean {
   return event.kind === "corosync-paused";
 }
 
 /**
  * Returns the event's ring ID, if any. All members record a new ring at the same moment, so it serves to compare clocks.
  */
-export function ringIdOf({ event }: WithEvent): string | undefined {
+export function ringIdOf({ event }: EntryWithEvent): string | undefined {
   return "ringId" in event ? event.ringId : undefined;
 }
 
-export function isWithOthers({ event }: WithEvent): boolean {
+export function showsOtherMembers({ event }: EntryWithEvent): boolean {
   return (
     event.kind === "node-joined" ||
     (event.kind === "observation-started" && event.members.length > 1)
   );
 }
 
-export function isJoinOf({ event }: WithEvent, node: NodeId): boolean {
+export function isJoinOf({ event }: EntryWithEvent, node: NodeId): boolean {
   return event.kind === "node-joined" && event.nodeId === node;
 }
 
 /** Whether corosync has exited by the end of these entries, as opposed to running or hanging. */
-export function endsWithExit(entries: readonly WithEvent[]): boolean {
+export function endsWithCorosyncExit(
+  entries: readonly EntryWithEvent[],
+): boolean {
   const last = entries.findLast(
     ({ event }) =>
       event.kind === "corosync-lost" || event.kind === "corosync-back",
@@ -93,7 +95,7 @@ export function endsWithExit(entries: readonly WithEvent[]): boolean {
   return last?.kind === "corosync-lost" && last.code !== "TIMEOUT";
 }
 
-export function endsWithoutToken(entries: readonly WithEvent[]): boolean {
+export function endsWithoutToken(entries: readonly EntryWithEvent[]): boolean {
   const last = entries.findLast(
     ({ event }) => event.kind === "token-lost" || event.kind === "token-back",
   );

@@ -1,35 +1,35 @@
 // Estimates the times of boots in which a node never shared a ring with another node, so that its clock cannot be
-// compared with any other. A "stretch" is the part of a journal from one boot; see stretches.ts.
-import { countStarted, minOf, sortByStart } from "../periods.ts";
-import { SKEW_MS } from "../tolerances.ts";
+// compared with any other. A segment is the part of a journal from one boot; see segments.ts.
+import { countStartedBy, minOf, sortByStart } from "../periods.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import {
   endsWithoutToken,
   isBootEntry,
-  isFailure,
+  isFailureEvent,
   isJoinOf,
-  isMonotonic,
-  isWithOthers,
+  hasMonotonicTime,
+  showsOtherMembers,
 } from "./clues.ts";
 import {
-  type DraftEntry,
+  type AdjustableEntry,
   type JournalEntry,
-  moveStretch,
-  type Stretch,
+  shiftSegmentTimes,
+  type JournalSegment,
   markUndated,
-} from "./stretches.ts";
+} from "./segments.ts";
 
 /**
  * Shifts a node's boots whose clock could not be checked so that they stay in order, and marks guessed times as unknown.
  * @param all the journal segments of all nodes
  */
-export function placeLoneBoots(
-  stretches: readonly Stretch[],
-  all: readonly Stretch[],
+export function dateBootsWithoutSharedRing(
+  segments: readonly JournalSegment[],
+  all: readonly JournalSegment[],
   nowMs: number,
 ): void {
-  const moved = keepBeforeLaterBoots(stretches, nowMs);
-  keepAfterEarlierBoots(stretches, moved, all);
-  markGuessesUndated(stretches);
+  const moved = keepBeforeLaterBoots(segments, nowMs);
+  keepAfterEarlierBoots(segments, moved, all);
+  markAmbiguousBootsUndated(segments);
 }
 
 /**
@@ -37,40 +37,46 @@ export function placeLoneBoots(
  * as wrong as in the next boot, right at the end, or right at the beginning. The best guess makes this node's failures
  * coincide with those that other nodes recorded.
  */
-export function guessEarlierClocks(
-  stretches: readonly Stretch[],
-  all: readonly Stretch[],
+export function guessEarlierClockOffsets(
+  segments: readonly JournalSegment[],
+  all: readonly JournalSegment[],
 ): void {
-  let others: readonly Trouble[] | undefined;
+  let others: readonly FailureMoment[] | undefined;
   let carriedMs: number | undefined;
   let nextMs = Infinity;
-  for (const stretch of [...stretches].reverse()) {
-    const { first, by, isPlaced } = stretch;
+  for (const segment of [...segments].reverse()) {
+    const { first, by, isPlaced } = segment;
     let guesses: readonly number[] = [];
     if (carriedMs !== undefined && !isPlaced) {
-      moveStretch(stretch, stretch.wallEndMs - stretch.endMs);
+      shiftSegmentTimes(segment, segment.wallEndMs - segment.endMs);
       guesses = [carriedMs, 0, first.wallMs - first.atMs].filter(
-        (ms) => stretch.endMs + ms <= nextMs,
+        (ms) => segment.endMs + ms <= nextMs,
       );
     }
     if (guesses.some((ms) => ms !== 0)) {
       others ??= sortByStart(
-        all.filter((each) => each.by !== by).flatMap(troublesIn),
+        all.filter((each) => each.by !== by).flatMap(failureMomentsIn),
       );
-      moveStretch(stretch, bestGuess(guesses, troublesIn(stretch), others));
+      shiftSegmentTimes(
+        segment,
+        bestFittingOffsetMs(guesses, failureMomentsIn(segment), others),
+      );
     }
     carriedMs = first.atMs - first.wallMs;
     nextMs = first.atMs;
   }
 }
 
-interface Trouble {
+interface FailureMoment {
   readonly startMs: number;
 }
 
-function troublesIn({ entries, endMs }: Stretch): readonly Trouble[] {
+function failureMomentsIn({
+  entries,
+  endMs,
+}: JournalSegment): readonly FailureMoment[] {
   const troubles = entries
-    .filter(isFailure)
+    .filter(isFailureEvent)
     .map(({ atMs, sinceMs }) => ({ startMs: sinceMs ?? atMs }));
   // With the token already lost, peers record nothing when this node goes down, so do not align on that time.
   return endsWithoutToken(entries)
@@ -82,14 +88,14 @@ function troublesIn({ entries, endMs }: Stretch): readonly Trouble[] {
  * Picks the clock offset that best lines up this node's failures with those of the others. `guesses` is sorted by
  * likelihood, so the first one that fits almost as well as the best wins.
  */
-function bestGuess(
+function bestFittingOffsetMs(
   guesses: readonly number[],
-  own: readonly Trouble[],
-  others: readonly Trouble[],
+  own: readonly FailureMoment[],
+  others: readonly FailureMoment[],
 ): number {
   if (others.length === 0) return 0;
   const distance = (atMs: number) => {
-    const index = countStarted(others, atMs);
+    const index = countStartedBy(others, atMs);
     return minOf(
       others.slice(Math.max(0, index - 1), index + 1),
       ({ startMs }) => Math.abs(startMs - atMs),
@@ -99,31 +105,31 @@ function bestGuess(
     own.reduce((sum, { startMs }) => sum + distance(startMs + ms), 0) /
     own.length;
   const leastMs = minOf(guesses, errorOf);
-  return guesses.find((ms) => errorOf(ms) <= leastMs + SKEW_MS) ?? 0;
+  return guesses.find((ms) => errorOf(ms) <= leastMs + CROSS_NODE_SKEW_MS) ?? 0;
 }
 
 /**
  * Moves a journal segment back in time if it would end after a later one begins. Returns the segments that were moved.
  */
 function keepBeforeLaterBoots(
-  stretches: readonly Stretch[],
+  segments: readonly JournalSegment[],
   nowMs: number,
-): ReadonlySet<Stretch> {
-  const moved = new Set<Stretch>();
+): ReadonlySet<JournalSegment> {
+  const moved = new Set<JournalSegment>();
   let limitMs = nowMs;
-  let next: Stretch | undefined;
-  for (const stretch of [...stretches].reverse()) {
-    const { first, isPlaced, endMs } = stretch;
+  let next: JournalSegment | undefined;
+  for (const segment of [...segments].reverse()) {
+    const { first, isPlaced, endMs } = segment;
     // If the next segment is not a new boot, the clock was set back there. It was ahead before, so this one
     // must end first.
     if (next && isBootEntry(first) && !isBootEntry(next.first))
       limitMs = Math.min(limitMs, next.first.atMs);
     if (next && !isPlaced && endMs >= limitMs) {
-      moveStretch(stretch, limitMs - endMs - 1);
-      moved.add(stretch);
+      shiftSegmentTimes(segment, limitMs - endMs - 1);
+      moved.add(segment);
     }
-    if (isPlaced || moved.has(stretch)) limitMs = first.atMs;
-    next = stretch;
+    if (isPlaced || moved.has(segment)) limitMs = first.atMs;
+    next = segment;
   }
   return moved;
 }
@@ -132,21 +138,21 @@ function keepBeforeLaterBoots(
  * Moves a boot that would begin before the previous one ended to when other nodes saw this node join, if it fits there.
  */
 function keepAfterEarlierBoots(
-  stretches: readonly Stretch[],
-  misplaced: ReadonlySet<Stretch>,
-  all: readonly Stretch[],
+  segments: readonly JournalSegment[],
+  misplaced: ReadonlySet<JournalSegment>,
+  all: readonly JournalSegment[],
 ): void {
-  stretches.forEach((stretch, index) => {
-    const { first, entries, isPlaced } = stretch;
-    const lastSignMs = stretches[index - 1]?.endMs;
+  segments.forEach((segment, index) => {
+    const { first, entries, isPlaced } = segment;
+    const lastSignMs = segments[index - 1]?.endMs;
     if (lastSignMs === undefined || !isBootEntry(first)) return;
-    if (misplaced.has(stretch) || (!isPlaced && first.atMs < lastSignMs)) {
+    if (misplaced.has(segment) || (!isPlaced && first.atMs < lastSignMs)) {
       const guessMs = Math.max(0, first.atMs - lastSignMs - 1);
-      moveStretch(stretch, lastSignMs - first.atMs + 1);
-      const next = stretches[index + 1]?.first;
-      const roomMs = (next?.atMs ?? Infinity) - stretch.endMs;
-      const waitMs = delayUntilSeenJoiningMs(stretch, all);
-      moveStretch(stretch, waitMs < roomMs ? waitMs : guessMs);
+      shiftSegmentTimes(segment, lastSignMs - first.atMs + 1);
+      const next = segments[index + 1]?.first;
+      const roomMs = (next?.atMs ?? Infinity) - segment.endMs;
+      const waitMs = delayUntilSeenJoiningMs(segment, all);
+      shiftSegmentTimes(segment, waitMs < roomMs ? waitMs : guessMs);
       if (next && waitMs >= roomMs) markUndated([...entries.slice(1), next]);
     }
     // Reset each `since` that refers to the previous boot to the end of that boot. It was read from the previous boot's
@@ -163,17 +169,17 @@ function keepAfterEarlierBoots(
  * A boot that shares no ring with another node stays undated if it fits at two different times, or if it was placed
  * relative to a later boot that is undated.
  */
-function markGuessesUndated(stretches: readonly Stretch[]): void {
+function markAmbiguousBootsUndated(segments: readonly JournalSegment[]): void {
   let isGuess = false;
-  for (const [index, stretch] of [...stretches.entries()].reverse()) {
-    const { first, entries, isPlaced } = stretch;
-    const previous = stretches[index - 1];
-    const next = stretches[index + 1]?.first;
-    if (isPlaced || !isMonotonic(first) || !previous || !next) {
+  for (const [index, segment] of [...segments.entries()].reverse()) {
+    const { first, entries, isPlaced } = segment;
+    const previous = segments[index - 1];
+    const next = segments[index + 1]?.first;
+    if (isPlaced || !hasMonotonicTime(first) || !previous || !next) {
       isGuess = false;
       continue;
     }
-    isGuess ||= fitsElsewhere(stretch, previous, next);
+    isGuess ||= isBootTimeAmbiguous(segment, previous, next);
     if (isGuess) markUndated([...entries.slice(1), next]);
   }
 }
@@ -182,16 +188,16 @@ function markGuessesUndated(stretches: readonly Stretch[]): void {
  * Whether the time of a boot is ambiguous: it would also fit between its neighbours at a different time, assuming that
  * its clock was right, or as wrong as in the next boot.
  */
-function fitsElsewhere(
-  { first, endMs, wallEndMs }: Stretch,
-  previous: Stretch,
-  next: DraftEntry,
+function isBootTimeAmbiguous(
+  { first, endMs, wallEndMs }: JournalSegment,
+  previous: JournalSegment,
+  next: AdjustableEntry,
 ): boolean {
   return [0, next.atMs - next.wallMs]
     .map((errorMs) => wallEndMs + errorMs - endMs)
     .some(
       (moveMs) =>
-        Math.abs(moveMs) > SKEW_MS &&
+        Math.abs(moveMs) > CROSS_NODE_SKEW_MS &&
         first.atMs + moveMs > previous.endMs &&
         endMs + moveMs < next.atMs,
     );
@@ -199,10 +205,10 @@ function fitsElsewhere(
 
 /** The time from when a node first saw others join until they saw it join. Infinity if either is not recorded. */
 function delayUntilSeenJoiningMs(
-  { by, entries }: Stretch,
-  all: readonly Stretch[],
+  { by, entries }: JournalSegment,
+  all: readonly JournalSegment[],
 ): number {
-  const own = entries.find(isWithOthers);
+  const own = entries.find(showsOtherMembers);
   if (own === undefined) return Infinity;
   const isWelcome = (entry: JournalEntry) =>
     isJoinOf(entry, by) && entry.atMs >= own.atMs;

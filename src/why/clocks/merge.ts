@@ -1,56 +1,63 @@
 // Puts the events of all nodes on one clock. A node's own order comes from its journal and its monotonic clock; what its
 // wall clock showed counts only where nothing better is known.
 import type { ClusterRecords } from "../records.ts";
-import { guessEarlierClocks, placeLoneBoots } from "./lone-boots.ts";
-import { isMonotonic } from "./clues.ts";
-import { undateOutlivedShutdowns } from "./outlived.ts";
-import { alignByRings } from "./rings.ts";
-import { resolveSlips, type ClockPause } from "./standstills.ts";
-import { findStretches, type JournalEntry, moveStretch } from "./stretches.ts";
-import { readTimers, type TimersAt } from "./timers.ts";
+import {
+  guessEarlierClockOffsets,
+  dateBootsWithoutSharedRing,
+} from "./lone-boots.ts";
+import { hasMonotonicTime } from "./clues.ts";
+import { markMisdatedShutdowns } from "./outlived.ts";
+import { alignClocksByRingIds } from "./rings.ts";
+import { correctForClockPauses, type ClockPause } from "./pauses.ts";
+import {
+  findJournalSegments,
+  type JournalEntry,
+  shiftSegmentTimes,
+} from "./segments.ts";
+import { createTimersLookup, type TotemTimersLookup } from "./timers.ts";
 
 export interface MergedJournals {
   /** The entries of all nodes, oldest first. */
   readonly entries: readonly JournalEntry[];
-  readonly standstills: readonly ClockPause[];
-  readonly timersAt: TimersAt;
+  readonly clockPauses: readonly ClockPause[];
+  readonly timersAt: TotemTimersLookup;
 }
 
 export function mergeJournals(cluster: ClusterRecords): MergedJournals {
   const { records, nowMs } = cluster;
   const journals = [...records].map(([by, record]) => {
-    const stretches = findStretches(by, record);
-    const current = stretches.at(-1);
+    const segments = findJournalSegments(by, record);
+    const current = segments.at(-1);
     if (current) {
-      moveStretch(current, -record.clockOffsetMs);
-      current.isPlaced = isMonotonic(current.first);
+      shiftSegmentTimes(current, -record.clockOffsetMs);
+      current.isPlaced = hasMonotonicTime(current.first);
     }
-    return stretches;
+    return segments;
   });
   const all = journals.flat();
-  for (const stretches of journals) guessEarlierClocks(stretches, all);
-  const slips = alignByRings(journals, nowMs);
+  for (const segments of journals) guessEarlierClockOffsets(segments, all);
+  const offsetChanges = alignClocksByRingIds(journals, nowMs);
   const entries: JournalEntry[] = [];
-  for (const stretch of all) {
-    for (const entry of stretch.entries) entries.push(entry);
+  for (const segment of all) {
+    for (const entry of segment.entries) entries.push(entry);
   }
-  const timersAt = readTimers(entries, cluster);
-  const standstills = resolveSlips(slips, journals, timersAt);
-  for (const stretches of journals) {
+  const timersAt = createTimersLookup(entries, cluster);
+  const clockPauses = correctForClockPauses(offsetChanges, journals, timersAt);
+  for (const segments of journals) {
     // Guess again, because each guess starts from the clock error of the next boot, which has just been corrected for
     // pauses.
-    if (slips.length > 0) guessEarlierClocks(stretches, all);
-    placeLoneBoots(stretches, all, nowMs);
+    if (offsetChanges.length > 0) guessEarlierClockOffsets(segments, all);
+    dateBootsWithoutSharedRing(segments, all, nowMs);
   }
-  undateOutlivedShutdowns(journals);
+  markMisdatedShutdowns(journals);
   return {
     entries: entries.sort((a, b) => a.atMs - b.atMs),
-    standstills,
+    clockPauses,
     timersAt,
   };
 }
 
 /** The time of the oldest event of any node; 0 if there is none. */
-export function recordedSince(cluster: ClusterRecords): number {
+export function oldestEventTimeMs(cluster: ClusterRecords): number {
   return mergeJournals(cluster).entries[0]?.atMs ?? 0;
 }

@@ -1,21 +1,21 @@
 // Finds how far the clocks were apart in the past, from the fact that all members record a new ring at the same moment.
-import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
+import { RING_TIMESTAMP_TOLERANCE_MS } from "../../state/quorum/change.ts";
 import { getOrAdd } from "../periods.ts";
 import { ringIdOf } from "./clues.ts";
 import {
-  type DraftEntry,
-  moveEntry,
-  moveStretch,
-  type Stretch,
-} from "./stretches.ts";
+  type AdjustableEntry,
+  shiftEntryTime,
+  shiftSegmentTimes,
+  type JournalSegment,
+} from "./segments.ts";
 
 /**
  * A node's clock fell behind the others between two points at which the clocks could be compared, as in a paused virtual
  * machine. All of `entries` are dated with the offset from the later point.
  */
-export interface ClockSlip {
+export interface ClockOffsetChange {
   /** The journal entries between the two clock comparisons, including the earlier one and excluding the later one. */
-  readonly entries: readonly DraftEntry[];
+  readonly entries: readonly AdjustableEntry[];
   readonly untilMs: number;
   /** How far the clock fell behind; negative if it ran ahead. */
   readonly lostMs: number;
@@ -24,17 +24,17 @@ export interface ClockSlip {
    * another clock to compare with. "nothing" means that both comparisons are real.
    */
   readonly assumes: "nothing" | "beginning" | "end";
-  readonly stretch: Stretch;
+  readonly segment: JournalSegment;
   /** The preceding segment of the same node's journal. */
-  readonly previous: Stretch | undefined;
+  readonly previous: JournalSegment | undefined;
 }
 
 /** The progress of correcting the times in one journal segment, which is done from the newest entry to the oldest. */
-interface Cursor {
-  readonly stretch: Stretch;
-  readonly previous: Stretch | undefined;
+interface AlignmentCursor {
+  readonly segment: JournalSegment;
+  readonly previous: JournalSegment | undefined;
   /** The first entry of the next segment of the node's journal. */
-  readonly next: DraftEntry | undefined;
+  readonly next: AdjustableEntry | undefined;
   /** The entries from this index on are already corrected. */
   index: number;
   /** What has to be added to the times of the entries before that index. */
@@ -45,113 +45,119 @@ interface Cursor {
 
 /** The entry in which one member recorded a ring. */
 interface RingEntry {
-  readonly cursor: Cursor;
+  readonly cursor: AlignmentCursor;
   readonly index: number;
-  readonly entry: DraftEntry;
+  readonly entry: AdjustableEntry;
 }
 
 /**
  * Shifts each node's entries so that all members record a new ring at the same time. Returns the intervals in which a
  * clock's offset changed; the caller works out where in the interval that happened.
  */
-export function alignByRings(
-  journals: readonly (readonly Stretch[])[],
+export function alignClocksByRingIds(
+  journals: readonly (readonly JournalSegment[])[],
   nowMs: number,
-): readonly ClockSlip[] {
-  const cursors = journals.flatMap((stretches) =>
-    stretches.map((stretch, index) => ({
-      stretch,
-      previous: stretches[index - 1],
-      next: stretches[index + 1]?.first,
-      index: stretch.entries.length,
+): readonly ClockOffsetChange[] {
+  const cursors = journals.flatMap((segments) =>
+    segments.map((segment, index) => ({
+      segment,
+      previous: segments[index - 1],
+      next: segments[index + 1]?.first,
+      index: segment.entries.length,
       moveMs: 0,
       atMs: nowMs,
     })),
   );
-  const slips: ClockSlip[] = [];
+  const offsetChanges: ClockOffsetChange[] = [];
   const rings = sharedRings(cursors);
-  const onceRight = agreeingStretches(rings);
+  const onceRight = segmentsWithAgreeingClocks(rings);
   for (const ring of rings) {
     const members = ring.filter(({ cursor, index }) => index < cursor.index);
-    const formedMs = agreedTime(members, onceRight);
+    const formedMs = majorityRingTimeMs(members, onceRight);
     for (const member of members) {
-      const slip = align(member, formedMs);
-      if (slip) slips.push(slip);
+      const offsetChange = alignMemberToRingTime(member, formedMs);
+      if (offsetChange) offsetChanges.push(offsetChange);
     }
   }
   // Before a node first shares a ring with another, only its own wall clock can date its events.
   for (const cursor of cursors) {
-    const entries = advance(cursor, 0);
-    const { first, isPlaced } = cursor.stretch;
+    const entries = correctEntriesBackTo(cursor, 0);
+    const { first, isPlaced } = cursor.segment;
     const lostMs = first.atMs - first.wallMs;
-    if (isPlaced && lostMs > RING_AGREEMENT_MS)
-      slips.push({
+    if (isPlaced && lostMs > RING_TIMESTAMP_TOLERANCE_MS)
+      offsetChanges.push({
         entries,
         untilMs: cursor.atMs,
         lostMs,
         assumes: "beginning",
-        stretch: cursor.stretch,
+        segment: cursor.segment,
         previous: cursor.previous,
       });
   }
-  return slips;
+  return offsetChanges;
 }
 
-function align(member: RingEntry, formedMs: number): ClockSlip | undefined {
+function alignMemberToRingTime(
+  member: RingEntry,
+  formedMs: number,
+): ClockOffsetChange | undefined {
   const { cursor, index, entry } = member;
-  const { stretch, next } = cursor;
-  const wasPlaced = stretch.isPlaced;
+  const { segment, next } = cursor;
+  const wasPlaced = segment.isPlaced;
   if (!wasPlaced) {
     // A clock that was right at this ring and was stepped forward later probably fell behind in a pause, so report the
-    // step as a `ClockSlip`. But if the next boot's clock is ahead by just that much, the step itself was the error.
+    // step as a `ClockOffsetChange`. But if the next boot's clock is ahead by just that much, the step itself was the error.
     const stepMs =
-      stretch.wallEndMs - stretch.endMs + entry.atMs - entry.wallMs;
+      segment.wallEndMs - segment.endMs + entry.atMs - entry.wallMs;
     const isLeftAhead =
-      next !== undefined && agree(next.wallMs - next.atMs, stepMs);
+      next !== undefined && areTimesClose(next.wallMs - next.atMs, stepMs);
     const isSetForward =
-      stepMs > RING_AGREEMENT_MS &&
-      agree(entry.wallMs, formedMs) &&
+      stepMs > RING_TIMESTAMP_TOLERANCE_MS &&
+      areTimesClose(entry.wallMs, formedMs) &&
       !isLeftAhead;
     const targetMs = isSetForward ? entry.wallMs + stepMs : formedMs;
-    if (!agree(entry.atMs, targetMs))
-      moveStretch(stretch, targetMs - entry.atMs);
-    stretch.isPlaced = true;
+    if (!areTimesClose(entry.atMs, targetMs))
+      shiftSegmentTimes(segment, targetMs - entry.atMs);
+    segment.isPlaced = true;
   }
-  const lostMs = timeOf(member) - formedMs;
-  const untilMs = wasPlaced ? cursor.atMs : stretch.endMs;
-  const entries = advance(cursor, index);
+  const lostMs = correctedTimeMs(member) - formedMs;
+  const untilMs = wasPlaced ? cursor.atMs : segment.endMs;
+  const entries = correctEntriesBackTo(cursor, index);
   cursor.atMs = formedMs;
-  if (agree(lostMs, 0)) return undefined;
+  if (areTimesClose(lostMs, 0)) return undefined;
   cursor.moveMs -= lostMs;
   return {
     entries,
     untilMs,
     lostMs,
-    stretch,
+    segment,
     previous: cursor.previous,
     assumes: wasPlaced ? "nothing" : "end",
   };
 }
 
-function agree(aMs: number, bMs: number): boolean {
-  return Math.abs(aMs - bMs) <= RING_AGREEMENT_MS;
+function areTimesClose(aMs: number, bMs: number): boolean {
+  return Math.abs(aMs - bMs) <= RING_TIMESTAMP_TOLERANCE_MS;
 }
 
-function advance(cursor: Cursor, index: number): readonly DraftEntry[] {
-  const entries = cursor.stretch.entries.slice(index, cursor.index);
-  for (const entry of entries) moveEntry(entry, cursor.moveMs);
+function correctEntriesBackTo(
+  cursor: AlignmentCursor,
+  index: number,
+): readonly AdjustableEntry[] {
+  const entries = cursor.segment.entries.slice(index, cursor.index);
+  for (const entry of entries) shiftEntryTime(entry, cursor.moveMs);
   cursor.index = index;
   return entries;
 }
 
 /** The rings that several nodes recorded, newest first. */
 function sharedRings(
-  cursors: readonly Cursor[],
+  cursors: readonly AlignmentCursor[],
 ): readonly (readonly RingEntry[])[] {
   const rings = new Map<string, RingEntry[]>();
   for (const cursor of cursors) {
     let previousId: string | undefined;
-    cursor.stretch.entries.forEach((entry, index) => {
+    cursor.segment.entries.forEach((entry, index) => {
       const ringId = ringIdOf(entry);
       if (ringId === undefined || ringId === previousId) return;
       previousId = ringId;
@@ -173,43 +179,43 @@ function sharedRings(
 }
 
 /** Returns the journal segments whose clock agreed with the next member's about the time of at least one ring. */
-function agreeingStretches(
+function segmentsWithAgreeingClocks(
   rings: readonly (readonly RingEntry[])[],
-): ReadonlySet<Stretch> {
-  const stretches = new Set<Stretch>();
+): ReadonlySet<JournalSegment> {
+  const segments = new Set<JournalSegment>();
   for (const ring of rings) {
     let previous: RingEntry | undefined;
     for (const member of ring) {
-      if (previous && agree(previous.entry.atMs, member.entry.atMs))
-        stretches.add(previous.cursor.stretch).add(member.cursor.stretch);
+      if (previous && areTimesClose(previous.entry.atMs, member.entry.atMs))
+        segments.add(previous.cursor.segment).add(member.cursor.segment);
       previous = member;
     }
   }
-  return stretches;
+  return segments;
 }
 
 /**
  * Returns when a ring formed, by majority of its members. Each member offers its recorded wall time, and the time that
  * results from counting its monotonic clock back from now.
  */
-function agreedTime(
+function majorityRingTimeMs(
   members: readonly RingEntry[],
-  onceRight: ReadonlySet<Stretch>,
+  onceRight: ReadonlySet<JournalSegment>,
 ): number {
-  const placed = members.filter(({ cursor }) => cursor.stretch.isPlaced);
+  const placed = members.filter(({ cursor }) => cursor.segment.isPlaced);
   const counted =
     placed.length > 0
-      ? earliestFirst(placed)
-      : timesOfEarlierBoots(members, onceRight);
+      ? ringTimesEarliestFirst(placed)
+      : ringTimesFromEarlierBoots(members, onceRight);
   const readings = [...counted, ...members.map(({ entry }) => entry.wallMs)];
   // If the times derived from two monotonic clocks agree, ignore the recorded wall times: those clocks were stepped since.
   const isConfirmed = counted.some((ms, index) =>
-    agree(ms, counted[index + 1] ?? Infinity),
+    areTimesClose(ms, counted[index + 1] ?? Infinity),
   );
   const read = isConfirmed ? [] : placed.map(({ entry }) => entry.wallMs);
   let best = { atMs: 0, support: 0 };
   for (const atMs of [...counted, ...read]) {
-    const support = readings.filter((ms) => agree(ms, atMs)).length;
+    const support = readings.filter((ms) => areTimesClose(ms, atMs)).length;
     if (support > best.support) best = { atMs, support };
     if (2 * support > readings.length) break;
   }
@@ -220,30 +226,37 @@ function agreedTime(
  * Sorts the members' times for a ring by trust, earliest first: counting a paused clock back from now dates everything
  * before the pause too late.
  */
-function earliestFirst(members: readonly RingEntry[]): readonly number[] {
-  return members.map(timeOf).sort((a, b) => a - b);
+function ringTimesEarliestFirst(
+  members: readonly RingEntry[],
+): readonly number[] {
+  return members.map(correctedTimeMs).sort((a, b) => a - b);
 }
 
 /**
  * Returns the candidate times, most likely first, of a ring whose members have all rebooted since, so that their
  * monotonic clocks cannot be counted back from now.
  */
-function timesOfEarlierBoots(
+function ringTimesFromEarlierBoots(
   members: readonly RingEntry[],
-  onceRight: ReadonlySet<Stretch>,
+  onceRight: ReadonlySet<JournalSegment>,
 ): readonly number[] {
-  const trusted = members.filter(({ cursor }) => onceRight.has(cursor.stretch));
+  const trusted = members.filter(({ cursor }) => onceRight.has(cursor.segment));
   // Prefer the latest time: a clock that once agreed with another can have fallen behind in a pause, but not run ahead.
-  if (trusted.length > 0) return trusted.map(timeOf).sort((a, b) => b - a);
-  const inOrder = members.filter(({ cursor }) => !isBehind(cursor.stretch));
-  return earliestFirst(inOrder.length > 0 ? inOrder : members);
+  if (trusted.length > 0)
+    return trusted.map(correctedTimeMs).sort((a, b) => b - a);
+  const inOrder = members.filter(
+    ({ cursor }) => !hasBootedWithClockBehind(cursor.segment),
+  );
+  return ringTimesEarliestFirst(inOrder.length > 0 ? inOrder : members);
 }
 
 /** Whether the clock showed a time before the last sign of life of the previous boot. */
-function isBehind({ first: { atMs, sinceMs = atMs } }: Stretch): boolean {
+function hasBootedWithClockBehind({
+  first: { atMs, sinceMs = atMs },
+}: JournalSegment): boolean {
   return atMs < sinceMs;
 }
 
-function timeOf({ cursor, entry }: RingEntry): number {
+function correctedTimeMs({ cursor, entry }: RingEntry): number {
   return entry.atMs + cursor.moveMs;
 }

@@ -7,22 +7,22 @@ import {
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { RECORDING_LAG_MS } from "../tolerances.ts";
-import type { JournalEntry, Stretch } from "./stretches.ts";
-import { pingTimeoutMs, type TimersAt } from "./timers.ts";
+import type { JournalEntry, JournalSegment } from "./segments.ts";
+import { pingTimeoutMs, type TotemTimersLookup } from "./timers.ts";
 
 /**
  * A time in which the node was seen running, so that any pause ended by `startMs` or began after `endMs`. The two are in
  * reverse order if the node is only known to have run at some moment between them.
  */
-type SeenRunning = Period;
+type SeenRunningPeriod = Period;
 
 /** After a peer has recorded a node's join, the node records its own events about that join within this time. */
-const FOLLOW_UP_MS = 1000;
+const JOIN_RECORD_LAG_MS = 1000;
 /**
  * After a peer has recorded a node's clean departure, the node records corosync's exit within this time. libqb can take 2
  * s to fail a poll that was pending at the exit.
  */
-const EXIT_SEEN_MS = 2500;
+const EXIT_RECORD_LAG_MS = 2500;
 
 /**
  * Returns the periods in which no other node saw this node running, so that it can have been paused. They can overlap,
@@ -30,16 +30,16 @@ const EXIT_SEEN_MS = 2500;
  * @param misdated when other nodes were paused too, as on a shared hypervisor. Their records from then have wrong times
  * and are ignored.
  */
-export function timesUnseen(
+export function periodsUnseenByPeers(
   node: NodeId,
-  journals: readonly (readonly Stretch[])[],
+  journals: readonly (readonly JournalSegment[])[],
   misdated: PeriodIndex<Period>,
-  timersAt: TimersAt,
+  timersAt: TotemTimersLookup,
 ): readonly Period[] {
   const sightings = journals.flatMap((journal) => {
     const witness = journal[0]?.by ?? node;
     if (witness === node) return [];
-    return sightingsIn(journal, node, timersAt).filter(
+    return periodsSeenRunning(journal, node, timersAt).filter(
       ({ startMs }) => misdated.of(witness, startMs, startMs).length === 0,
     );
   });
@@ -53,20 +53,20 @@ export function timesUnseen(
  * Returns the times at which a peer saw `node` running.
  * @param journal the peer's journal, oldest first
  */
-function sightingsIn(
-  journal: readonly Stretch[],
+function periodsSeenRunning(
+  journal: readonly JournalSegment[],
   node: NodeId,
-  timersAt: TimersAt,
-): readonly SeenRunning[] {
-  const sightings: SeenRunning[] = [];
-  for (const stretch of journal) {
-    const { entries, endMs } = stretch;
+  timersAt: TotemTimersLookup,
+): readonly SeenRunningPeriod[] {
+  const sightings: SeenRunningPeriod[] = [];
+  for (const segment of journal) {
+    const { entries, endMs } = segment;
     for (const entry of entries) {
       const sighting = sightingFromEvent(entry, node, timersAt);
       if (sighting) sightings.push(sighting);
     }
-    const lastSignMs = stretch === journal.at(-1) ? Infinity : endMs;
-    sightings.push(...timesInRing(entries, lastSignMs, node, timersAt));
+    const lastSignMs = segment === journal.at(-1) ? Infinity : endMs;
+    sightings.push(...periodsAsRingMember(entries, lastSignMs, node, timersAt));
   }
   return sightings;
 }
@@ -75,8 +75,8 @@ function sightingsIn(
 function sightingFromEvent(
   { event, atMs, sinceMs = atMs }: JournalEntry,
   node: NodeId,
-  timersAt: TimersAt,
-): SeenRunning | undefined {
+  timersAt: TotemTimersLookup,
+): SeenRunningPeriod | undefined {
   if (!("nodeId" in event) || event.nodeId !== node) return undefined;
   const ranAfter = (endMs: number) => ({ nodes: [node], startMs: atMs, endMs });
   switch (event.kind) {
@@ -85,10 +85,10 @@ function sightingFromEvent(
     case "link-down":
       return ranAfter(sinceMs - pingTimeoutMs(timersAt(atMs)));
     case "node-joined":
-      return ranAfter(sinceMs + FOLLOW_UP_MS);
+      return ranAfter(sinceMs + JOIN_RECORD_LAG_MS);
     case "node-left":
       return event.isTokenLost === false
-        ? ranAfter(sinceMs + EXIT_SEEN_MS)
+        ? ranAfter(sinceMs + EXIT_RECORD_LAG_MS)
         : undefined;
     case "node-added":
       return undefined;
@@ -96,13 +96,13 @@ function sightingFromEvent(
 }
 
 /** The times in which the node was a member, and the token circulated. */
-function timesInRing(
+function periodsAsRingMember(
   entries: readonly JournalEntry[],
   lastSignMs: number,
   node: NodeId,
-  timersAt: TimersAt,
-): readonly SeenRunning[] {
-  const sightings: SeenRunning[] = [];
+  timersAt: TotemTimersLookup,
+): readonly SeenRunningPeriod[] {
+  const sightings: SeenRunningPeriod[] = [];
   let isMember = false;
   let startMs: number | undefined;
   function end(endMs: number): void {
@@ -153,7 +153,10 @@ function timesInRing(
  * Returns the periods in which a link to another node may have been up: from the last reading of "down" before a reading
  * of "up" until the next "down".
  */
-export function timesLinked({ entries, isPlaced }: Stretch): readonly Period[] {
+export function periodsWithLinkUp({
+  entries,
+  isPlaced,
+}: JournalSegment): readonly Period[] {
   if (!isPlaced) return [];
   const times: Period[] = [];
   const upSince = new Map<number, Map<number, number>>();

@@ -1,17 +1,17 @@
 // corosync's timeouts as they were at the time, and the durations that follow from them.
 import type { TotemSettings } from "../../state/cmap/cluster-config.ts";
-import { countStarted } from "../periods.ts";
+import { countStartedBy } from "../periods.ts";
 import type { ClusterRecords } from "../records.ts";
-import { SKEW_MS } from "../tolerances.ts";
-import type { JournalEntry } from "./stretches.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import type { JournalEntry } from "./segments.ts";
 
 /** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
-const SYNC_TIMEOUT_MS = 30_000;
+const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 /**
- * The lower bound of `linkDelayMs()`. With a short token timeout, the delay comes mostly from the exporter's interval
+ * The lower bound of `linkDownDetectionMs()`. With a short token timeout, the delay comes mostly from the exporter's interval
  * between reads of the links.
  */
-const MIN_LINK_DELAY_MS = 20_000;
+const MIN_LINK_DOWN_DETECTION_MS = 20_000;
 
 export interface TotemTimers {
   /** False if no exporter reports the timeouts. Then these are corosync's defaults. */
@@ -24,15 +24,15 @@ export interface TotemTimers {
   readonly isMulticast: boolean;
 }
 
-export type TimersAt = (atMs: number) => TotemTimers;
+export type TotemTimersLookup = (atMs: number) => TotemTimers;
 
 /**
  * Returns a lookup for the timeouts in force at any time. The oldest recorded settings also apply before their record.
  */
-export function readTimers(
+export function createTimersLookup(
   entries: readonly JournalEntry[],
   cluster: ClusterRecords,
-): TimersAt {
+): TotemTimersLookup {
   const recorded: { startMs: number; timers: TotemTimers }[] = [];
   for (const { event, atMs } of entries) {
     if (event.kind !== "totem-configured") continue;
@@ -42,23 +42,24 @@ export function readTimers(
   const oldest =
     recorded[0]?.timers ??
     (cluster.totem ? timersOf(cluster.totem) : defaultTimers(entries, cluster));
-  return (atMs) => recorded[countStarted(recorded, atMs) - 1]?.timers ?? oldest;
+  return (atMs) =>
+    recorded[countStartedBy(recorded, atMs) - 1]?.timers ?? oldest;
 }
 
 /** How long a node can keep its old quorum state while it waits for the quorum device. */
 export function qdeviceWaitMs({
-  syncTimeoutMs = SYNC_TIMEOUT_MS,
+  syncTimeoutMs = QDEVICE_SYNC_TIMEOUT_MS,
 }: ClusterRecords): number {
-  return syncTimeoutMs + SKEW_MS;
+  return syncTimeoutMs + CROSS_NODE_SKEW_MS;
 }
 
 /** How long a working link can take to be read as up: knet waits for a few pings. */
-export function linkUpMs({ tokenMs }: TotemTimers): number {
-  return tokenMs + SKEW_MS;
+export function linkUpDetectionMs({ tokenMs }: TotemTimers): number {
+  return tokenMs + CROSS_NODE_SKEW_MS;
 }
 
 /** How long knet takes to use a working link: up to three pings, with corosync's default `knet_ping_interval`. */
-export function pingsToLinkUpMs({ tokenMs }: TotemTimers): number {
+export function knetLinkStartupMs({ tokenMs }: TotemTimers): number {
   return (3 * tokenMs) / 4;
 }
 
@@ -68,17 +69,17 @@ export function pingTimeoutMs({ tokenMs }: TotemTimers): number {
 }
 
 /** How long the links to a node that is gone can still be read as up: knet's ping timeout, and the exporter's next reading. */
-export function linkDelayMs({ tokenMs }: TotemTimers): number {
-  return Math.max(MIN_LINK_DELAY_MS, tokenMs);
+export function linkDownDetectionMs({ tokenMs }: TotemTimers): number {
+  return Math.max(MIN_LINK_DOWN_DETECTION_MS, tokenMs);
 }
 
 /** How long running nodes can take to find each other: links come up, and a membership change may have to end first. */
-export function rejoinMs({ detectionMs }: TotemTimers): number {
-  return detectionMs + SKEW_MS;
+export function maxRejoinDelayMs({ detectionMs }: TotemTimers): number {
+  return detectionMs + CROSS_NODE_SKEW_MS;
 }
 
 /** By how much corosync can overstate a pause: the period of the timer that measures it. */
-export function pauseExcessMs({ tokenMs }: TotemTimers): number {
+export function pauseOverestimateMs({ tokenMs }: TotemTimers): number {
   return Math.round(tokenMs / 3);
 }
 

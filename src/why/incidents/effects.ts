@@ -9,8 +9,8 @@ import {
 } from "../causes/consequences.ts";
 import type { Fault } from "../causes/fault.ts";
 import {
-  firstStart,
-  lengthOf,
+  earliestStartMs,
+  periodLengthMs,
   maxOf,
   minOf,
   nodesOf,
@@ -20,19 +20,23 @@ import {
 import type { NodeId } from "../records.ts";
 import { hadQuorum, undatedPausesIn } from "../timeline/lookups.ts";
 import {
-  isReported,
-  isReportedBy,
+  wasStartRecorded,
+  wasStartRecordedBy,
   type LossPeriod,
 } from "../timeline/losses.ts";
 import {
   type Downtime,
-  isDated,
-  isFreeze,
+  hasKnownTime,
+  isHangOrPause,
   type Timeline,
 } from "../timeline/timeline.ts";
-import { QUORUM_LAG_MS, RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import {
+  QUORUM_LAG_MS,
+  RECORDING_LAG_MS,
+  CROSS_NODE_SKEW_MS,
+} from "../tolerances.ts";
 
-export interface Effects {
+export interface FaultEffects {
   readonly quorumLosses: readonly Period[];
   readonly stalls: readonly Period[];
   readonly splitBrains: readonly SplitBrain[];
@@ -53,15 +57,15 @@ interface QuorumMove extends Period {
 }
 
 /** An exporter reconnects up to this long after corosync has started, so the end of an exit is recorded that late. */
-const RECONNECT_MS = 3_000;
+const EXPORTER_RECONNECT_DELAY_MS = 3_000;
 
 /**
  * Assigns each effect, such as a quorum loss, to the fault that caused it. Returns a function that lists the effects of
  * given faults.
  */
-export function indexEffects(
+export function indexEffectsByFault(
   known: KnownFaults,
-): (faults: readonly Fault[]) => Effects {
+): (faults: readonly Fault[]) => FaultEffects {
   const { timeline } = known;
   function byFault<Effect>(
     effects: readonly Effect[],
@@ -71,7 +75,7 @@ export function indexEffects(
     return (fault) => groups.get(fault) ?? [];
   }
   const quorumLosses = byFault(
-    timeline.quorumLosses.all.filter(isReported),
+    timeline.quorumLosses.all.filter(wasStartRecorded),
     faultBehindQuorumChange,
   );
   const stalls = byFault(timeline.stalls.all, faultBehindStall);
@@ -80,7 +84,10 @@ export function indexEffects(
     faultBehindQuorumChange,
   );
   const moves = byFault(findQuorumMoves(timeline), faultBehindQuorumChange);
-  const blackouts = byFault(findBlackouts(timeline), faultBehindDowntime);
+  const blackouts = byFault(
+    findAllNodesDownPeriods(timeline),
+    faultBehindDowntime,
+  );
   return (faults) => ({
     quorumLosses: faults.flatMap(quorumLosses),
     stalls: faults.flatMap(stalls),
@@ -100,23 +107,25 @@ function findSplitBrains(timeline: Timeline): readonly SplitBrain[] {
     .filter(
       (loss) =>
         isLongEnough(loss) &&
-        loss.nodes.every((node) => isReportedBy(loss, node)),
+        loss.nodes.every((node) => wasStartRecordedBy(loss, node)),
     )
-    .flatMap((loss) => whileBothQuorate(loss, timeline))
-    .filter((split) => isLongEnough(split) && outlastsPauses(split, timeline));
+    .flatMap((loss) => periodsWithBothQuorate(loss, timeline))
+    .filter(
+      (split) => isLongEnough(split) && isLongerThanAnyPause(split, timeline),
+    );
 }
 
 /**
  * Whether a suspected split brain is longer than any pause of unknown time in it. Otherwise one node may have been paused
  * throughout, and have dropped the other only afterwards.
  */
-function outlastsPauses(period: Period, timeline: Timeline): boolean {
+function isLongerThanAnyPause(period: Period, timeline: Timeline): boolean {
   return undatedPausesIn(timeline, period).every(
-    ({ lostMs }) => lengthOf(period) > lostMs,
+    ({ lostMs }) => periodLengthMs(period) > lostMs,
   );
 }
 
-function whileBothQuorate(
+function periodsWithBothQuorate(
   { nodes, reports, endMs }: LossPeriod,
   timeline: Timeline,
 ): readonly SplitBrain[] {
@@ -125,7 +134,10 @@ function whileBothQuorate(
     .flatMap((node) => timeline.downtimes.of(node, apartMs, endMs))
     .filter(({ kind }) => kind !== "paused");
   // End the split brain at the first downtime, because a restarted corosync lacks quorum without recording a loss.
-  const untilMs = Math.max(apartMs, Math.min(endMs, firstStart(downtimes)));
+  const untilMs = Math.max(
+    apartMs,
+    Math.min(endMs, earliestStartMs(downtimes)),
+  );
   const inquorate = sortByStart(
     nodes.flatMap((node) => timeline.quorumLosses.of(node, apartMs, untilMs)),
   );
@@ -146,7 +158,9 @@ function whileBothQuorate(
 
 function findQuorumMoves(timeline: Timeline): readonly QuorumMove[] {
   return timeline.quorumLosses.all
-    .filter((loss) => isReported(loss) && endedWithDeviceVote(loss, timeline))
+    .filter(
+      (loss) => wasStartRecorded(loss) && endedWithDeviceVote(loss, timeline),
+    )
     .flatMap((loss) => {
       const { nodes, endMs } = loss;
       const stillApart = nodes
@@ -174,24 +188,27 @@ function endedWithDeviceVote(
   { qdeviceLosses }: Timeline,
 ): boolean {
   return nodes
-    .flatMap((node) => qdeviceLosses.of(node, endMs - SKEW_MS, endMs))
-    .some((loss) => loss.endMs < endMs + SKEW_MS);
+    .flatMap((node) =>
+      qdeviceLosses.of(node, endMs - CROSS_NODE_SKEW_MS, endMs),
+    )
+    .some((loss) => loss.endMs < endMs + CROSS_NODE_SKEW_MS);
 }
 
 /** Finds the periods in which corosync ran on no node: from when the last node went down until the first is up again. */
-function findBlackouts({
+function findAllNodesDownPeriods({
   downtimes,
   answering,
 }: Timeline): readonly Downtime[] {
   const isDown = (downtime: Downtime) =>
-    isDated(downtime) && !isFreeze(downtime);
+    hasKnownTime(downtime) && !isHangOrPause(downtime);
   return downtimes.all.filter(isDown).flatMap((downtime) => {
-    const atMs = surelyDownMs(downtime);
+    const atMs = certainlyDownSinceMs(downtime);
     const down = downtimes
       .during(atMs, atMs)
-      .filter((each) => isDown(each) && surelyDownMs(each) <= atMs)
+      .filter((each) => isDown(each) && certainlyDownSinceMs(each) <= atMs)
       .filter(
-        ({ kind, endMs }) => kind !== "ended" || endMs > atMs + RECONNECT_MS,
+        ({ kind, endMs }) =>
+          kind !== "ended" || endMs > atMs + EXPORTER_RECONNECT_DELAY_MS,
       );
     if (nodesOf(down).length < answering.length) return [];
     return { ...downtime, endMs: minOf(down, ({ endMs }) => endMs) };
@@ -201,7 +218,7 @@ function findBlackouts({
 /**
  * Returns when the node was certainly down. Before a reset it may have run for one save interval after its last record.
  */
-function surelyDownMs({ kind, startMs, endMs }: Downtime): number {
+function certainlyDownSinceMs({ kind, startMs, endMs }: Downtime): number {
   return kind === "reset"
     ? Math.min(startMs + SAVE_INTERVAL_MS, endMs)
     : startMs;

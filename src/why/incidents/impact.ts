@@ -2,19 +2,19 @@
 import type { Group } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import {
-  firstStart,
-  lastEnd,
-  lengthOf,
+  earliestStartMs,
+  latestEndMs,
+  periodLengthMs,
   maxOf,
   nodesOf,
   type Period,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { hadQuorum } from "../timeline/lookups.ts";
-import { isReportedBy } from "../timeline/losses.ts";
-import { isBoot, type Timeline } from "../timeline/timeline.ts";
+import { wasStartRecordedBy } from "../timeline/losses.ts";
+import { isHostReboot, type Timeline } from "../timeline/timeline.ts";
 import { QUORUM_LAG_MS, RECORDING_LAG_MS } from "../tolerances.ts";
-import type { Effects } from "./effects.ts";
+import type { FaultEffects } from "./effects.ts";
 
 export type Impact =
   | {
@@ -43,12 +43,12 @@ export type Impact =
   | { readonly kind: "unknown"; readonly down: readonly NodeId[] };
 
 /** All nodes that lose quorum through one failure record that within this time, each by its own timeouts and clock. */
-const SAME_LOSS_MS = 18_000;
+const SAME_QUORUM_LOSS_WINDOW_MS = 18_000;
 /** A host can take this long from the start of the exporter until corosync has joined. */
 const JOIN_AFTER_BOOT_MS = 60_000;
 
 export function worstImpact(
-  effects: Effects,
+  effects: FaultEffects,
   isKept: boolean,
   timeline: Timeline,
 ): Impact {
@@ -62,12 +62,12 @@ export function worstImpact(
     return {
       kind: "split-brain",
       nodes: nodesOf(splitBrains),
-      lengthMs: maxOf(splitBrains, lengthOf),
+      lengthMs: maxOf(splitBrains, periodLengthMs),
       reset: [...new Set(splitBrains.flatMap(({ reset }) => reset))],
     };
   }
   if (isAllDown)
-    return { kind: "all-down", isOngoing: lastEnd(blackouts) === Infinity };
+    return { kind: "all-down", isOngoing: latestEndMs(blackouts) === Infinity };
   if (moves[0]) {
     const { from } = moves[0];
     return {
@@ -84,7 +84,7 @@ export function worstImpact(
     return {
       kind: "quorum-lost",
       isEverywhere: areAll(nodesOf(quorumLosses)),
-      wasNoneLeft: hadNobodyQuorum(
+      wasNoneLeft: wereAllNodesWithoutQuorum(
         maxOf(quorumLosses, ({ startMs }) => startMs),
         timeline,
       ),
@@ -97,33 +97,38 @@ export function worstImpact(
 /** Whether at every moment some node had quorum. It need not always be the same node, as in a rolling restart. */
 export function wasQuorumKept(
   faults: Group<Fault>,
-  { quorumLosses, blackouts }: Effects,
+  { quorumLosses, blackouts }: FaultEffects,
   timeline: Timeline,
 ): boolean {
   if (blackouts.length > 0) return false;
   if (quorumLosses.length === 0) {
     return faults
       .flatMap(({ noticedMs, lastNoticedMs }) => [noticedMs, lastNoticedMs])
-      .every((atMs) => hadAnyQuorum(atMs, atMs + QUORUM_LAG_MS, timeline));
+      .every((atMs) => hadAnyNodeQuorum(atMs, atMs + QUORUM_LAG_MS, timeline));
   }
   const keptItThrough = ({ startMs }: Period) =>
     timeline.answering.some((node) =>
-      keptQuorum(node, startMs, startMs + SAME_LOSS_MS, timeline),
+      hasProvablyKeptQuorum(
+        node,
+        startMs,
+        startMs + SAME_QUORUM_LOSS_WINDOW_MS,
+        timeline,
+      ),
     );
   // While these losses last, the other nodes can go down or lose quorum too, in an incident of their own.
-  const fromMs = firstStart(quorumLosses);
+  const fromMs = earliestStartMs(quorumLosses);
   const laterFailures = [timeline.downtimes, timeline.quorumLosses]
-    .flatMap<Period>((index) => index.during(fromMs, lastEnd(quorumLosses)))
+    .flatMap<Period>((index) => index.during(fromMs, latestEndMs(quorumLosses)))
     .filter(({ startMs }) => startMs > fromMs);
   return (
     quorumLosses.every(keptItThrough) &&
     laterFailures.every(({ startMs }) =>
-      hadAnyQuorum(startMs, startMs, timeline),
+      hadAnyNodeQuorum(startMs, startMs, timeline),
     )
   );
 }
 
-function hadAnyQuorum(
+function hadAnyNodeQuorum(
   fromMs: number,
   untilMs: number,
   timeline: Timeline,
@@ -137,7 +142,7 @@ function hadAnyQuorum(
  * Like `hadQuorum()`, but false for nodes that can lack quorum without having recorded a loss: one that has just booted,
  * and one that all others dropped without it noticing.
  */
-function keptQuorum(
+function hasProvablyKeptQuorum(
   node: NodeId,
   fromMs: number,
   untilMs: number,
@@ -146,16 +151,16 @@ function keptQuorum(
   if (!hadQuorum(timeline, node, fromMs, untilMs)) return false;
   const mayNotHaveJoined = timeline.downtimes
     .of(node, fromMs - JOIN_AFTER_BOOT_MS, fromMs)
-    .some(isBoot);
+    .some(isHostReboot);
   const unnoticed = timeline.separations
     .of(node, fromMs, untilMs)
-    .filter((each) => !isReportedBy(each, node));
+    .filter((each) => !wasStartRecordedBy(each, node));
   const isDroppedByAll = nodesOf(unnoticed).length >= timeline.nodeIds.length;
   return !mayNotHaveJoined && !isDroppedByAll;
 }
 
 /** Whether the journal of each node shows that it was down or without quorum. */
-function hadNobodyQuorum(
+function wereAllNodesWithoutQuorum(
   atMs: number,
   { nodeIds, downtimes, quorumLosses }: Timeline,
 ): boolean {

@@ -3,11 +3,11 @@ import type { Group } from "../../groups.ts";
 import type { Fault } from "../causes/fault.ts";
 import { findFaults } from "../causes/faults.ts";
 import {
-  firstStart,
+  earliestStartMs,
   groupByTime,
   indexPeriods,
-  lastEnd,
-  lengthOf,
+  latestEndMs,
+  periodLengthMs,
   maxOf,
   nodesOf,
   type Period,
@@ -16,8 +16,8 @@ import type { ClusterRecords, NodeId } from "../records.ts";
 import { buildTimeline } from "../timeline/build.ts";
 import { undatedPausesIn } from "../timeline/lookups.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { SKEW_MS } from "../tolerances.ts";
-import { type Effects, indexEffects } from "./effects.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import { type FaultEffects, indexEffectsByFault } from "./effects.ts";
 import { type Impact, wasQuorumKept, worstImpact } from "./impact.ts";
 
 export interface Incident {
@@ -45,16 +45,19 @@ const INCIDENT_GAP_MS = 60_000;
 export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
   const timeline = buildTimeline(cluster);
   const faults = indexPeriods(findFaults(timeline));
-  const effectsOf = indexEffects({ faults, timeline });
+  const effectsOf = indexEffectsByFault({ faults, timeline });
   // Widen the gap for long timeouts, with which faults that are further apart can end in the same membership change.
   const gapAt = (atMs: number) =>
-    Math.max(INCIDENT_GAP_MS, timeline.timersAt(atMs).detectionMs + SKEW_MS);
+    Math.max(
+      INCIDENT_GAP_MS,
+      timeline.timersAt(atMs).detectionMs + CROSS_NODE_SKEW_MS,
+    );
   const groups = [
     ...groupByTime(
-      faults.all.filter((fault) => !isFoundMissing(fault)),
+      faults.all.filter((fault) => !isUnobservedDeparture(fault)),
       gapAt,
     ),
-    ...groupByTime(faults.all.filter(isFoundMissing), gapAt),
+    ...groupByTime(faults.all.filter(isUnobservedDeparture), gapAt),
   ];
   return groups
     .sort((a, b) => a[0].startMs - b[0].startMs)
@@ -65,23 +68,25 @@ export function findIncidents(cluster: ClusterRecords): readonly Incident[] {
  * A node that was found missing may have been off for days. Its fault only has the time at which another node started, so
  * it is grouped only with other faults of this kind.
  */
-function isFoundMissing({ cause, uncertainty }: Fault): boolean {
+function isUnobservedDeparture({ cause, uncertainty }: Fault): boolean {
   return cause === "vanished" && uncertainty === "found-late";
 }
 
 function createIncident(
   faults: Group<Fault>,
-  effects: Effects,
+  effects: FaultEffects,
   timeline: Timeline,
 ): Incident {
   const { quorumLosses, stalls } = effects;
   const isKept = wasQuorumKept(faults, effects, timeline);
-  const lengths = quorumLosses.map((loss) => possibleLength(loss, timeline));
+  const lengths = quorumLosses.map((loss) =>
+    possibleDurationRange(loss, timeline),
+  );
   return {
-    startMs: firstStart(quorumLosses.length > 0 ? quorumLosses : faults),
+    startMs: earliestStartMs(quorumLosses.length > 0 ? quorumLosses : faults),
     endMs: Math.max(
-      lastEnd(quorumLosses),
-      maxOf(faults, (fault) => endOf(fault, timeline)),
+      latestEndMs(quorumLosses),
+      maxOf(faults, (fault) => faultEndMs(fault, timeline)),
     ),
     faults,
     impact: worstImpact(effects, isKept, timeline),
@@ -96,7 +101,7 @@ function createIncident(
     ),
     isKept,
     blockedMs: Math.max(
-      maxOf(stalls, lengthOf),
+      maxOf(stalls, periodLengthMs),
       maxOf(faults, ({ blockedMs }) => blockedMs),
     ),
   };
@@ -105,12 +110,12 @@ function createIncident(
 /**
  * Returns the shortest and longest possible duration of a quorum loss, which may or may not include pauses of the clock.
  */
-function possibleLength(
+function possibleDurationRange(
   loss: Period,
   timeline: Timeline,
 ): { readonly leastMs: number; readonly mostMs: number } {
   const { startMs, endMs } = loss;
-  let leastMs = lengthOf(loss);
+  let leastMs = periodLengthMs(loss);
   let mostMs = leastMs;
   for (const { assumedAtMs, lostMs } of undatedPausesIn(timeline, loss)) {
     if (assumedAtMs >= startMs && assumedAtMs < endMs) leastMs -= lostMs;
@@ -123,7 +128,7 @@ function possibleLength(
  * Returns when a fault ended. If its nodes or links are no longer configured, they will never come back, so it ends when
  * it was last noticed.
  */
-function endOf(fault: Fault, { nodeIds, timersAt }: Timeline): number {
+function faultEndMs(fault: Fault, { nodeIds, timersAt }: Timeline): number {
   if (fault.endMs < Infinity) return fault.endMs;
   const isConfigured =
     fault.nodes.some((node) => nodeIds.includes(node)) &&

@@ -5,9 +5,9 @@ import {
 } from "../../state/ring/degradation.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import { durationText, listText } from "../../text.ts";
-import type { Degradation } from "../timeline/timeline.ts";
+import type { NetworkDegradation } from "../timeline/timeline.ts";
 import { maxOf } from "../periods.ts";
-import type { NameOf } from "../records.ts";
+import type { NodeNameLookup } from "../records.ts";
 
 interface DegradationText {
   readonly message: string;
@@ -16,13 +16,15 @@ interface DegradationText {
 
 /** Returns undefined if the network showed no signs of degradation. */
 export function explainDegradation(
-  degradations: readonly Degradation[],
-  nameOf: NameOf,
+  degradations: readonly NetworkDegradation[],
+  nameOf: NodeNameLookup,
 ): DegradationText | undefined {
   const facts = degradationSigns.flatMap((sign) => {
     const showing = degradations.filter(({ signs }) => signs.includes(sign));
     const text =
-      showing.length > 0 ? signText(sign, showing, nameOf) : undefined;
+      showing.length > 0
+        ? degradationSignText(sign, showing, nameOf)
+        : undefined;
     return text === undefined ? [] : { sign, text };
   });
   if (facts.length === 0) return undefined;
@@ -47,10 +49,10 @@ export function explainDegradation(
   };
 }
 
-function signText(
+function degradationSignText(
   sign: DegradationSign,
-  degradations: readonly Degradation[],
-  nameOf: NameOf,
+  degradations: readonly NetworkDegradation[],
+  nameOf: NodeNameLookup,
 ): string | undefined {
   /** The measured links, by rising value. */
   const ranked = (valueOf: (link: DegradedLink) => number | null) =>

@@ -1,12 +1,12 @@
 // An incident as `why --json` prints it.
 import type { FaultDocument, IncidentDocument } from "../../api/incidents.ts";
-import { bootedAfter, type Fault } from "../causes/fault.ts";
-import { headline } from "./headline.ts";
+import { nodesBootedAfterFault, type Fault } from "../causes/fault.ts";
+import { incidentHeadline } from "./headline.ts";
 import type { Incident } from "../incidents/incidents.ts";
-import { corosyncId } from "../former-nodes.ts";
-import type { NameOf, NodeId } from "../records.ts";
+import { originalNodeId } from "../former-nodes.ts";
+import type { NodeNameLookup, NodeId } from "../records.ts";
 import { explainFault, linkName } from "./text.ts";
-import { undatedParts } from "../causes/undated.ts";
+import { undatedDowntimesOfFault } from "../causes/undated.ts";
 
 /**
  * @param labelOf the name of a node in metrics and alerts
@@ -14,7 +14,7 @@ import { undatedParts } from "../causes/undated.ts";
  */
 export function incidentDocument(
   incident: Incident,
-  labelOf: NameOf,
+  labelOf: NodeNameLookup,
   nameOf = labelOf,
 ): IncidentDocument {
   return {
@@ -22,7 +22,7 @@ export function incidentDocument(
     faults: incident.faults.map((fault) =>
       faultDocument(fault, labelOf, nameOf),
     ),
-    quorumLost: labels(incident.quorumLost, labelOf),
+    quorumLost: sortedNodeLabels(incident.quorumLost, labelOf),
     lostMs: finiteOrNull(incident.lostMs),
     ...(incident.maxLostMs > incident.lostMs && {
       maxLostMs: incident.maxLostMs,
@@ -31,34 +31,40 @@ export function incidentDocument(
     impact: incident.impact.kind,
     blockedMs: finiteOrNull(incident.blockedMs),
     isOngoing: incident.endMs === Infinity,
-    headline: headline(incident, nameOf),
+    headline: incidentHeadline(incident, nameOf),
   };
 }
 
 function faultDocument(
   fault: Fault,
-  labelOf: NameOf,
-  nameOf: NameOf,
+  labelOf: NodeNameLookup,
+  nameOf: NodeNameLookup,
 ): FaultDocument {
-  const undated = undatedParts(fault).flatMap(({ cause, node }) =>
+  const undated = undatedDowntimesOfFault(fault).flatMap(({ cause, node }) =>
     cause === undefined ? [] : { cause, node: labelOf(node) },
   );
   return {
     cause: fault.cause,
-    nodes: labels(fault.nodes, labelOf),
+    nodes: sortedNodeLabels(fault.nodes, labelOf),
     links: fault.links.map(linkName),
     startMs: fault.startMs,
     endMs: finiteOrNull(fault.endMs),
-    reset: labels(bootedAfter(fault, "reset"), labelOf),
-    shutDown: labels(bootedAfter(fault, "shut-down"), labelOf),
+    reset: sortedNodeLabels(nodesBootedAfterFault(fault, "reset"), labelOf),
+    shutDown: sortedNodeLabels(
+      nodesBootedAfterFault(fault, "shut-down"),
+      labelOf,
+    ),
     times: fault.times,
-    nodeIds: fault.nodes.map(corosyncId),
+    nodeIds: fault.nodes.map(originalNodeId),
     message: explainFault(fault, nameOf).message,
     ...(undated.length > 0 && { undated }),
   };
 }
 
-function labels(nodes: readonly NodeId[], labelOf: NameOf): readonly string[] {
+function sortedNodeLabels(
+  nodes: readonly NodeId[],
+  labelOf: NodeNameLookup,
+): readonly string[] {
   return nodes.map(labelOf).sort();
 }
 

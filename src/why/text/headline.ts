@@ -3,11 +3,14 @@ import { durationText, listText } from "../../text.ts";
 import { keepsRingUnstable } from "../causes/fault.ts";
 import type { Incident } from "../incidents/incidents.ts";
 import { isImpactOngoing } from "../incidents/selection.ts";
-import type { NameOf, NodeId } from "../records.ts";
+import type { NodeNameLookup, NodeId } from "../records.ts";
 
-const ONGOING = " (still going on)";
+const ONGOING_SUFFIX = " (still going on)";
 
-export function headline(incident: Incident, nameOf: NameOf): string {
+export function incidentHeadline(
+  incident: Incident,
+  nameOf: NodeNameLookup,
+): string {
   const text = impactText(incident, (nodes) => listText(nodes.map(nameOf)));
   // A fault can outlast its impact: a node is still off, or a link still down.
   const isFaultLeft = incident.endMs === Infinity && !isImpactOngoing(incident);
@@ -31,7 +34,7 @@ function impactText(
     }
     case "all-down":
       return impact.isOngoing
-        ? `All nodes are down: corosync runs on none of them${ONGOING}`
+        ? `All nodes are down: corosync runs on none of them${ONGOING_SUFFIX}`
         : "All nodes were down: corosync ran on none of them";
     case "quorum-moved":
       return `Quorum moved from ${names(impact.from)} to ${names(impact.to)} with the vote of the quorum device`;
@@ -52,13 +55,13 @@ function impactText(
       const others = isKept
         ? "other nodes kept it, but were"
         : "the cluster was also";
-      return `${lost}; ${others} blocked${blockedFor(incident)}`;
+      return `${lost}; ${others} blocked${blockedDurationSuffix(incident)}`;
     }
     case "quorum-kept":
       if (blockedMs === Infinity)
-        return `The cluster is blocked although it reports quorum${ONGOING}`;
+        return `The cluster is blocked although it reports quorum${ONGOING_SUFFIX}`;
       return blockedMs > 0
-        ? `The cluster was blocked${blockedFor(incident)}, but kept quorum`
+        ? `The cluster was blocked${blockedDurationSuffix(incident)}, but kept quorum`
         : "Quorum was kept";
     case "unknown":
       return impact.down.length > 0
@@ -70,7 +73,7 @@ function impactText(
 /**
  * Formats how long the cluster was blocked. For a repeated fault it says "at least", as only the longest stall is known.
  */
-function blockedFor({ blockedMs, faults }: Incident): string {
+function blockedDurationSuffix({ blockedMs, faults }: Incident): string {
   const isRepeated = faults.some(
     (fault) => fault.times > 1 || keepsRingUnstable(fault),
   );
@@ -80,5 +83,7 @@ function blockedFor({ blockedMs, faults }: Incident): string {
 function durationSuffix(ms: number, qualifier = ""): string {
   // Omit a duration of zero: events that were read together have the same timestamp, however far apart they were.
   if (ms < 1) return "";
-  return ms === Infinity ? ONGOING : ` for ${qualifier}${durationText(ms)}`;
+  return ms === Infinity
+    ? ONGOING_SUFFIX
+    : ` for ${qualifier}${durationText(ms)}`;
 }

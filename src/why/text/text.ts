@@ -3,21 +3,25 @@ import type { Cause } from "../../api/incidents.ts";
 import { groupBy } from "../../groups.ts";
 import { listText } from "../../text.ts";
 import { explainDegradation } from "./degradation-text.ts";
-import { bootedAfter, canBeNetwork, type Fault } from "../causes/fault.ts";
-import { headline } from "./headline.ts";
+import {
+  nodesBootedAfterFault,
+  canBeNetworkFailure,
+  type Fault,
+} from "../causes/fault.ts";
+import { incidentHeadline } from "./headline.ts";
 import type { Incident } from "../incidents/incidents.ts";
 import { nodesOf } from "../periods.ts";
-import type { NameOf, NodeId } from "../records.ts";
+import type { NodeNameLookup, NodeId } from "../records.ts";
 import { affectsQuorum } from "../incidents/selection.ts";
-import { isDated } from "../timeline/timeline.ts";
-import { LAST_SIGN_MS } from "../tolerances.ts";
-import { undatedParts } from "../causes/undated.ts";
+import { hasKnownTime } from "../timeline/timeline.ts";
+import { RESET_TIME_TOLERANCE_MS } from "../tolerances.ts";
+import { undatedDowntimesOfFault } from "../causes/undated.ts";
 import {
   uncertaintyWordings,
   type ClusterManager,
-  managerCommands,
-  type FaultSubject,
-  wordings,
+  diagnosticCommandsByManager,
+  type FaultTextParams,
+  wordingsByCause,
 } from "./wording.ts";
 
 export interface ExplainedIncident {
@@ -44,7 +48,7 @@ export interface ExplainedFault {
 }
 
 /** What a system log shows about a node. */
-export interface LogFact {
+export interface SystemLogFact {
   readonly nodeId: NodeId;
   readonly timeMs: number;
   /** Whether this fact caused the node to leave, as opposed to following from that. */
@@ -55,38 +59,41 @@ export interface LogFact {
 }
 
 /** The system log facts and the cluster manager of the host on which `why` runs, if that host is a cluster node. */
-interface LocalKnowledge {
-  readonly facts: readonly LogFact[];
+interface LocalHostEvidence {
+  readonly facts: readonly SystemLogFact[];
   readonly manager: ClusterManager;
 }
 
-const NO_LOCAL_KNOWLEDGE: LocalKnowledge = {
+const EMPTY_HOST_EVIDENCE: LocalHostEvidence = {
   facts: [],
   manager: "unknown",
 };
 
 /** How long a fence agent usually takes to confirm a reset. */
-const FENCING_MS = 30_000;
+const USUAL_FENCING_DELAY_MS = 30_000;
 /** The longest delay until a fencing is logged. Proxmox VE acknowledges it only when the node's locks have expired. */
-export const SLOWEST_FENCING_MS = 180_000;
+export const MAX_FENCING_DELAY_MS = 180_000;
 
 export function explainIncident(
   incident: Incident,
-  nameOf: NameOf,
-  { facts, manager }: LocalKnowledge = NO_LOCAL_KNOWLEDGE,
+  nameOf: NodeNameLookup,
+  { facts, manager }: LocalHostEvidence = EMPTY_HOST_EVIDENCE,
 ): ExplainedIncident {
   const { startMs, endMs, faults } = incident;
-  const factsOf = groupBy(facts, (fact) => faultOfFact(fact, incident));
+  const factsOf = groupBy(facts, (fact) =>
+    faultMatchingLogFact(fact, incident),
+  );
   return {
     startMs,
     endMs,
-    headline: headline(incident, nameOf),
+    headline: incidentHeadline(incident, nameOf),
     affectsQuorum: affectsQuorum(incident),
     faults: faults.map((fault) => {
       // A log entry from long after the fault is not its cause: somebody can also fence a node that had already failed.
       const own = (factsOf.get(fault) ?? []).map((fact) => ({
         ...fact,
-        isCause: fact.isCause && fact.timeMs < loggedByMs(fault, incident),
+        isCause:
+          fact.isCause && fact.timeMs < fencingLogDeadlineMs(fault, incident),
       }));
       return explainFault(fault, nameOf, { facts: own, manager });
     }),
@@ -97,48 +104,50 @@ export function explainIncident(
  * Returns the latest time at which a fencing that caused the fault can have been logged. It is logged only once the
  * cluster is no longer blocked.
  */
-function loggedByMs(
+function fencingLogDeadlineMs(
   { startMs, noticedMs }: Fault,
   { blockedMs }: Incident,
 ): number {
-  return Math.max(noticedMs, startMs + blockedMs) + FENCING_MS;
+  return Math.max(noticedMs, startMs + blockedMs) + USUAL_FENCING_DELAY_MS;
 }
 
-function faultOfFact(
-  { kind, nodeId, timeMs }: LogFact,
+function faultMatchingLogFact(
+  { kind, nodeId, timeMs }: SystemLogFact,
   incident: Incident,
 ): Fault | undefined {
   // Attach a lost carrier only to possible network faults, because some drivers also log one when the host shuts down.
   return incident.faults
-    .filter(({ cause }) => kind !== "carrier-lost" || canBeNetwork[cause])
+    .filter(
+      ({ cause }) => kind !== "carrier-lost" || canBeNetworkFailure[cause],
+    )
     .findLast(
       (fault) =>
         fault.nodes.includes(nodeId) &&
-        timeMs > fault.startMs - LAST_SIGN_MS &&
+        timeMs > fault.startMs - RESET_TIME_TOLERANCE_MS &&
         timeMs <
           Math.max(
-            fault.endMs + LAST_SIGN_MS,
-            loggedByMs(fault, incident),
-            kind === "fenced" ? fault.noticedMs + SLOWEST_FENCING_MS : 0,
+            fault.endMs + RESET_TIME_TOLERANCE_MS,
+            fencingLogDeadlineMs(fault, incident),
+            kind === "fenced" ? fault.noticedMs + MAX_FENCING_DELAY_MS : 0,
           ),
     );
 }
 
 export function explainFault(
   fault: Fault,
-  nameOf: NameOf,
-  { facts, manager }: LocalKnowledge = NO_LOCAL_KNOWLEDGE,
+  nameOf: NodeNameLookup,
+  { facts, manager }: LocalHostEvidence = EMPTY_HOST_EVIDENCE,
 ): ExplainedFault {
   const { cause, nodes, startMs, endMs, times, uncertainty } = fault;
-  const subject = (who: readonly NodeId[]): FaultSubject => ({
+  const subject = (who: readonly NodeId[]): FaultTextParams => ({
     nodes: listText(who.map(nameOf)),
     was: who.length > 1 ? "were" : "was",
     links: listText(fault.links.map(linkName)),
-    commands: managerCommands[manager],
+    commands: diagnosticCommandsByManager[manager],
   });
   const wording =
     uncertainty === undefined
-      ? wordings[cause](subject(nodes))
+      ? wordingsByCause[cause](subject(nodes))
       : uncertaintyWordings[uncertainty](subject(nodes), cause);
   const factsAbout = (node: NodeId) =>
     facts.filter(({ nodeId }) => nodeId === node);
@@ -155,7 +164,7 @@ export function explainFault(
   if (times > 1)
     sentences.push(`This happened at least ${times} times in a row.`);
 
-  sentences.push(...undatedSentences(fault, subject));
+  sentences.push(...undatedDowntimeSentences(fault, subject));
 
   const degradation = isDecided
     ? undefined
@@ -166,18 +175,18 @@ export function explainFault(
   }
   sentences.push(...new Set(facts.map(({ message }) => message)));
 
-  const boots = fault.boots.filter(isDated);
-  const reset = bootedAfter({ boots }, "reset").filter(
+  const boots = fault.boots.filter(hasKnownTime);
+  const reset = nodesBootedAfterFault({ boots }, "reset").filter(
     (node) => !factsAbout(node).some(isFencing),
   );
   if (reset.length > 0 && (cause === "stopped" || cause === "shut-down")) {
     // Do not suggest fencing for this reset, because a node is not fenced for leaving cleanly.
-    sentences.push(`Then ${wordings.reset(subject(reset)).summary}.`);
+    sentences.push(`Then ${wordingsByCause.reset(subject(reset)).summary}.`);
   } else if (reset.length > 0 && cause === "vanished") {
     sentences.push(
       `Later ${subject(reset).nodes} booted without having been shut down.`,
     );
-    nextSteps.push(...wordings.reset(subject(reset)).nextSteps);
+    nextSteps.push(...wordingsByCause.reset(subject(reset)).nextSteps);
   } else if (reset.length > 0) {
     const { nodes, was, commands } = subject(reset);
     sentences.push(
@@ -185,10 +194,10 @@ export function explainFault(
     );
     nextSteps.push(`${commands.fencingHistory} for who fenced ${nodes}`);
   }
-  const rebooted = bootedAfter({ boots }, "rebooted");
+  const rebooted = nodesBootedAfterFault({ boots }, "rebooted");
   if (rebooted.length > 0)
     sentences.push(`Later ${subject(rebooted).nodes} booted.`);
-  const shutDown = bootedAfter({ boots }, "shut-down");
+  const shutDown = nodesBootedAfterFault({ boots }, "shut-down");
   if (shutDown.length > 0) {
     const { nodes, was } = subject(shutDown);
     sentences.push(`Then ${nodes} ${was} shut down cleanly.`);
@@ -211,17 +220,20 @@ export function explainFault(
   };
 }
 
-function undatedSentences(
+function undatedDowntimeSentences(
   fault: Fault,
-  subject: (nodes: readonly NodeId[]) => FaultSubject,
+  subject: (nodes: readonly NodeId[]) => FaultTextParams,
 ): readonly string[] {
-  return undatedParts(fault).map((part, index, parts) => {
+  return undatedDowntimesOfFault(fault).map((part, index, parts) => {
     const { cause, node, kind, hasCrashed } = part;
     const what =
       cause === undefined
         ? `${subject([node]).nodes} booted`
-        : wordings[cause](subject([node])).summary;
-    const told = [...fault.downtimes.filter(isDated), ...parts.slice(0, index)];
+        : wordingsByCause[cause](subject([node])).summary;
+    const told = [
+      ...fault.downtimes.filter(hasKnownTime),
+      ...parts.slice(0, index),
+    ];
     const isAgain = told.some(
       (each) =>
         each.node === node &&
@@ -232,7 +244,7 @@ function undatedSentences(
   });
 }
 
-function isFencing({ kind }: LogFact): boolean {
+function isFencing({ kind }: SystemLogFact): boolean {
   return kind === "fenced" || kind === "watchdog";
 }
 

@@ -1,12 +1,12 @@
 // For `why --debug`: which rule decided a fault, and on what evidence. The name of a rule is unique in src/why/causes/.
 import { listText } from "../../text.ts";
 import type { Fault } from "../causes/fault.ts";
-import type { NameOf } from "../records.ts";
+import type { NodeNameLookup } from "../records.ts";
 
 /** One line for each distinct decision. A fault that flaps has the same one many times. */
-export function traceLines(
+export function ruleDebugLines(
   { cause, decisions }: Fault,
-  nameOf: NameOf,
+  nameOf: NodeNameLookup,
 ): readonly string[] {
   const lines = decisions.map(({ rule, nodes, evidence }) => {
     const facts = Object.entries(evidence)

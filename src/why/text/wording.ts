@@ -10,26 +10,26 @@ interface CauseWording {
   readonly nextSteps: readonly string[];
 }
 
-export interface FaultSubject {
+export interface FaultTextParams {
   /** For example "node1 and node2". */
   readonly nodes: string;
   readonly was: "was" | "were";
   /** For example "link 0 and link 1". */
   readonly links: string;
-  readonly commands: ManagerCommands;
+  readonly commands: DiagnosticCommands;
 }
 
 export type ClusterManager = "pacemaker" | "proxmox" | "unknown";
 
-interface ManagerCommands {
+interface DiagnosticCommands {
   /** The command or log that shows whether a node was fenced. */
   readonly fencingHistory: string;
   /** The command or log that shows why corosync was stopped. */
   readonly stopLog: string;
 }
 
-export const managerCommands: Readonly<
-  Record<ClusterManager, ManagerCommands>
+export const diagnosticCommandsByManager: Readonly<
+  Record<ClusterManager, DiagnosticCommands>
 > = {
   pacemaker: {
     fencingHistory: `"stonith_admin --history '*'"`,
@@ -45,8 +45,8 @@ export const managerCommands: Readonly<
   },
 };
 
-export const wordings: Readonly<
-  Record<Cause, (subject: FaultSubject) => CauseWording>
+export const wordingsByCause: Readonly<
+  Record<Cause, (subject: FaultTextParams) => CauseWording>
 > = {
   "shut-down": ({ nodes, was }) => ({
     summary: `${nodes} ${was} shut down or rebooted cleanly`,
@@ -187,7 +187,7 @@ export const wordings: Readonly<
 
 /** For a fault with an uncertainty, these words replace those for its cause. */
 export const uncertaintyWordings: Readonly<
-  Record<Uncertainty, (subject: FaultSubject, cause: Cause) => CauseWording>
+  Record<Uncertainty, (subject: FaultTextParams, cause: Cause) => CauseWording>
 > = {
   "not-noticed": ({ nodes, was }) => ({
     summary: `${nodes} ${was} dropped, but recorded nothing`,
@@ -206,40 +206,43 @@ export const uncertaintyWordings: Readonly<
     ],
   }),
   "stood-still": (subject) => ({
-    summary: wordings.vanished(subject).summary,
+    summary: wordingsByCause.vanished(subject).summary,
     detail:
       ". The clock there seems to have stood still for a part of that time, as in a paused virtual machine; the network may have failed too",
     nextSteps: [`the hypervisor's log, then the network of ${subject.nodes}`],
   }),
   "may-have-left": (subject, cause) => ({
-    ...wordings[cause](subject),
+    ...wordingsByCause[cause](subject),
     summary:
       cause === "interrupted"
         ? `The ring connection of ${subject.nodes} was interrupted`
         : "The token stopped circulating",
   }),
   undated: (subject, cause) => {
-    const wording = wordings[cause](subject);
+    const wording = wordingsByCause[cause](subject);
     return {
       ...wording,
       detail: `${wording.detail ?? ""}. The time is a guess, because the clock there was wrong`,
     };
   },
   "links-evicted": (subject) => ({
-    summary: wordings.vanished(subject).summary,
+    summary: wordingsByCause.vanished(subject).summary,
     detail:
       ", probably because of the ring network. The journals no longer have the link events that would show where it failed",
     nextSteps: [`"journalctl -u corosync" on ${subject.nodes}`],
   }),
-  "found-late": foundLate,
+  "found-late": unobservedStartWording,
 };
 
-function foundLate(subject: FaultSubject, cause: Cause): CauseWording {
+function unobservedStartWording(
+  subject: FaultTextParams,
+  cause: Cause,
+): CauseWording {
   const { nodes, was } = subject;
   const doctor = `"votequorum-exporter doctor" on ${nodes}`;
   if (cause === "vanished")
     return {
-      ...wordings.vanished(subject),
+      ...wordingsByCause.vanished(subject),
       summary: `${nodes} ${was} found missing`,
     };
   if (cause === "alone") {
@@ -254,6 +257,6 @@ function foundLate(subject: FaultSubject, cause: Cause): CauseWording {
     summary: `corosync ran on ${nodes}, but ${cause === "apart" ? "they did not reach each other" : "did not reach the other nodes"}`,
     detail:
       ": the ring network had failed by then, or corosync.conf or the authkey differ",
-    nextSteps: [...wordings[cause](subject).nextSteps, doctor],
+    nextSteps: [...wordingsByCause[cause](subject).nextSteps, doctor],
   };
 }

@@ -1,11 +1,11 @@
 // Builds the timeline: puts the journals on one clock, turns their events into periods, and indexes those.
 import { mergeJournals } from "../clocks/merge.ts";
-import type { JournalEntry } from "../clocks/stretches.ts";
+import type { JournalEntry } from "../clocks/segments.ts";
 import { qdeviceWaitMs } from "../clocks/timers.ts";
-import type { UsedKind } from "../events.ts";
-import { separateFormerNodes } from "../former-nodes.ts";
+import type { AnalyzedEventKind } from "../events.ts";
+import { renumberReplacedNodes } from "../former-nodes.ts";
 import {
-  countStarted,
+  countStartedBy,
   getOrAdd,
   indexPeriods,
   type PeriodIndex,
@@ -17,38 +17,39 @@ import { indexLinks } from "./links.ts";
 import { beginsInUndatedPause } from "./lookups.ts";
 import {
   allLosses,
-  isReported,
+  wasStartRecorded,
   type LossPeriod,
   type LossHistory,
 } from "./losses.ts";
-import { observe } from "./observations.ts";
+import { periodsFromEvents } from "./observations.ts";
 import {
   type Downtime,
-  isBoot,
-  isFreeze,
-  type Separation,
-  type Stall,
+  isHostReboot,
+  isHangOrPause,
+  type NodePairSeparation,
+  type TokenStall,
   type Timeline,
 } from "./timeline.ts";
 
 export function buildTimeline(cluster: ClusterRecords): Timeline {
-  const merged = mergeJournals(separateFormerNodes(cluster));
-  const { entries, standstills, timersAt } = merged;
-  const observed = observe(merged, cluster);
+  const merged = mergeJournals(renumberReplacedNodes(cluster));
+  const { entries, clockPauses, timersAt } = merged;
+  const observed = periodsFromEvents(merged, cluster);
   const contactLosses = indexPeriods(allLosses(observed.contactLosses));
   const undatedPauses = indexPeriods(
-    standstills.filter(({ isDated }) => !isDated),
+    clockPauses.filter(({ isDated }) => !isDated),
   );
   const downtimes = indexPeriods(
     observed.downtimes.map((downtime) =>
-      !isBoot(downtime) && beginsInUndatedPause({ undatedPauses }, downtime)
+      !isHostReboot(downtime) &&
+      beginsInUndatedPause({ undatedPauses }, downtime)
         ? { ...downtime, isUndated: true }
         : downtime,
     ),
   );
   const stalls = observed.stalls.filter(
     (stall) =>
-      !isOfFrozenNode(stall, downtimes) &&
+      !isStallOfFrozenNode(stall, downtimes) &&
       !beginsInUndatedPause({ undatedPauses }, stall),
   );
   const linksOf = indexLinks(
@@ -59,8 +60,8 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
   return {
     nodeIds: cluster.nodeIds,
     answering: [...cluster.records.keys()],
-    recordingDowntimes: nodesRecording("exporter-started", entries),
-    recordingStarts: nodesRecording("observation-started", entries),
+    recordingDowntimes: nodesWithEventKind("exporter-started", entries),
+    recordingStarts: nodesWithEventKind("observation-started", entries),
     qdeviceWaitMs: qdeviceWaitMs(cluster),
     isTwoNode: cluster.isTwoNode,
     nowMs: cluster.nowMs,
@@ -70,7 +71,7 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
     undatedPauses,
     contactLosses,
     separations: indexPeriods(findSeparations(observed.contactLosses, linksOf)),
-    reunionsOf: indexReunions(contactLosses),
+    reunionsOf: indexRejoinsByNode(contactLosses),
     linkFailures: indexPeriods(
       findLinkFailures(observed.linkLosses, { contactLosses, timersAt }),
     ),
@@ -87,17 +88,19 @@ export function buildTimeline(cluster: ClusterRecords): Timeline {
  * Whether a token stall was recorded by a node that hung or was paused. It says nothing about the cluster: such a node
  * misses the token until it resumes, even if the others have long gone on without it.
  */
-function isOfFrozenNode(
-  { nodes, startMs, endMs }: Stall,
+function isStallOfFrozenNode(
+  { nodes, startMs, endMs }: TokenStall,
   downtimes: PeriodIndex<Downtime>,
 ): boolean {
   return nodes
     .flatMap((node) => downtimes.of(node, startMs, endMs))
-    .some((each) => isFreeze(each) && each.startMs < endMs && endMs < Infinity);
+    .some(
+      (each) => isHangOrPause(each) && each.startMs < endMs && endMs < Infinity,
+    );
 }
 
-function nodesRecording(
-  kind: UsedKind,
+function nodesWithEventKind(
+  kind: AnalyzedEventKind,
   entries: readonly JournalEntry[],
 ): ReadonlySet<NodeId> {
   return new Set(
@@ -108,10 +111,10 @@ function nodesRecording(
 function findSeparations(
   histories: readonly LossHistory[],
   linksOf: Timeline["linksOf"],
-): readonly Separation[] {
+): readonly NodePairSeparation[] {
   return histories.flatMap(({ nodes, losses }) => {
     const links = linksOf(nodes);
-    return losses.filter(isReported).map((loss, index, all) => ({
+    return losses.filter(wasStartRecorded).map((loss, index, all) => ({
       nodes,
       startMs: loss.startMs,
       endMs: loss.endMs,
@@ -124,7 +127,7 @@ function findSeparations(
   });
 }
 
-function indexReunions(
+function indexRejoinsByNode(
   losses: PeriodIndex<LossPeriod>,
 ): Timeline["reunionsOf"] {
   const byNode = new Map<
@@ -140,7 +143,7 @@ function indexReunions(
           .map((loss) => ({ startMs: loss.endMs, loss })),
       ),
     );
-    let index = countStarted(reunions, afterMs);
+    let index = countStartedBy(reunions, afterMs);
     for (let next = reunions[index]; next; next = reunions[++index])
       yield next.loss;
   };

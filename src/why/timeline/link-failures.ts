@@ -1,22 +1,22 @@
 // Joins the losses of a link that flaps into one failure.
 import type { Group } from "../../groups.ts";
-import { lastEnd } from "../periods.ts";
-import { FLAP_MS, RECORDING_LAG_MS } from "../tolerances.ts";
+import { latestEndMs } from "../periods.ts";
+import { FAULT_REPEAT_WINDOW_MS, RECORDING_LAG_MS } from "../tolerances.ts";
 import { contactLossesOf } from "./lookups.ts";
 import {
-  isReported,
-  isReportedBy,
+  wasStartRecorded,
+  wasStartRecordedBy,
   type LossPeriod,
   type LossHistory,
 } from "./losses.ts";
 import type { LinkFailure, Timeline } from "./timeline.ts";
 
-type Contacts = Pick<Timeline, "contactLosses" | "timersAt">;
+type ContactLossTimeline = Pick<Timeline, "contactLosses" | "timersAt">;
 
 /** @param histories by link number */
 export function findLinkFailures(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
-  contacts: Contacts,
+  contacts: ContactLossTimeline,
 ): readonly LinkFailure[] {
   return [...histories].flatMap(([link, ofLink]) =>
     ofLink
@@ -24,7 +24,7 @@ export function findLinkFailures(
       .map((episodes) => ({
         nodes: episodes[0].nodes,
         startMs: episodes[0].startMs,
-        endMs: lastEnd(episodes),
+        endMs: latestEndMs(episodes),
         reports:
           episodes.length === 1
             ? episodes[0].reports
@@ -42,15 +42,16 @@ export function findLinkFailures(
  */
 function groupFlaps(
   losses: readonly LossPeriod[],
-  contacts: Contacts,
+  contacts: ContactLossTimeline,
 ): readonly Group<LossPeriod>[] {
   const groups: [LossPeriod, ...LossPeriod[]][] = [];
-  for (const loss of losses.filter(isReported)) {
+  for (const loss of losses.filter(wasStartRecorded)) {
     const group = groups.at(-1);
     const isRepeat =
       group !== undefined &&
-      followsSoon(group, loss) &&
-      isOfMissingNode(loss, contacts) === isOfMissingNode(group[0], contacts);
+      continuesFlapping(group, loss) &&
+      isCausedByNodeLeaving(loss, contacts) ===
+        isCausedByNodeLeaving(group[0], contacts);
     if (isRepeat) group.push(loss);
     else groups.push([loss]);
   }
@@ -62,21 +63,27 @@ function groupFlaps(
  * must be close enough to be a late record of the same failure, because in a rolling restart both nodes report separate
  * failures one after the other.
  */
-function followsSoon(episodes: Group<LossPeriod>, next: LossPeriod): boolean {
+function continuesFlapping(
+  episodes: Group<LossPeriod>,
+  next: LossPeriod,
+): boolean {
   const [report] = next.reports;
   const isFromSameEnd =
-    report && episodes.some((each) => isReportedBy(each, report.by));
+    report && episodes.some((each) => wasStartRecordedBy(each, report.by));
   const { endMs } = episodes.at(-1) ?? episodes[0];
-  return next.startMs < endMs + (isFromSameEnd ? FLAP_MS : RECORDING_LAG_MS);
+  return (
+    next.startMs <
+    endMs + (isFromSameEnd ? FAULT_REPEAT_WINDOW_MS : RECORDING_LAG_MS)
+  );
 }
 
 /**
  * Whether a link went down because its node left. A node that stops cleanly is dropped at once, so a link that went down
  * before such a drop has failed by itself.
  */
-function isOfMissingNode(
+function isCausedByNodeLeaving(
   { nodes, startMs, endMs }: LossPeriod,
-  contacts: Contacts,
+  contacts: ContactLossTimeline,
 ): boolean {
   const untilMs = Math.min(
     endMs,

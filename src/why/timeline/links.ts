@@ -1,9 +1,9 @@
 // The state of all knet links between two nodes, and when they failed.
 import {
-  linkDelayMs,
-  pingsToLinkUpMs,
+  linkDownDetectionMs,
+  knetLinkStartupMs,
   pingTimeoutMs,
-  type TimersAt,
+  type TotemTimersLookup,
   type TotemTimers,
 } from "../clocks/timers.ts";
 import {
@@ -14,22 +14,25 @@ import {
   sortByStart,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { SKEW_MS } from "../tolerances.ts";
+import { CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import {
-  isReported,
+  wasStartRecorded,
   type LossPeriod,
   type LossHistory,
-  type TokenBefore,
+  type TokenStateBeforeDrop,
 } from "./losses.ts";
 
-export interface PairLinks {
+export interface NodePairLinks {
   /** Returns the state of the links between the two nodes at a given time. */
   readonly at: (atMs: number) => LinkState;
   /**
    * Returns the state of the links when the nodes were dropped, counting failed links that caused the drop but are up
    * again.
    */
-  readonly beforeDrop: (dropMs: number, token?: TokenBefore) => LinkState;
+  readonly beforeDrop: (
+    dropMs: number,
+    token?: TokenStateBeforeDrop,
+  ) => LinkState;
 }
 
 export type LinkState =
@@ -54,13 +57,13 @@ interface LinksDown {
   readonly lastFailure: LossPeriod;
 }
 
-interface FailureTime {
+interface FailureTimeEstimate {
   readonly earliestMs: number;
   readonly likelyMs: number;
 }
 
 /** Exporters read the links within this time after a node has left. */
-export const LINK_READ_MS = 700;
+export const LINK_READ_DELAY_MS = 700;
 
 /** The periods in which links between two nodes were down, by link number. */
 type LossesByLink = ReadonlyMap<number, PeriodIndex<LossPeriod>>;
@@ -73,8 +76,8 @@ type LossesByLink = ReadonlyMap<number, PeriodIndex<LossPeriod>>;
 export function indexLinks(
   histories: ReadonlyMap<number, readonly LossHistory[]>,
   evictedUntil: ReadonlyMap<NodeId, number>,
-  timersAt: TimersAt,
-): (pair: readonly NodeId[]) => PairLinks {
+  timersAt: TotemTimersLookup,
+): (pair: readonly NodeId[]) => NodePairLinks {
   const byPair = new Map<string, Map<number, PeriodIndex<LossPeriod>>>();
   for (const [link, ofLink] of histories) {
     for (const { nodes, losses } of ofLink) {
@@ -96,14 +99,15 @@ export function indexLinks(
     // drop that late.
     const unlessEvicted = (state: LinkState, atMs: number): LinkState =>
       state.kind === "up" &&
-      atMs - timersAt(atMs).detectionMs - SKEW_MS <= evictedMs
+      atMs - timersAt(atMs).detectionMs - CROSS_NODE_SKEW_MS <= evictedMs
         ? { kind: "evicted" }
         : state;
     return {
-      at: (atMs) => unlessEvicted(stateAt(byLink, atMs, timersAt(atMs)), atMs),
+      at: (atMs) =>
+        unlessEvicted(linkStateAt(byLink, atMs, timersAt(atMs)), atMs),
       beforeDrop: (dropMs, token) =>
         unlessEvicted(
-          stateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)),
+          linkStateBeforeDrop(byLink, dropMs, token, timersAt(dropMs)),
           dropMs,
         ),
     };
@@ -116,28 +120,29 @@ export function indexLinks(
  * undefined if neither time is recorded.
  * @param runningSinceMs since when corosync has run on both nodes, if the links may not have been up since then
  */
-export function dateLinkFailure(
+export function estimateLinkFailureTime(
   lastUpMs: number,
   timers: TotemTimers,
   runningSinceMs = -Infinity,
-): FailureTime | undefined {
+): FailureTimeEstimate | undefined {
   const [earliestMs, latestMs] =
     lastUpMs > runningSinceMs
       ? [lastUpMs - pingTimeoutMs(timers), lastUpMs]
-      : [runningSinceMs, runningSinceMs + pingsToLinkUpMs(timers)];
+      : [runningSinceMs, runningSinceMs + knetLinkStartupMs(timers)];
   if (earliestMs === -Infinity) return undefined;
   return { earliestMs, likelyMs: Math.round((earliestMs + latestMs) / 2) };
 }
 
-function stateAt(
+function linkStateAt(
   byLink: LossesByLink,
   atMs: number,
   timers: TotemTimers,
 ): LinkState {
-  return stateOf(
+  return combinedLinkState(
     atMs,
     timers,
-    (link) => byLink.get(link)?.during(atMs, atMs + linkDelayMs(timers))[0],
+    (link) =>
+      byLink.get(link)?.during(atMs, atMs + linkDownDetectionMs(timers))[0],
   );
 }
 
@@ -145,19 +150,19 @@ function stateAt(
  * Returns the link state that led to a node being dropped. Links that have only just come back count as down, because
  * corosync can then take longer than its timeouts and still drop the node.
  */
-function stateBeforeDrop(
+function linkStateBeforeDrop(
   byLink: LossesByLink,
   dropMs: number,
-  token: TokenBefore | undefined,
+  token: TokenStateBeforeDrop | undefined,
   timers: TotemTimers,
 ): LinkState {
-  const state = stateDuringConsensus(byLink, dropMs, timers);
+  const state = linkStateDuringConsensus(byLink, dropMs, timers);
   if (state.kind !== "up" || token !== "lost") return state;
-  const earlierMs = dropMs - SKEW_MS;
-  const earlier = stateDuringConsensus(byLink, earlierMs, timers);
+  const earlierMs = dropMs - CROSS_NODE_SKEW_MS;
+  const earlier = linkStateDuringConsensus(byLink, earlierMs, timers);
   const haveJustReturned =
     earlier.kind === "down" &&
-    isReported(earlier.lastFailure) &&
+    wasStartRecorded(earlier.lastFailure) &&
     earlier.lastFailure.endMs > earlierMs;
   return haveJustReturned ? earlier : state;
 }
@@ -167,7 +172,7 @@ function stateBeforeDrop(
  * its links come back, so an ended failure counts if it began with this token loss. Links that were down only while a
  * node started do not count.
  */
-function stateDuringConsensus(
+function linkStateDuringConsensus(
   byLink: LossesByLink,
   dropMs: number,
   timers: TotemTimers,
@@ -176,16 +181,16 @@ function stateDuringConsensus(
   const consensusMs = areKnown ? detectionMs - tokenMs : 0;
   const counts = (loss: LossPeriod) =>
     loss.endMs >= dropMs ||
-    (isReported(loss) && loss.startMs > dropMs - detectionMs);
-  return stateOf(dropMs, timers, (link) =>
+    (wasStartRecorded(loss) && loss.startMs > dropMs - detectionMs);
+  return combinedLinkState(dropMs, timers, (link) =>
     byLink
       .get(link)
-      ?.during(dropMs - consensusMs, dropMs + linkDelayMs(timers))
+      ?.during(dropMs - consensusMs, dropMs + linkDownDetectionMs(timers))
       .find(counts),
   );
 }
 
-function stateOf(
+function combinedLinkState(
   atMs: number,
   { links }: TotemTimers,
   failureOf: (link: number) => LossPeriod | undefined,
@@ -196,11 +201,13 @@ function stateOf(
   if (last === undefined) return { kind: "unknown" };
   const [report] = last.reports;
   const upMs = report
-    ? (report.sinceMs ?? report.atMs - LINK_READ_MS)
+    ? (report.sinceMs ?? report.atMs - LINK_READ_DELAY_MS)
     : last.startMs;
   // Ignore late reports: their node may have been paused, and have read a stale "up" from before its pause.
   const lastUpMs = maxOf(last.reports, (each) =>
-    each.atMs <= atMs + LINK_READ_MS ? (each.sinceMs ?? -Infinity) : -Infinity,
+    each.atMs <= atMs + LINK_READ_DELAY_MS
+      ? (each.sinceMs ?? -Infinity)
+      : -Infinity,
   );
   return {
     kind: upMs > atMs ? "down-later" : "down",

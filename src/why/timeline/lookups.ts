@@ -1,6 +1,6 @@
 // Queries on the timeline about a node or a pair of nodes, each for one moment or for the range `fromMs` to `untilMs`.
-import type { ClockPause } from "../clocks/standstills.ts";
-import { concernsAll, lastEnd, type Period } from "../periods.ts";
+import type { ClockPause } from "../clocks/pauses.ts";
+import { involvesAllNodes, latestEndMs, type Period } from "../periods.ts";
 import type { NodeId } from "../records.ts";
 import { QUORUM_LAG_MS } from "../tolerances.ts";
 import type { LossPeriod } from "./losses.ts";
@@ -14,7 +14,7 @@ type RunState =
   | "unknown";
 
 /** systemd stops the exporter within this time after corosync, unless another unit holds the shutdown up. */
-const SHUTDOWN_MS = 8_000;
+const MAX_EXIT_TO_SHUTDOWN_MS = 8_000;
 
 /** Whether corosync ran on a node, by that node's own journal. */
 export function runStateOf(
@@ -32,7 +32,7 @@ export function runStateOf(
 }
 
 /** Whether corosync ran on the node throughout, with an exporter new enough to have recorded any boot or pause. */
-export function wasWatching(
+export function wasRunningAndRecording(
   timeline: Timeline,
   node: NodeId,
   fromMs: number,
@@ -63,7 +63,7 @@ export function shutdownAfter(
   { node, startMs, endMs }: Downtime,
 ): Downtime | undefined {
   return downtimes
-    .of(node, startMs, Math.min(endMs, startMs + SHUTDOWN_MS))
+    .of(node, startMs, Math.min(endMs, startMs + MAX_EXIT_TO_SHUTDOWN_MS))
     .find((each) => each.kind === "shut-down" && each.startMs >= startMs);
 }
 
@@ -93,11 +93,11 @@ export function contactLossesOf(
 ): readonly LossPeriod[] {
   return contactLosses
     .of(pair[0] ?? 0, fromMs, untilMs)
-    .filter(concernsAll(pair));
+    .filter(involvesAllNodes(pair));
 }
 
 /** Whether a journal shows that two nodes were in different partitions for some of the time. */
-export function wereApart(
+export function wereInDifferentPartitions(
   timeline: Timeline,
   pair: readonly NodeId[],
   fromMs: number,
@@ -120,7 +120,7 @@ export function hadQuorum(
 }
 
 /** The first time from `fromMs` on at which a node's journal shows that it ran with quorum. Infinity if there is none. */
-export function quorateFrom(
+export function nextQuorateTimeMs(
   timeline: Timeline,
   node: NodeId,
   fromMs: number,
@@ -128,7 +128,7 @@ export function quorateFrom(
   if (!timeline.answering.includes(node)) return Infinity;
   let atMs = fromMs;
   for (;;) {
-    const untilMs = lastEnd([
+    const untilMs = latestEndMs([
       ...downtimesAndGaps(timeline, node, atMs),
       ...timeline.quorumLosses.of(node, atMs, atMs + QUORUM_LAG_MS),
     ]);

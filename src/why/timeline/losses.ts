@@ -15,13 +15,13 @@ export interface LossReport {
  * What happened to the token before a node left. A clean stop is announced, so the token is kept; in a failure it is
  * lost.
  */
-export type TokenBefore = "lost" | "kept" | "unknown";
+export type TokenStateBeforeDrop = "lost" | "kept" | "unknown";
 
 export interface LossPeriod extends Period {
   /** The reports of its beginning. Empty if the loss already existed when the node started. */
   readonly reports: readonly LossReport[];
   /** For a loss of contact, whether the reporting nodes had lost the token before it. */
-  readonly token: TokenBefore;
+  readonly token: TokenStateBeforeDrop;
   /** The nodes that found the loss without having seen it begin. */
   readonly foundBy?: readonly NodeId[] | undefined;
   /** Whether this loss ends only because the next one begins. */
@@ -41,7 +41,7 @@ export interface LossTracker {
   readonly begin: (
     report: LossReport,
     peer?: NodeId,
-    token?: TokenBefore,
+    token?: TokenStateBeforeDrop,
   ) => void;
   readonly end: (report: LossReport, peer?: NodeId) => void;
   /** Records a loss that began at some unknown earlier time. */
@@ -56,31 +56,37 @@ export interface LossTracker {
   readonly settle: (isLost: boolean, node: NodeId, peer?: NodeId) => void;
 }
 
-interface OpenLoss extends LossPeriod {
+interface MutableLossPeriod extends LossPeriod {
   endMs: number;
   readonly reports: LossReport[];
-  token: TokenBefore;
+  token: TokenStateBeforeDrop;
   foundBy?: readonly NodeId[] | undefined;
   isContinued?: boolean;
 }
 
-interface OpenHistory extends LossHistory {
-  readonly losses: OpenLoss[];
+interface MutableLossHistory extends LossHistory {
+  readonly losses: MutableLossPeriod[];
 }
 
 /** @param startsOf when corosync or the exporter of a node has started so far, oldest first */
-export function trackLosses(
+export function createLossTracker(
   startsOf: (node: NodeId) => readonly number[],
 ): LossTracker {
-  const histories = new Map<NodeId, Map<NodeId | undefined, OpenHistory>>();
+  const histories = new Map<
+    NodeId,
+    Map<NodeId | undefined, MutableLossHistory>
+  >();
   const lastStart = (node: NodeId) => startsOf(node).at(-1) ?? 0;
 
-  function historyOf(node: NodeId, peer: NodeId | undefined): OpenHistory {
+  function historyOf(
+    node: NodeId,
+    peer: NodeId | undefined,
+  ): MutableLossHistory {
     if (peer !== undefined && peer < node) return historyOf(peer, node);
     const byPeer = getOrAdd(
       histories,
       node,
-      () => new Map<NodeId | undefined, OpenHistory>(),
+      () => new Map<NodeId | undefined, MutableLossHistory>(),
     );
     return getOrAdd(byPeer, peer, () => ({
       nodes: peer === undefined ? [node] : [node, peer],
@@ -105,7 +111,7 @@ export function trackLosses(
   }
 
   function addSinceStart(
-    { nodes, losses }: OpenHistory,
+    { nodes, losses }: MutableLossHistory,
     by: NodeId,
     endMs: number,
   ): void {
@@ -127,7 +133,7 @@ export function trackLosses(
         const isWatched = last.reports.some(
           ({ by, atMs }) => atMs >= lastStart(by) || last.foundBy?.includes(by),
         );
-        if (isWatched && !isReportedBy(last, report.by)) {
+        if (isWatched && !wasStartRecordedBy(last, report.by)) {
           last.reports.push(report);
           last.token = combineTokenStates(last.token, token);
           return;
@@ -186,11 +192,14 @@ export function trackLosses(
   };
 }
 
-export function isReported({ reports }: LossPeriod): boolean {
+export function wasStartRecorded({ reports }: LossPeriod): boolean {
   return reports.length > 0;
 }
 
-export function isReportedBy({ reports }: LossPeriod, node: NodeId): boolean {
+export function wasStartRecordedBy(
+  { reports }: LossPeriod,
+  node: NodeId,
+): boolean {
   return reports.some(({ by }) => by === node);
 }
 
@@ -200,12 +209,17 @@ export function allLosses(
   return histories.flatMap(({ losses }) => losses);
 }
 
-export function tokenBefore(drops: readonly LossPeriod[]): TokenBefore {
+export function tokenStateBeforeDrops(
+  drops: readonly LossPeriod[],
+): TokenStateBeforeDrop {
   return drops.map(({ token }) => token).reduce(combineTokenStates, "unknown");
 }
 
 /** One node that lost the token is enough to rule out a clean stop. */
-function combineTokenStates(a: TokenBefore, b: TokenBefore): TokenBefore {
+function combineTokenStates(
+  a: TokenStateBeforeDrop,
+  b: TokenStateBeforeDrop,
+): TokenStateBeforeDrop {
   if (a === "lost" || b === "lost") return "lost";
   return a === "unknown" ? b : a;
 }

@@ -1,27 +1,32 @@
 // Turns events into periods. This is the one place that says what each kind of event means for the cluster.
 import type { ConnectionFailure } from "../../state/quorum/corosync-event.ts";
-import { isMonotonic } from "../clocks/clues.ts";
+import { hasMonotonicTime } from "../clocks/clues.ts";
 import type { MergedJournals } from "../clocks/merge.ts";
-import type { JournalEntry } from "../clocks/stretches.ts";
-import type { TimersAt } from "../clocks/timers.ts";
-import { getOrAdd, lengthOf, type Period } from "../periods.ts";
-import type { ClusterRecords, CurrentView, NodeId } from "../records.ts";
-import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
+import type { JournalEntry } from "../clocks/segments.ts";
+import type { TotemTimersLookup } from "../clocks/timers.ts";
+import { getOrAdd, periodLengthMs, type Period } from "../periods.ts";
+import type { ClusterRecords, CurrentNodeView, NodeId } from "../records.ts";
+import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
 import {
   type LossHistory,
   type LossTracker,
-  type TokenBefore,
-  trackLosses,
+  type TokenStateBeforeDrop,
+  createLossTracker,
 } from "./losses.ts";
-import type { Degradation, Downtime, Stall, VotesChange } from "./timeline.ts";
+import type {
+  NetworkDegradation,
+  Downtime,
+  TokenStall,
+  ExpectedVotesChange,
+} from "./timeline.ts";
 
 interface Observations {
   readonly downtimes: readonly Downtime[];
   /** Times about which a node's journal says nothing. */
   readonly gaps: readonly Period[];
-  readonly stalls: readonly Stall[];
-  readonly degradations: readonly Degradation[];
-  readonly expectedVotes: readonly VotesChange[];
+  readonly stalls: readonly TokenStall[];
+  readonly degradations: readonly NetworkDegradation[];
+  readonly expectedVotes: readonly ExpectedVotesChange[];
   readonly contactLosses: readonly LossHistory[];
   readonly quorumLosses: readonly LossHistory[];
   readonly qdeviceLosses: readonly LossHistory[];
@@ -31,42 +36,44 @@ interface Observations {
   readonly linksEvictedUntil: ReadonlyMap<NodeId, number>;
 }
 
-type Open<Item extends Period> = Omit<Item, "endMs"> & { endMs: number };
+type WithMutableEnd<Item extends Period> = Omit<Item, "endMs"> & {
+  endMs: number;
+};
 
 /** What is remembered about a node between its events. */
-interface NodeReading {
+interface NodeScanState {
   /** When corosync or the exporter started. */
   readonly starts: number[];
   lastEntryMs?: number;
   /** Set while corosync does not answer. */
-  silence?: Open<Period> & { hasCrashed?: boolean | undefined };
+  silence?: WithMutableEnd<Period> & { hasCrashed?: boolean | undefined };
   /** Set from the start of the exporter until it has reached corosync. */
   waitingSinceMs?: number;
   /** Set while the token is lost. */
-  stall?: Open<Stall>;
+  stall?: WithMutableEnd<TokenStall>;
   /** The latest record of another node that this one joined. */
   lastJoin?: JournalEntry;
   /** The latest hang or pause. */
   freeze?: Downtime;
 }
 
-interface Reading {
+interface JournalScanState {
   readonly downtimes: Downtime[];
   readonly gaps: Period[];
-  readonly stalls: Stall[];
-  readonly degradations: Degradation[];
-  readonly expectedVotes: VotesChange[];
+  readonly stalls: TokenStall[];
+  readonly degradations: NetworkDegradation[];
+  readonly expectedVotes: ExpectedVotesChange[];
   readonly linksEvictedUntil: Map<NodeId, number>;
   readonly contact: LossTracker;
   readonly quorum: LossTracker;
   readonly qdevice: LossTracker;
   readonly link: (link: number) => LossTracker;
-  readonly node: (node: NodeId) => NodeReading;
+  readonly node: (node: NodeId) => NodeScanState;
   /** The other nodes that a node had in its list at the time of an entry. */
   readonly peersAt: (entry: JournalEntry) => readonly NodeId[];
   /** Whether corosync exited without a crash within seconds after the entry, which may then be part of a planned stop. */
   readonly isBeforeExit: (entry: JournalEntry) => boolean;
-  readonly timersAt: TimersAt;
+  readonly timersAt: TotemTimersLookup;
 }
 
 interface Pause extends Period {
@@ -76,21 +83,21 @@ interface Pause extends Period {
 }
 
 /** corosync reports a pause a moment after it has resumed, so other events can be dated this long before the pause's end. */
-const PAUSE_ORDER_MS = 500;
+const PAUSE_REPORT_LAG_MS = 500;
 /** After a freeze, corosync first works through its queue. That takes at most this long, and no longer than the freeze. */
-const CATCH_UP_MS = 2 * SKEW_MS;
+const CATCH_UP_AFTER_FREEZE_MS = 2 * CROSS_NODE_SKEW_MS;
 /** An exiting corosync can leave the exporter's poll unanswered for this long, which is not reported as a hang. */
-const EXITING_MS = 3_000;
+const UNRESPONSIVE_AT_EXIT_MS = 3_000;
 
-export function observe(
-  { entries, standstills, timersAt }: MergedJournals,
+export function periodsFromEvents(
+  { entries, clockPauses, timersAt }: MergedJournals,
   { records, nodeIds }: ClusterRecords,
 ): Observations {
-  const nodes = new Map<NodeId, NodeReading>();
+  const nodes = new Map<NodeId, NodeScanState>();
   const links = new Map<number, LossTracker>();
   const node = (id: NodeId) => getOrAdd(nodes, id, () => ({ starts: [] }));
-  const track = () => trackLosses((id) => node(id).starts);
-  const reading: Reading = {
+  const track = () => createLossTracker((id) => node(id).starts);
+  const reading: JournalScanState = {
     downtimes: [],
     gaps: [],
     stalls: [],
@@ -102,27 +109,27 @@ export function observe(
     qdevice: track(),
     link: (link) => getOrAdd(links, link, track),
     node,
-    peersAt: indexPeers(entries, nodeIds),
-    isBeforeExit: indexExits(entries),
+    peersAt: createPeerLookup(entries, nodeIds),
+    isBeforeExit: createBeforeExitCheck(entries),
     timersAt,
   };
   // Pauses are sorted in just before their end, so that they are known when the node's next events are read.
   const pauses = [
-    ...standstills
+    ...clockPauses
       .filter(({ isDated }) => isDated)
-      .map((standstill): Pause => ({ ...standstill, hasClockStopped: true })),
+      .map((clockPause): Pause => ({ ...clockPause, hasClockStopped: true })),
     ...recordedPauses(entries),
   ].sort((a, b) => b.endMs - a.endMs);
   for (const entry of entries) {
     for (
       let pause = pauses.at(-1);
-      pause && pause.endMs - PAUSE_ORDER_MS <= entry.atMs;
+      pause && pause.endMs - PAUSE_REPORT_LAG_MS <= entry.atMs;
       pause = pauses.at(-1)
     ) {
       addPause(reading, pause);
       pauses.pop();
     }
-    readEntry(reading, entry);
+    applyJournalEntry(reading, entry);
     node(entry.by).lastEntryMs = entry.atMs;
   }
   for (const pause of pauses) addPause(reading, pause);
@@ -130,7 +137,7 @@ export function observe(
     const { waitingSinceMs: startMs } = node(id);
     if (startMs !== undefined)
       reading.gaps.push({ nodes: [id], startMs, endMs: Infinity });
-    if (view) readView(reading, id, view);
+    if (view) applyCurrentView(reading, id, view);
     const first = isTruncated && entries.find(({ by }) => by === id);
     if (first)
       reading.gaps.push({ nodes: [id], startMs: 0, endMs: first.atMs });
@@ -155,10 +162,10 @@ export function observe(
 /**
  * Returns a lookup of a node's peers at the time of an entry. Nodes added later are left out, so they are not missing.
  */
-function indexPeers(
+function createPeerLookup(
   entries: readonly JournalEntry[],
   nodeIds: readonly NodeId[],
-): Reading["peersAt"] {
+): JournalScanState["peersAt"] {
   const additions = entries.filter(({ event }) => event.kind === "node-added");
   return ({ by, atMs }) => {
     const addedLater = additions
@@ -168,7 +175,9 @@ function indexPeers(
   };
 }
 
-function indexExits(entries: readonly JournalEntry[]): Reading["isBeforeExit"] {
+function createBeforeExitCheck(
+  entries: readonly JournalEntry[],
+): JournalScanState["isBeforeExit"] {
   const exits: JournalEntry[] = [];
   for (const entry of entries) {
     const { event, by } = entry;
@@ -181,11 +190,16 @@ function indexExits(entries: readonly JournalEntry[]): Reading["isBeforeExit"] {
   return ({ by, atMs }) =>
     exits.some(
       (exit) =>
-        exit.by === by && exit.atMs >= atMs && exit.atMs < atMs + SKEW_MS,
+        exit.by === by &&
+        exit.atMs >= atMs &&
+        exit.atMs < atMs + CROSS_NODE_SKEW_MS,
     );
 }
 
-function readEntry(reading: Reading, entry: JournalEntry): void {
+function applyJournalEntry(
+  reading: JournalScanState,
+  entry: JournalEntry,
+): void {
   const { event, by, atMs, sinceMs } = entry;
   const node = reading.node(by);
   switch (event.kind) {
@@ -193,7 +207,11 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       if (isDelayedRecord(reading, entry, event.nodeId))
         reading.contact.find(entry, event.nodeId);
       else
-        reading.contact.begin(entry, event.nodeId, tokenOf(event.isTokenLost));
+        reading.contact.begin(
+          entry,
+          event.nodeId,
+          toTokenState(event.isTokenLost),
+        );
       break;
     case "node-joined":
       if (sinceMs === undefined) reading.node(event.nodeId).lastJoin = entry;
@@ -228,36 +246,40 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       break;
     case "expected-votes-changed":
       reading.expectedVotes.push({
-        ...endingAt(entry, atMs),
+        ...periodEndingAtEntry(entry, atMs),
         from: event.from,
         to: event.to,
         isDecrease: event.to < event.from,
       });
       break;
     case "corosync-lost":
-      beginSilence(reading, entry, event);
+      handleCorosyncLost(reading, entry, event);
       break;
     case "corosync-exited":
       if (node.silence) node.silence.hasCrashed = event.hasCrashed;
       break;
     case "corosync-back":
-      endSilence(node, atMs);
+      handleCorosyncBack(node, atMs);
       break;
     case "host-booted":
       addBoot(reading, entry, event.wasStopped);
-      restart(node, entry);
+      handleExporterRestart(node, entry);
       break;
     case "exporter-started":
       // If the previous exporter's last save time is lost, as after a full disk, the gap begins at its last event.
-      reading.gaps.push(endingAt(entry, sinceMs ?? node.lastEntryMs ?? 0));
-      if (isMonotonic(entry)) node.waitingSinceMs ??= atMs;
-      restart(node, entry);
+      reading.gaps.push(
+        periodEndingAtEntry(entry, sinceMs ?? node.lastEntryMs ?? 0),
+      );
+      if (hasMonotonicTime(entry)) node.waitingSinceMs ??= atMs;
+      handleExporterRestart(node, entry);
       break;
     case "observation-started":
-      beginObservation(reading, entry, event.quorate, event.members);
+      handleObservationStarted(reading, entry, event.quorate, event.members);
       break;
     case "token-late":
-      reading.stalls.push(nearMisses(entry, event.gapSeconds, event.count));
+      reading.stalls.push(
+        stallFromLateTokens(entry, event.gapSeconds, event.count),
+      );
       break;
     case "token-lost":
       beginStall(reading, entry);
@@ -267,7 +289,7 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
       break;
     case "ring-degraded":
       reading.degradations.push({
-        ...endingAt(entry, atMs),
+        ...periodEndingAtEntry(entry, atMs),
         by,
         isMulticast: reading.timersAt(atMs).isMulticast,
         signs: event.signs,
@@ -283,7 +305,7 @@ function readEntry(reading: Reading, entry: JournalEntry): void {
   }
 }
 
-function tokenOf(isTokenLost: boolean | undefined): TokenBefore {
+function toTokenState(isTokenLost: boolean | undefined): TokenStateBeforeDrop {
   if (isTokenLost === undefined) return "unknown";
   return isTokenLost ? "lost" : "kept";
 }
@@ -293,7 +315,7 @@ function tokenOf(isTokenLost: boolean | undefined): TokenBefore {
  * does not show that the node ran at the time.
  */
 function isDelayedRecord(
-  reading: Reading,
+  reading: JournalScanState,
   { by, atMs, sinceMs }: JournalEntry,
   peer: NodeId,
 ): boolean {
@@ -305,20 +327,23 @@ function isDelayedRecord(
     metMs > freeze.endMs - RECORDING_LAG_MS && metMs < atMs - RECORDING_LAG_MS;
   if (hasRejoined) return false;
   const { tokenMs, detectionMs } = reading.timersAt(atMs);
-  const frozenMs = lengthOf(freeze);
+  const frozenMs = periodLengthMs(freeze);
   // A freeze that is too short to cost the token only delays the node's records by its length.
   if (frozenMs <= tokenMs) return atMs < freeze.endMs + frozenMs;
   // After a longer freeze, the node's own timeouts have to run out before it notices that it was dropped.
   const apartMs = reading.contact.lostSince(by, peer) ?? atMs;
-  return apartMs < freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_MS);
+  return (
+    apartMs <
+    freeze.endMs + detectionMs + Math.min(frozenMs, CATCH_UP_AFTER_FREEZE_MS)
+  );
 }
 
 /**
  * Handles `observation-started`. Its initial quorum state and members show which losses of quorum or contact exist, and
  * which have ended while the exporter was not watching.
  */
-function beginObservation(
-  reading: Reading,
+function handleObservationStarted(
+  reading: JournalScanState,
   entry: JournalEntry,
   isQuorate: boolean,
   members: readonly NodeId[],
@@ -327,7 +352,7 @@ function beginObservation(
   const node = reading.node(by);
   node.starts.push(atMs);
   reading.quorum.settle(!isQuorate, by);
-  reading.gaps.push(endingAt(entry, sinceMs));
+  reading.gaps.push(periodEndingAtEntry(entry, sinceMs));
   delete node.waitingSinceMs;
   for (const peer of reading.peersAt(entry)) {
     if (!members.includes(peer)) reading.contact.find(entry, peer);
@@ -341,7 +366,11 @@ function beginObservation(
  * its old members until it notices that they are gone. The entry is also stale if `peer` saw the node leave
  * and has not seen it join.
  */
-function isStaleMember(reading: Reading, by: NodeId, peer: NodeId): boolean {
+function isStaleMember(
+  reading: JournalScanState,
+  by: NodeId,
+  peer: NodeId,
+): boolean {
   if (reading.contact.isWatchedBy(peer, by)) return true;
   const { freeze } = reading.node(by);
   const apartMs = reading.contact.lostSince(by, peer);
@@ -352,8 +381,8 @@ function isStaleMember(reading: Reading, by: NodeId, peer: NodeId): boolean {
   );
 }
 
-function beginSilence(
-  reading: Reading,
+function handleCorosyncLost(
+  reading: JournalScanState,
   { by, atMs, isUndated = false }: JournalEntry,
   { call, code }: ConnectionFailure,
 ): void {
@@ -361,7 +390,7 @@ function beginSilence(
   // A second report during a hang means that corosync has exited while it hung.
   if (node.silence && node.silence === node.freeze && code !== "TIMEOUT") {
     node.silence.endMs = atMs;
-    forgetHangOfExit(reading, node, atMs);
+    discardHangCausedByExit(reading, node, atMs);
   } else if (node.silence) return;
   const period = { nodes: [by], startMs: atMs, endMs: Infinity };
   endStall(node, atMs);
@@ -371,7 +400,7 @@ function beginSilence(
     reading.gaps.push(period);
     return;
   }
-  const downtime: Open<Downtime> = {
+  const downtime: WithMutableEnd<Downtime> = {
     ...period,
     node: by,
     kind: code === "TIMEOUT" ? "hung" : "ended",
@@ -383,33 +412,39 @@ function beginSilence(
   else delete node.freeze;
 }
 
-function forgetHangOfExit(
-  { downtimes }: Reading,
-  { freeze, silence }: NodeReading,
+function discardHangCausedByExit(
+  { downtimes }: JournalScanState,
+  { freeze, silence }: NodeScanState,
   exitMs: number,
 ): void {
-  if (freeze && freeze === silence && exitMs - freeze.startMs < EXITING_MS)
+  if (
+    freeze &&
+    freeze === silence &&
+    exitMs - freeze.startMs < UNRESPONSIVE_AT_EXIT_MS
+  )
     downtimes.splice(downtimes.lastIndexOf(freeze), 1);
 }
 
-function endSilence(node: NodeReading, atMs: number): void {
+function handleCorosyncBack(node: NodeScanState, atMs: number): void {
   if (node.silence) node.silence.endMs = atMs;
   node.starts.push(atMs);
   delete node.silence;
 }
 
 function addBoot(
-  reading: Reading,
+  reading: JournalScanState,
   entry: JournalEntry,
   wasStopped: boolean,
 ): void {
   const { by, atMs, sinceMs = atMs } = entry;
   const node = reading.node(by);
-  const period = endingAt(
+  const period = periodEndingAtEntry(
     entry,
-    wasStopped ? sinceMs : Math.max(sinceMs, lastSeenByOthers(reading, entry)),
+    wasStopped
+      ? sinceMs
+      : Math.max(sinceMs, lastJoinSeenByPeersMs(reading, entry)),
   );
-  if (wasStopped) forgetHangOfExit(reading, node, sinceMs);
+  if (wasStopped) discardHangCausedByExit(reading, node, sinceMs);
   const wasDown = node.silence !== undefined && node.silence !== node.freeze;
   delete node.freeze;
   const stop = wasDown ? "shut-down" : "rebooted";
@@ -425,8 +460,8 @@ function addBoot(
  * Returns when another node last saw this node join before its reset, or 0. That can be later than the node's own last
  * record. The join belongs to the old boot if it precedes the new boot, or if the node has been lost again since.
  */
-function lastSeenByOthers(
-  reading: Reading,
+function lastJoinSeenByPeersMs(
+  reading: JournalScanState,
   { by: node, atMs, event }: JournalEntry,
 ): number {
   const { lastJoin } = reading.node(node);
@@ -451,7 +486,7 @@ function recordedPauses(entries: readonly JournalEntry[]): readonly Pause[] {
     const { event, by, atMs } = entry;
     if (event.kind === "corosync-paused")
       pauses.push({
-        ...endingAt(entry, atMs - event.seconds * 1000),
+        ...periodEndingAtEntry(entry, atMs - event.seconds * 1000),
         node: by,
         hasClockStopped: false,
       });
@@ -460,7 +495,7 @@ function recordedPauses(entries: readonly JournalEntry[]): readonly Pause[] {
 }
 
 function addPause(
-  reading: Reading,
+  reading: JournalScanState,
   { hasClockStopped, ...period }: Pause,
 ): void {
   const node = reading.node(period.node);
@@ -473,11 +508,11 @@ function addPause(
   if (!isInHang || hasClockStopped) reading.downtimes.push(pause);
 }
 
-function nearMisses(
+function stallFromLateTokens(
   { by, atMs, sinceMs }: JournalEntry,
   gapSeconds: number,
   times: number,
-): Stall {
+): TokenStall {
   const gapMs = Math.round(gapSeconds * 1000);
   const startMs = sinceMs ?? atMs - gapMs;
   return {
@@ -490,13 +525,16 @@ function nearMisses(
   };
 }
 
-function restart(node: NodeReading, { atMs, sinceMs }: JournalEntry): void {
+function handleExporterRestart(
+  node: NodeScanState,
+  { atMs, sinceMs }: JournalEntry,
+): void {
   node.starts.push(atMs);
   endStall(node, sinceMs ?? atMs);
 }
 
 function beginStall(
-  reading: Reading,
+  reading: JournalScanState,
   { by, atMs, sinceMs = atMs }: JournalEntry,
 ): void {
   const node = reading.node(by);
@@ -512,13 +550,17 @@ function beginStall(
   reading.stalls.push(node.stall);
 }
 
-function endStall(node: NodeReading, atMs: number): void {
+function endStall(node: NodeScanState, atMs: number): void {
   if (node.stall) node.stall.endMs = Math.max(node.stall.startMs, atMs);
   delete node.stall;
 }
 
 /** Uses a node's current view to end the losses whose end no journal has recorded. */
-function readView(reading: Reading, node: NodeId, view: CurrentView): void {
+function applyCurrentView(
+  reading: JournalScanState,
+  node: NodeId,
+  view: CurrentNodeView,
+): void {
   if (reading.node(node).silence) return;
   reading.quorum.settle(!view.isQuorate, node);
   reading.qdevice.settle(view.lacksQdeviceVote, node);
@@ -529,7 +571,10 @@ function readView(reading: Reading, node: NodeId, view: CurrentView): void {
   }
 }
 
-function endingAt({ by, atMs }: JournalEntry, startMs: number): Period {
+function periodEndingAtEntry(
+  { by, atMs }: JournalEntry,
+  startMs: number,
+): Period {
   // Clamp the start to the end, because a host can boot with its clock behind the last record of its previous boot.
   return {
     nodes: [by],

@@ -2,11 +2,11 @@
 import type { Group } from "../../groups.ts";
 import type { DegradedLink } from "../../state/quorum/change.ts";
 import type { DegradationSign } from "../../state/ring/degradation.ts";
-import type { ClockPause } from "../clocks/standstills.ts";
-import type { TimersAt } from "../clocks/timers.ts";
+import type { ClockPause } from "../clocks/pauses.ts";
+import type { TotemTimersLookup } from "../clocks/timers.ts";
 import type { Period, PeriodIndex } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import type { LinkState, PairLinks } from "./links.ts";
+import type { LinkState, NodePairLinks } from "./links.ts";
 import type { LossPeriod } from "./losses.ts";
 
 /** 32 full journals have 320,000 events, so everything is indexed by node and time. See lookups.ts for common questions. */
@@ -22,7 +22,7 @@ export interface Timeline {
   readonly qdeviceWaitMs: number;
   readonly isTwoNode: boolean;
   readonly nowMs: number;
-  readonly timersAt: TimersAt;
+  readonly timersAt: TotemTimersLookup;
 
   readonly downtimes: PeriodIndex<Downtime>;
   /** Times about which a node's journal says nothing. */
@@ -33,18 +33,18 @@ export interface Timeline {
   /** Times in which two nodes were not in one partition. */
   readonly contactLosses: PeriodIndex<LossPeriod>;
   /** The losses of contact that a node saw begin. */
-  readonly separations: PeriodIndex<Separation>;
+  readonly separations: PeriodIndex<NodePairSeparation>;
   /** A node's losses of contact that ended after a time, in the order of their ends. */
   readonly reunionsOf: (node: NodeId, afterMs: number) => Iterable<LossPeriod>;
   readonly linkFailures: PeriodIndex<LinkFailure>;
   /** @param pair in ascending order */
-  readonly linksOf: (pair: readonly NodeId[]) => PairLinks;
-  readonly stalls: PeriodIndex<Stall>;
-  readonly degradations: PeriodIndex<Degradation>;
+  readonly linksOf: (pair: readonly NodeId[]) => NodePairLinks;
+  readonly stalls: PeriodIndex<TokenStall>;
+  readonly degradations: PeriodIndex<NetworkDegradation>;
 
   readonly quorumLosses: PeriodIndex<LossPeriod>;
   readonly qdeviceLosses: PeriodIndex<LossPeriod>;
-  readonly expectedVotes: PeriodIndex<VotesChange>;
+  readonly expectedVotes: PeriodIndex<ExpectedVotesChange>;
 }
 
 /** A time in which corosync did not run on a node, by that node's own record. */
@@ -72,7 +72,7 @@ export type DowntimeKind =
   | "paused";
 
 /** One node dropped another from its membership, or each dropped the other. */
-export interface Separation extends LossPeriod {
+export interface NodePairSeparation extends LossPeriod {
   /** The entry of `contactLosses` from which this separation was derived. */
   readonly loss: LossPeriod;
   /** The state of the links when the separation began. */
@@ -88,7 +88,7 @@ export interface LinkFailure extends Period, Pick<LossPeriod, "reports"> {
 }
 
 /** A time in which a node saw no token. */
-export interface Stall extends Period {
+export interface TokenStall extends Period {
   /**
    * The latest time at which the stall can have begun. A node that receives resent tokens only estimates `startMs`, and
    * too early if another node joins or leaves meanwhile.
@@ -104,7 +104,7 @@ export interface Stall extends Period {
 }
 
 /** Signs of a bad network that a node saw before an incident. */
-export interface Degradation extends Period {
+export interface NetworkDegradation extends Period {
   readonly by: NodeId;
   readonly signs: readonly DegradationSign[];
   readonly retransmits: number;
@@ -112,20 +112,20 @@ export interface Degradation extends Period {
   readonly links: readonly DegradedLink[];
 }
 
-export interface VotesChange extends Period {
+export interface ExpectedVotesChange extends Period {
   readonly from: number;
   readonly to: number;
   readonly isDecrease: boolean;
 }
 
-export function isFreeze({ kind }: Downtime): boolean {
+export function isHangOrPause({ kind }: Downtime): boolean {
   return kind === "hung" || kind === "paused";
 }
 
-export function isBoot({ kind }: Downtime): boolean {
+export function isHostReboot({ kind }: Downtime): boolean {
   return kind === "reset" || kind === "shut-down" || kind === "rebooted";
 }
 
-export function isDated({ isUndated }: Downtime): boolean {
+export function hasKnownTime({ isUndated }: Downtime): boolean {
   return isUndated !== true;
 }

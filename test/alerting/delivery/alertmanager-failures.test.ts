@@ -16,7 +16,7 @@ import {
   alertmanagerFromUrl,
   readReceiversFile,
 } from "../../../src/config/receivers/receivers-file.ts";
-import { createClient } from "../../../src/net/client.ts";
+import { createHttpClient } from "../../../src/net/client.ts";
 import {
   createPager,
   type Pager,
@@ -268,7 +268,7 @@ test("an Alertmanager is reached by name even if two name servers and its first 
   const [config = assert.fail()] = [
     alertmanagerFromUrl(`http://am.example:${port}`),
   ];
-  const { status } = await createClient(config)({
+  const { status } = await createHttpClient(config)({
     method: "POST",
     url: `${config.url}/api/v2/alerts`,
     body: "[]",

@@ -5,15 +5,15 @@ import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { until } from "../../../lab/until.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
-import { readExporterFlags } from "../../../src/config/config.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
-import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
+import { readExporterConfig } from "../../../src/config/config.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
+import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import type { HttpResponse } from "../../../src/net/client.ts";
 import { startAlertmanager } from "../../../src/alerting/delivery/alertmanager.ts";
 import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
-import { connectTransport } from "../../../src/alerting/delivery/notify-transport.ts";
+import { createNotifyTransport } from "../../../src/alerting/delivery/notify-transport.ts";
 import { startWebhook } from "../../../src/alerting/delivery/webhook.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { firingAlert, realDeps, toAll } from "./receivers.ts";
@@ -40,11 +40,14 @@ test("after url_file changes, messages go to the new URL and the status shows it
     url: `ntfy+${old.url}/a`,
     yml: `notify: [{ url_file: url }, { url: "ntfy+${next.url}/other" }]`,
   });
-  const { notifiers } = await readExporterFlags(
+  const { notifiers } = await readExporterConfig(
     [`--alertmanager.config.file=${folder}/yml`],
     {},
   );
-  const notifier = connectTransport(notifiers[0] ?? assert.fail(), realDeps);
+  const notifier = createNotifyTransport(
+    notifiers[0] ?? assert.fail(),
+    realDeps,
+  );
   await notifier.send(message);
   writeFileSync(`${folder}/url`, `ntfy+${next.url}/b`);
   // A request does not wait for a slow disk.
@@ -62,18 +65,19 @@ test("after url_file changes, messages go to the new URL and the status shows it
 test("while the disk is stuck, only one read of a receiver's files is started, and no message is lost", async (t) => {
   using receiver = await startRecorder();
   const reload = t.mock.fn(() => new Promise<never>(() => undefined));
-  const target = notifyUrl.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();
-  const notifier = connectTransport({ ...target, reload }, realDeps);
+  const target =
+    notifyUrlFormat.parse(`ntfy+${receiver.url}/a`) ?? assert.fail();
+  const notifier = createNotifyTransport({ ...target, reload }, realDeps);
   await notifier.send(message);
   await notifier.send(message);
   assert.deepEqual([receiver.requests.length, reload.mock.callCount()], [2, 1]);
 });
 
 test("a login page with status 200 does not count as delivered, but Slack's ok does", async () => {
-  const target = notifyUrl.parse("slack+http://chat/a") ?? assert.fail();
+  const target = notifyUrlFormat.parse("slack+http://chat/a") ?? assert.fail();
   const kindOf = async (text: string) =>
     (
-      await connectTransport(
+      await createNotifyTransport(
         target,
         answering({ contentType: "text/html", text }),
       ).send(message)
@@ -87,8 +91,8 @@ test("a heartbeat test fails if Healthchecks answers 200 with 'OK (not found)' f
     response.end("OK (not found)"),
   );
   const heartbeat = startHeartbeat(
-    webhookUrl.parse(receiver.url) ?? assert.fail(),
-    { ...realDeps, quorum: () => current(healthy, at(1_000)) },
+    webhookUrlFormat.parse(receiver.url) ?? assert.fail(),
+    { ...realDeps, quorum: () => currentQuorumState(healthy, at(1_000)) },
   );
   t.after(heartbeat.close);
   await assert.rejects(heartbeat.test(notification), /check the UUID/);
@@ -101,7 +105,7 @@ test("test-alert warns if the URL of a chat is configured as a webhook", async (
     ["https://chat.example/a", 400],
   ] as const) {
     const webhook = startWebhook(
-      webhookUrl.parse(url) ?? assert.fail(),
+      webhookUrlFormat.parse(url) ?? assert.fail(),
       answering({ status }),
     );
     t.after(webhook.close);

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
-import type { Send } from "../../../src/net/client.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
+import type { HttpSender } from "../../../src/net/client.ts";
 import { type Clock, startClock } from "../../histories/clock.ts";
 import { at } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
@@ -14,9 +14,9 @@ import { lost, working } from "./views.ts";
 const LOST = "shop: node1 has lost quorum";
 const BACK = "shop: node1 is back";
 
-const target = notifyUrl.parse("ntfy+http://phone/old") ?? assert.fail();
+const target = notifyUrlFormat.parse("ntfy+http://phone/old") ?? assert.fail();
 
-function start(clock: Clock, send: Send, config = target) {
+function start(clock: Clock, send: HttpSender, config = target) {
   const receiver = startNotifyReceiver(config, {
     ...realDeps,
     now: () => at(clock.nowMs()),
@@ -32,7 +32,7 @@ function start(clock: Clock, send: Send, config = target) {
 }
 
 /** Takes five minutes over the message with this title, and stores it only then. */
-function slowFor(slowTitle: string, stored: string[]): Send {
+function slowFor(slowTitle: string, stored: string[]): HttpSender {
   return async ({ headers, onSent }) => {
     const title = headers?.["Title"] ?? "";
     onSent?.();
@@ -91,7 +91,8 @@ for (const [failure, send, isKept] of [
 
 test("after url_file changes, peers are shown the receiver's new ID even before a message is delivered", async () => {
   using clock = startClock();
-  const renewed = notifyUrl.parse("ntfy+http://phone/new") ?? assert.fail();
+  const renewed =
+    notifyUrlFormat.parse("ntfy+http://phone/new") ?? assert.fail();
   const reloading = { ...target, reload: () => Promise.resolve(renewed) };
   const { receiver } = start(clock, () => respond(), reloading);
   receiver.update(lost, []);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { Pager, PagerDeps } from "../../../src/alerting/delivery/pager.ts";
 import type { ReceiversConfig } from "../../../src/config/receivers/receivers-file.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { startClock } from "../../histories/clock.ts";
 import type { FaultKind } from "../../histories/history.ts";
 import { createWorld, type Surroundings } from "../../histories/world.ts";
@@ -30,7 +30,9 @@ export const onlyPhone: ReceiversConfig = {
   alertmanagers: [],
   webhooks: [],
   heartbeats: [],
-  notifiers: [notifyUrl.parse("ntfy+http://phone/topic") ?? assert.fail()],
+  notifiers: [
+    notifyUrlFormat.parse("ntfy+http://phone/topic") ?? assert.fail(),
+  ],
   externalLabels: {},
 };
 

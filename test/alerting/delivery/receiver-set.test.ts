@@ -7,7 +7,7 @@ import {
   mergeReceivers,
   type EndpointConfig,
 } from "../../../src/config/receivers/endpoint-config.ts";
-import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
+import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { respond } from "../../histories/receivers.ts";
 import {
   type Faults,
@@ -35,7 +35,7 @@ function configOf(...tokens: readonly string[]): ReceiversConfig {
   return {
     ...onlyPhone,
     notifiers: entries(onlyPhone.notifiers[0]),
-    webhooks: entries(webhookUrl.parse("http://webhook/")),
+    webhooks: entries(webhookUrlFormat.parse("http://webhook/")),
   };
 }
 

@@ -11,7 +11,7 @@ import type {
   AlertRoutes,
 } from "../../../src/alerting/rules/routes.ts";
 import { now } from "../../../src/runtime/clock.ts";
-import { createClient } from "../../../src/net/client.ts";
+import { createHttpClient } from "../../../src/net/client.ts";
 import { createNetwork } from "../../../src/net/network.ts";
 import { knowsNoCause } from "../rules/explainers.ts";
 
@@ -21,7 +21,7 @@ export const realDeps = {
   now,
   generatorUrl: () => "http://node1:10064/",
   network: createNetwork(),
-  createClient,
+  createClient: createHttpClient,
   onAccepted: () => undefined,
   onChange: () => undefined,
   isMute: () => false,

@@ -8,9 +8,9 @@ import { startNetwork } from "../../../lab/network.ts";
 import { until } from "../../../lab/until.ts";
 import {
   type AlertmanagerApi,
-  connectAlertmanager,
+  createAlertmanagerApi,
 } from "../../../src/alerting/delivery/alertmanager-api.ts";
-import { connectEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
+import { createReceiverEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
 import {
   createPager,
   type Pager,
@@ -19,7 +19,7 @@ import type {
   Labels,
   Notification,
 } from "../../../src/alerting/rules/alert.ts";
-import { readExporterFlags } from "../../../src/config/config.ts";
+import { readExporterConfig } from "../../../src/config/config.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import { relabel } from "../../../src/config/receivers/relabel.ts";
 import { readRules, rulesText } from "../../config/relabel-rules.ts";
@@ -47,9 +47,9 @@ async function connect(
   rules: readonly string[],
 ): Promise<AlertmanagerApi> {
   const config = alertmanagerFromUrl(url) ?? assert.fail();
-  const endpoint = connectEndpoint("alertmanager", config, realDeps);
+  const endpoint = createReceiverEndpoint("alertmanager", config, realDeps);
   const parsed = await readRules(t, rules);
-  return connectAlertmanager(endpoint, realDeps, () => parsed);
+  return createAlertmanagerApi(endpoint, realDeps, () => parsed);
 }
 
 function page(cluster: string, node = "node1"): Notification {
@@ -234,7 +234,7 @@ test("relabelling rules apply in Prometheus' order, and an open page keeps its l
               alert_relabel_configs: [{ action: labeldrop, regex: level }]`,
     });
     const flags = [`--alertmanager.config.file=${folder}/yml`];
-    const pager = createPager(await readExporterFlags(flags, {}), {
+    const pager = createPager(await readExporterConfig(flags, {}), {
       ...realDeps,
       now: () => ({ realtimeMs: Date.now(), monotonicMs: 2_500 }),
     });

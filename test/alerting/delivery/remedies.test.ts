@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import type { RequestListener } from "node:http";
 import { test } from "node:test";
-import { connectAlertmanager } from "../../../src/alerting/delivery/alertmanager-api.ts";
+import { createAlertmanagerApi } from "../../../src/alerting/delivery/alertmanager-api.ts";
 import {
-  connectEndpoint,
+  createReceiverEndpoint,
   type DeliveryOutcome,
 } from "../../../src/alerting/delivery/endpoint.ts";
-import { connectTransport } from "../../../src/alerting/delivery/notify-transport.ts";
+import { createNotifyTransport } from "../../../src/alerting/delivery/notify-transport.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { WebService } from "../../../src/config/receivers/services.ts";
 import { realDeps } from "./receivers.ts";
 import { startRecorder } from "./recorder.ts";
@@ -100,9 +100,9 @@ function answering([status, body]: Row): RequestListener {
 /** Fails if the outcome shows the secret. */
 async function send(origin: string): Promise<DeliveryOutcome> {
   const target =
-    notifyUrl.parse(`${origin}/bots3cret?chat_id=1`) ?? assert.fail();
+    notifyUrlFormat.parse(`${origin}/bots3cret?chat_id=1`) ?? assert.fail();
   const message = { title: "shop", body: "text", priority: "urgent" } as const;
-  const outcome = await connectTransport(target, realDeps).send(message);
+  const outcome = await createNotifyTransport(target, realDeps).send(message);
   assert.doesNotMatch(outcome.reason ?? "", /s3cret/);
   return outcome;
 }
@@ -128,8 +128,8 @@ test("an error response of Alertmanager is quoted, with advice on how to fix it"
   for (const row of rows) {
     using receiver = await startRecorder("127.0.0.1", answering(row));
     const config = alertmanagerFromUrl(receiver.url) ?? assert.fail();
-    const endpoint = connectEndpoint("alertmanager", config, realDeps);
-    const api = connectAlertmanager(endpoint, realDeps);
+    const endpoint = createReceiverEndpoint("alertmanager", config, realDeps);
+    const api = createAlertmanagerApi(endpoint, realDeps);
     await assert.rejects(api.hasAlert({ alertname: "a" }), row[2]);
   }
 });

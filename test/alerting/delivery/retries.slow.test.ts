@@ -2,10 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
-import { endpointUrl } from "../../../src/config/receivers/webhook-config.ts";
+import { endpointUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { startHeartbeat } from "../../../src/alerting/delivery/heartbeat.ts";
-import { emptyOutbox, enqueue } from "../../../src/alerting/delivery/outbox.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import {
+  emptyOutbox,
+  enqueueResolvedMessage,
+} from "../../../src/alerting/delivery/outbox.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
 import { respond } from "../../histories/receivers.ts";
@@ -156,7 +159,7 @@ test("a webhook's outbox keeps only the latest 32 resolved messages", () => {
     endsAtMs: 1,
   }));
   assert.deepEqual(
-    messages.reduce(enqueue, emptyOutbox).resolved,
+    messages.reduce(enqueueResolvedMessage, emptyOutbox).resolved,
     messages.slice(-32),
   );
 });
@@ -199,11 +202,11 @@ for (const [fault, repair] of [
 }
 
 test("no heartbeat is sent while the token is lost, although corosync still reports quorum", async (t) => {
-  const quorate = current(healthy, at(1_000)) ?? assert.fail();
+  const quorate = currentQuorumState(healthy, at(1_000)) ?? assert.fail();
   const requests = (["circulating", "lost"] as const).map((state) => {
     const send = t.mock.fn(() => respond());
     const heartbeat = startHeartbeat(
-      endpointUrl.parse("http://receiver") ?? assert.fail(),
+      endpointUrlFormat.parse("http://receiver") ?? assert.fail(),
       {
         ...realDeps,
         createClient: () => send,

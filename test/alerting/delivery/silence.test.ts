@@ -1,7 +1,7 @@
 // Silence is announced: who tells that a node can no longer page, and who pages in its place.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
+import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
 import { configFindings } from "../../../src/state/health/exporter-findings.ts";
 import {
   onlyPhone,
@@ -10,8 +10,8 @@ import {
 } from "./phone-cluster.ts";
 
 const EXPORTER_DOWN = "prod: the exporter of a node is down";
-const webhook = webhookUrl.parse("http://webhook/") ?? assert.fail();
-const heartbeat = webhookUrl.parse("http://heartbeat/") ?? assert.fail();
+const webhook = webhookUrlFormat.parse("http://webhook/") ?? assert.fail();
+const heartbeat = webhookUrlFormat.parse("http://heartbeat/") ?? assert.fail();
 const onlyWebhook = { ...onlyPhone, notifiers: [], webhooks: [webhook] };
 const firewalled = () => ({
   askStatus: () => Promise.reject(new Error("no answer")),

@@ -3,22 +3,28 @@ import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
-import type { HttpResponse, Send } from "../../../src/net/client.ts";
+import type { HttpResponse, HttpSender } from "../../../src/net/client.ts";
 import type { SavedPager } from "../../../src/alerting/delivery/saved.ts";
 import {
   createPager,
   type Pager,
 } from "../../../src/alerting/delivery/pager.ts";
-import { record, type KnownEvent } from "../../../src/state/quorum/change.ts";
+import {
+  toJournalEvent,
+  type KnownEvent,
+} from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   SAVE_INTERVAL_MS,
-  save,
+  toSavedState,
   type SavedState,
 } from "../../../src/state/quorum/state.ts";
 import { createNetwork } from "../../../src/net/network.ts";
 import { createStore, type Store } from "../../../src/state/store.ts";
-import { explainMissing, explainReset } from "../../../src/why/own-journal.ts";
+import {
+  explainMissingNodes,
+  explainReset,
+} from "../../../src/why/own-journal.ts";
 import { type Posted, respond } from "../../histories/receivers.ts";
 import {
   at,
@@ -81,7 +87,7 @@ export class Alertmanager {
     this.#process += 1;
   }
 
-  readonly answer: Send = ({ method, url, body = "" }) => {
+  readonly answer: HttpSender = ({ method, url, body = "" }) => {
     const { pathname, searchParams } = new URL(url);
     if (!this.isUp) return Promise.reject(new Error("connection refused"));
     if (method === "GET") {
@@ -239,7 +245,7 @@ export class Simulation implements Disposable {
         onChange: () => this.#write(),
         explainer: {
           whyMissing: (nodeIds, state) =>
-            explainMissing(nodeIds, state, history),
+            explainMissingNodes(nodeIds, state, history),
           whyReset: (state) => explainReset(state, history),
         },
         generatorUrl: () => "http://node1:10064/",
@@ -251,7 +257,7 @@ export class Simulation implements Disposable {
     const store = createStore(started(this.nowMs, `boot${this.#boots}`));
     this.#exporter = { store, pager };
     store.subscribe((changes, state) => {
-      history = changes.map(record);
+      history = changes.map(toJournalEvent);
       pager.update(changes, state);
       if (changes.length > 0) this.#write();
     });
@@ -351,7 +357,7 @@ export class Simulation implements Disposable {
     if (this.#exporter === undefined) return;
     const { store, pager } = this.#exporter;
     const saved = {
-      state: save(store.state(), at(this.nowMs), isStopping),
+      state: toSavedState(store.state(), at(this.nowMs), isStopping),
       alert: pager.saved(),
     };
     const text = JSON.stringify(saved);

@@ -11,17 +11,17 @@ import {
   startMailServer,
 } from "../../../lab/smtp.ts";
 import { until } from "../../../lab/until.ts";
-import { readExporterFlags } from "../../../src/config/config.ts";
-import type { Message } from "../../../src/alerting/messages/message.ts";
+import { readExporterConfig } from "../../../src/config/config.ts";
+import type { NotifyMessage } from "../../../src/alerting/messages/message.ts";
 import {
-  connectTransport,
+  createNotifyTransport,
   type SendOptions,
   type SendOutcome,
 } from "../../../src/alerting/delivery/notify-transport.ts";
 import { startNotifyReceiver } from "../../../src/alerting/delivery/notify.ts";
 import { sendMail } from "../../../src/alerting/delivery/smtp.ts";
-import { mail } from "../../../src/alerting/formats/mail.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import { formatMail } from "../../../src/alerting/formats/mail.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import { at } from "../../state/quorum/events.ts";
 import { realDeps } from "./receivers.ts";
@@ -30,7 +30,11 @@ import { lost } from "./views.ts";
 const LOGIN = "ops@example.org:s3cret";
 const LOGIN_IN_URL = "ops%40example.org:s3cret";
 
-const message: Message = { title: "shop", body: "text", priority: "urgent" };
+const message: NotifyMessage = {
+  title: "shop",
+  body: "text",
+  priority: "urgent",
+};
 const authority = await createAuthority();
 const certificate = await authority.issue("localhost", ["DNS:localhost"]);
 const trusting = { tls_config: { ca_file: "ca.pem" } };
@@ -46,11 +50,11 @@ async function send(
     "ca.pem": authority.ca,
     yml: JSON.stringify({ notify: [entry] }),
   });
-  const { notifiers } = await readExporterFlags(
+  const { notifiers } = await readExporterConfig(
     [`--alertmanager.config.file=${folder}/yml`],
     {},
   );
-  return connectTransport(notifiers[0] ?? assert.fail(), realDeps).send(
+  return createNotifyTransport(notifiers[0] ?? assert.fail(), realDeps).send(
     sent,
     options,
   );
@@ -164,7 +168,8 @@ test("a recipient that greylisting has deferred is tried again after a minute", 
   });
   await using later = await startMailServer();
   const targetOf = ({ port }: MailServer) =>
-    notifyUrl.parse(`smtp://localhost:${port}?to=root,busy`) ?? assert.fail();
+    notifyUrlFormat.parse(`smtp://localhost:${port}?to=root,busy`) ??
+    assert.fail();
   let server = busy;
   let nowMs = 0;
   const receiver = startNotifyReceiver(
@@ -273,10 +278,12 @@ test("sending to a mail server that never greets times out, and closes the conne
   const port = await listen(t, (socket) => {
     closed = once(socket.resume(), "close");
   });
-  const target = notifyUrl.parse(`smtp://127.0.0.1:${port}?to=root`);
+  const target = notifyUrlFormat.parse(`smtp://127.0.0.1:${port}?to=root`);
   assert.equal(target?.service, "mail");
   await assert.rejects(
-    sendMail(target, mail(message), realDeps.network, { timeoutMs: 2_000 }),
+    sendMail(target, formatMail(message), realDeps.network, {
+      timeoutMs: 2_000,
+    }),
     /no answer within 2 s: port 465 needs smtps:\/\//,
   );
   await (closed ?? assert.fail());

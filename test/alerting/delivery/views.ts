@@ -1,6 +1,6 @@
 // How a cluster of one node looks to a `--notify.url`, with and without quorum.
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, healthy } from "../../state/quorum/events.ts";
 
 const self = { nodeId: 1, subject: "node/1", name: "node1", isMember: true };
@@ -8,7 +8,7 @@ export const working: ClusterView = {
   clusterName: "shop",
   self,
   nodes: [self],
-  quorum: current(healthy, at(1_000)),
+  quorum: currentQuorumState(healthy, at(1_000)),
   isWorking: true,
   isSteady: true,
   downSinceMs: undefined,

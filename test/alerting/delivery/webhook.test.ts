@@ -9,12 +9,12 @@ import { until } from "../../../lab/until.ts";
 import { alertmanagerFromUrl } from "../../../src/config/receivers/receivers-file.ts";
 import {
   type Config,
-  readExporterFlags,
-  settingsOf,
+  readExporterConfig,
+  loggableSettings,
 } from "../../../src/config/config.ts";
-import { webhookUrl } from "../../../src/config/receivers/webhook-config.ts";
-import { connectAlertmanager } from "../../../src/alerting/delivery/alertmanager-api.ts";
-import { connectEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
+import { webhookUrlFormat } from "../../../src/config/receivers/webhook-config.ts";
+import { createAlertmanagerApi } from "../../../src/alerting/delivery/alertmanager-api.ts";
+import { createReceiverEndpoint } from "../../../src/alerting/delivery/endpoint.ts";
 import {
   startWebhook,
   type Webhook,
@@ -55,8 +55,8 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
     `--web.external-url=${realDeps.generatorUrl()}`,
   ];
   const { url } = await startAlertmanager(network, routes, 9093, flags);
-  const api = connectAlertmanager(
-    connectEndpoint(
+  const api = createAlertmanagerApi(
+    createReceiverEndpoint(
       "alertmanager",
       alertmanagerFromUrl(url) ?? assert.fail(),
       realDeps,
@@ -64,7 +64,7 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
     realDeps,
   );
   const webhook = startWebhook(
-    webhookUrl.parse(ours.url) ?? assert.fail(),
+    webhookUrlFormat.parse(ours.url) ?? assert.fail(),
     realDeps,
   );
   t.after(webhook.close);
@@ -93,7 +93,7 @@ test("a firing and a resolved message equal those of a real Alertmanager in ever
 });
 
 test("a webhook URL with an unescaped slash in its login is refused with the advice to write %2F", () => {
-  const nameOf = (url: string) => webhookUrl.parse(url)?.name;
+  const nameOf = (url: string) => webhookUrlFormat.parse(url)?.name;
   assert.throws(() => nameOf("https://to/ken@example.org/hook"), /%2F/);
   assert.throws(() => nameOf("https://user:12/34@example.org/hook"), /%2F/);
   assert.equal(nameOf("https://to%2Fken@example.org/"), "https://example.org");
@@ -108,7 +108,7 @@ function configOf(
 ): Promise<Config> {
   const path = join(folder, "receivers.yml");
   writeFileSync(path, yaml);
-  return readExporterFlags(
+  return readExporterConfig(
     [`--alertmanager.config.file=${path}`, ...flags],
     {},
   );
@@ -235,7 +235,7 @@ test("receivers are named by their host, and a URL in both flag and file is one 
     `webhooks: [{ url: "${url}" }, { url: "${url}2" }]\nheartbeats: [{ url: "${url}" }]`,
     `--webhook.url=${url}`,
   );
-  const settings = settingsOf(config);
+  const settings = loggableSettings(config);
   assert.deepEqual(settings["webhooks"], [
     "https://push.example",
     "https://push.example (2)",

@@ -3,22 +3,22 @@ import assert from "node:assert/strict";
 import { validateHeaderValue } from "node:http";
 import { test } from "node:test";
 import fc from "fast-check";
-import { discord } from "../../../src/alerting/formats/discord.ts";
-import { gotify } from "../../../src/alerting/formats/gotify.ts";
-import type { Message } from "../../../src/alerting/messages/message.ts";
-import { ntfy } from "../../../src/alerting/formats/ntfy.ts";
-import type { Post } from "../../../src/alerting/formats/post.ts";
-import { slack } from "../../../src/alerting/formats/slack.ts";
-import { telegram } from "../../../src/alerting/formats/telegram.ts";
+import { discordRequest } from "../../../src/alerting/formats/discord.ts";
+import { gotifyRequest } from "../../../src/alerting/formats/gotify.ts";
+import type { NotifyMessage } from "../../../src/alerting/messages/message.ts";
+import { ntfyRequest } from "../../../src/alerting/formats/ntfy.ts";
+import type { PostRequest } from "../../../src/alerting/formats/post.ts";
+import { slackRequest } from "../../../src/alerting/formats/slack.ts";
+import { telegramRequest } from "../../../src/alerting/formats/telegram.ts";
 
 const url = "https://push.example/path";
-const message: Message = {
+const message: NotifyMessage = {
   title: "shop",
   body: "one\ntwo",
   priority: "urgent",
 };
 
-function field({ body }: Post, name: string): unknown {
+function field({ body }: PostRequest, name: string): unknown {
   return (JSON.parse(body) as Record<string, unknown>)[name];
 }
 
@@ -27,10 +27,10 @@ test("each message priority maps to the priority or silent flag of ntfy, Gotify,
     (priority) => {
       const each = { ...message, priority };
       return [
-        ntfy(each, url).headers?.["Priority"],
-        field(gotify(each, url), "priority"),
-        field(discord(each, url), "flags"),
-        field(telegram(each, url), "disable_notification"),
+        ntfyRequest(each, url).headers?.["Priority"],
+        field(gotifyRequest(each, url), "priority"),
+        field(discordRequest(each, url), "flags"),
+        field(telegramRequest(each, url), "disable_notification"),
       ];
     },
   );
@@ -43,18 +43,18 @@ test("each message priority maps to the priority or silent flag of ntfy, Gotify,
 });
 
 test("each usual form of a service's URL is normalized to its API endpoint", () => {
-  assert.equal(ntfy(message, `${url}/?template=alertmanager`).url, url);
+  assert.equal(ntfyRequest(message, `${url}/?template=alertmanager`).url, url);
   assert.equal(
-    discord(message, `${url}?thread_id=1`).url,
+    discordRequest(message, `${url}?thread_id=1`).url,
     `${url}?thread_id=1&wait=true`,
   );
   for (const end of ["", "/", "/message"])
     assert.equal(
-      gotify(message, `${url}${end}?token=A`).url,
+      gotifyRequest(message, `${url}${end}?token=A`).url,
       `${url}/message?token=A`,
     );
   for (const end of ["", "/sendMessage"]) {
-    const post = telegram(
+    const post = telegramRequest(
       message,
       `${url}${end}?chat_id=-1&message_thread_id=7&text=hi`,
     );
@@ -70,20 +70,26 @@ test("Discord webhook URLs are rewritten to API v10, which gives Retry-After in 
   for (const version of ["", "/v6", "/v10"]) {
     const pasted = `${api}${version}/webhooks/1/a`;
     assert.equal(
-      discord(message, pasted).url,
+      discordRequest(message, pasted).url,
       `${api}/v10/webhooks/1/a?wait=true`,
     );
     assert.equal(
-      slack(message, `${pasted}/slack`).url,
+      slackRequest(message, `${pasted}/slack`).url,
       `${api}/v10/webhooks/1/a/slack`,
     );
   }
   const compatible = "https://chat.example/api/webhooks/1/a";
-  assert.equal(discord(message, compatible).url, `${compatible}?wait=true`);
+  assert.equal(
+    discordRequest(message, compatible).url,
+    `${compatible}?wait=true`,
+  );
 });
 
 test("message_thread_id=1, Telegram's topic General, is left out of the request", () => {
-  const post = telegram(message, `${url}?chat_id=-1&message_thread_id=1`);
+  const post = telegramRequest(
+    message,
+    `${url}?chat_id=-1&message_thread_id=1`,
+  );
   assert.equal(field(post, "message_thread_id"), undefined);
 });
 
@@ -92,7 +98,7 @@ test("the JSON for Google Chat and Slack workflows has only the field text", () 
     "https://chat.googleapis.com/v1/spaces/A/messages?key=a&token=b",
     "https://hooks.slack.com/triggers/T1/2/a",
   ]) {
-    const post = slack({ ...message, body: "<users/all> & b" }, pasted);
+    const post = slackRequest({ ...message, body: "<users/all> & b" }, pasted);
     assert.deepEqual(
       [post.url, JSON.parse(post.body)],
       [pasted, { text: "shop\n<\u200busers/all> & b" }],
@@ -103,27 +109,27 @@ test("the JSON for Google Chat and Slack workflows has only the field text", () 
 test("a node name in a chat message cannot mention anybody or act as markup", () => {
   const named = { ...message, body: "@everyone <!channel> a_b_ & ü" };
   assert.equal(
-    field(slack(named, url), "text"),
+    field(slackRequest(named, url), "text"),
     "shop\n@\u200beveryone &lt;!channel&gt; a_b_ &amp; ü",
   );
-  assert.equal(field(slack(named, url), "mrkdwn"), false);
+  assert.equal(field(slackRequest(named, url), "mrkdwn"), false);
   assert.equal(
-    field(discord(named, url), "content"),
+    field(discordRequest(named, url), "content"),
     "**shop**\n@everyone \\<!channel\\> a\\_b\\_ & ü",
   );
-  assert.deepEqual(field(discord(named, url), "allowed_mentions"), {
+  assert.deepEqual(field(discordRequest(named, url), "allowed_mentions"), {
     parse: [],
   });
   assert.equal(
-    field(telegram(named, url), "text"),
+    field(telegramRequest(named, url), "text"),
     "shop\n@\u200beveryone <!channel> a_b_ & ü",
   );
-  assert.equal(field(telegram(named, url), "parse_mode"), undefined);
+  assert.equal(field(telegramRequest(named, url), "parse_mode"), undefined);
 });
 
 test("a non-ASCII title is sent to ntfy in RFC 2047 encoding", () => {
   assert.equal(
-    ntfy({ ...message, title: "🇩🇪" }, url).headers?.["Title"],
+    ntfyRequest({ ...message, title: "🇩🇪" }, url).headers?.["Title"],
     "=?UTF-8?B?8J+HqfCfh6o=?=",
   );
 });
@@ -139,13 +145,19 @@ test("any title and body are cut to each service's limit without splitting a cha
     .map(([part, count]) => part.repeat(count));
   const fits = fc.property(text, text, (title, body) => {
     const long = { ...message, title, body, link: url };
-    validateHeaderValue("Title", ntfy(long, url).headers?.["Title"] ?? "");
-    assert.ok(Buffer.byteLength(ntfy(long, url).body) < 4_096);
-    assert.doesNotMatch(String(field(gotify(long, url), "title")), /[\r\n]/);
+    validateHeaderValue(
+      "Title",
+      ntfyRequest(long, url).headers?.["Title"] ?? "",
+    );
+    assert.ok(Buffer.byteLength(ntfyRequest(long, url).body) < 4_096);
+    assert.doesNotMatch(
+      String(field(gotifyRequest(long, url), "title")),
+      /[\r\n]/,
+    );
     for (const [sent, limit] of [
-      [field(slack(long, url), "text"), 40_000],
-      [field(discord(long, url), "content"), 2_000],
-      [field(telegram(long, url), "text"), 4_096],
+      [field(slackRequest(long, url), "text"), 40_000],
+      [field(discordRequest(long, url), "content"), 2_000],
+      [field(telegramRequest(long, url), "text"), 4_096],
     ] as const) {
       assert.ok(String(sent).length <= limit);
       assert.doesNotMatch(String(sent), /\p{Cs}/u);

@@ -22,35 +22,39 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     says: /Still missing: node1\.\nRun/,
   },
-  "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership": {
-    history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
-    says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,
-  },
-  "the reported duration of a second hang counts from its start, not from its page": {
-    history: historyOf(
-      3,
-      ["freeze corosync", [1, 2, 3], 60, 660],
-      ["freeze corosync", [1, 2, 3], 690, 1_290],
-    ),
-    says: /2 times \(20 min in all\)/,
-  },
-  "a node that is cut off and then stopped is reported as having had no quorum": {
-    history: historyOf(
-      3,
-      ["cut", [3], 60, 400],
-      ["stop corosync", [3], 200, 500],
-    ),
-    route: "nowhere",
-    says: /^node3 had no quorum\.$/m,
-  },
-  "a node's absence is reported without a duration if no exporter saw it begin": {
-    history: historyOf(
-      3,
-      ["stop exporter", [1, 2], 30, 400],
-      ["reboot", [3], 60, 1_300],
-    ),
-    says: /^node3 was away\.$/m,
-  },
+  "a freeze of corosync on all nodes is reported as no working corosync, not as stuck membership":
+    {
+      history: historyOf(3, ["freeze corosync", [1, 2, 3], 60, 480]),
+      says: /^node1, node2 and node3 had no working corosync for 7 min\.$/m,
+    },
+  "the reported duration of a second hang counts from its start, not from its page":
+    {
+      history: historyOf(
+        3,
+        ["freeze corosync", [1, 2, 3], 60, 660],
+        ["freeze corosync", [1, 2, 3], 690, 1_290],
+      ),
+      says: /2 times \(20 min in all\)/,
+    },
+  "a node that is cut off and then stopped is reported as having had no quorum":
+    {
+      history: historyOf(
+        3,
+        ["cut", [3], 60, 400],
+        ["stop corosync", [3], 200, 500],
+      ),
+      route: "nowhere",
+      says: /^node3 had no quorum\.$/m,
+    },
+  "a node's absence is reported without a duration if no exporter saw it begin":
+    {
+      history: historyOf(
+        3,
+        ["stop exporter", [1, 2], 30, 400],
+        ["reboot", [3], 60, 1_300],
+      ),
+      says: /^node3 was away\.$/m,
+    },
   "a corosync that resumes after a freeze does not shorten the reported absence of a node that failed meanwhile":
     {
       history: historyOf(

@@ -1,18 +1,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { MessageLog, Topic } from "../../../src/api/messages.ts";
+import type { MessageLog, MessageTopic } from "../../../src/api/messages.ts";
 import { restorePager } from "../../../src/alerting/delivery/saved.ts";
 import { dueMessage } from "../../../src/alerting/messages/due.ts";
 import {
-  emptyLog,
+  emptyMessageLog,
   recordDelivered,
-  updateLog,
+  updateMessageLog,
 } from "../../../src/alerting/messages/log.ts";
-import { noOnsets } from "../../../src/alerting/messages/onsets.ts";
-import { restoreLog, saveLog } from "../../../src/alerting/messages/saved.ts";
+import { noFailureStartTimes } from "../../../src/alerting/messages/onsets.ts";
+import {
+  restoreMessageLog,
+  saveMessageLog,
+} from "../../../src/alerting/messages/saved.ts";
 import type { ClusterView } from "../../../src/alerting/messages/view.ts";
 import type { Warning } from "../../../src/alerting/messages/warnings.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { at, healthy as healthyState } from "../../state/quorum/events.ts";
 import { working } from "../delivery/views.ts";
 
@@ -41,11 +44,11 @@ const deadLink: Warning = {
 /** Delivers what is due. */
 function step(
   before: MessageLog,
-  topic: Topic,
+  topic: MessageTopic,
   view: ClusterView,
   nowMs: number,
 ) {
-  const log = updateLog(before, view, noOnsets, nowMs);
+  const log = updateMessageLog(before, view, noFailureStartTimes, nowMs);
   const message = dueMessage(topic, {
     view,
     log,
@@ -62,19 +65,19 @@ function step(
 
 function restorePhone(saved: unknown, nowMs: number): MessageLog {
   const { records } = restorePager(saved, { isStale: false }, at(nowMs));
-  return restoreLog(records.messages["phone"], at(nowMs));
+  return restoreMessageLog(records.messages["phone"], at(nowMs));
 }
 
 function restart(log: MessageLog, savedMs: number, nowMs: number): MessageLog {
   const json = JSON.stringify({
-    messages: { phone: saveLog(log, at(savedMs)) },
+    messages: { phone: saveMessageLog(log, at(savedMs)) },
   });
   return restorePhone(JSON.parse(json), nowMs);
 }
 
 test("an early warning is sent after 10 minutes, and then once a day, however often the exporter restarts", () => {
   const times: number[] = [];
-  let log = emptyLog;
+  let log = emptyMessageLog;
   for (let ms = 0; ms < 2 * DAY; ms += 5 * MINUTE) {
     const next = step(log, "warning", healthy, ms);
     if (next.text) times.push(ms);
@@ -84,7 +87,7 @@ test("an early warning is sent after 10 minutes, and then once a day, however of
 });
 
 test("an outage message is sent again if the exporter was down for 2 minutes or its clock went back, but not after 20 s", () => {
-  const { log } = step(emptyLog, "outage", crashed, 0);
+  const { log } = step(emptyMessageLog, "outage", crashed, 0);
   const isRepeatedAt = (ms: number) =>
     step(restart(log, 0, ms), "outage", crashed, ms).text !== undefined;
   assert.deepEqual([20_000, 2 * MINUTE, -MINUTE].map(isRepeatedAt), [
@@ -102,7 +105,7 @@ test("a journal without messages, or with damaged ones, starts an empty log", ()
     { messages: 1 },
     { messages: { phone: damaged } },
   ])
-    assert.deepEqual(restorePhone(saved, 0), emptyLog);
+    assert.deepEqual(restorePhone(saved, 0), emptyMessageLog);
 });
 
 test("a line break in a cluster or node name does not add a line to the message", () => {
@@ -112,7 +115,7 @@ test("a line break in a cluster or node name does not add a line to the message"
     self: { ...self, name: "a\nAll clear" },
   };
   const { title, body } =
-    step(emptyLog, "outage", view, 0).text ?? assert.fail();
+    step(emptyMessageLog, "outage", view, 0).text ?? assert.fail();
   assert.match(title, /^büro.*All clear: /);
   assert.doesNotMatch(body, /^All clear/m);
 });
@@ -142,7 +145,7 @@ test("an outage that version 0.3.0 has announced is not announced again", () => 
 });
 
 test("without a node list, a node that corosync no longer lists gets no all-clear while its vote is still expected", () => {
-  const quorum = current(healthyState, at(1_000)) ?? assert.fail();
+  const quorum = currentQuorumState(healthyState, at(1_000)) ?? assert.fail();
   const vanished = {
     subject: "node/3",
     name: "node3",
@@ -150,7 +153,7 @@ test("without a node list, a node that corosync no longer lists gets no all-clea
     firingSinceMs: 0,
   } as const;
   const { log } = step(
-    emptyLog,
+    emptyMessageLog,
     "fault",
     { ...healthy, quorum, symptoms: [vanished] },
     0,

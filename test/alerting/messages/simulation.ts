@@ -1,8 +1,11 @@
 // Adds a `--notify.url` to the simulated histories, and lets the exporters ask each other.
 import assert from "node:assert/strict";
 import * as v from "valibot";
-import { type Report, reportsSchema } from "../../../src/api/messages.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import {
+  type ReceiverReport,
+  receiverReportsSchema,
+} from "../../../src/api/messages.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import type { HttpRequest } from "../../../src/net/client.ts";
 import type { History } from "../../histories/history.ts";
 import { play } from "../../histories/play.ts";
@@ -55,7 +58,9 @@ const config = {
   alertmanagers: [],
   webhooks: [],
   heartbeats: [],
-  notifiers: [notifyUrl.parse(`ntfy+http://${PHONE}/topic`) ?? assert.fail()],
+  notifiers: [
+    notifyUrlFormat.parse(`ntfy+http://${PHONE}/topic`) ?? assert.fail(),
+  ],
   externalLabels: {},
 };
 
@@ -101,7 +106,7 @@ async function ask(
   route: Route,
   from: number,
   to: number,
-): Promise<readonly Report[]> {
+): Promise<readonly ReceiverReport[]> {
   const travel = () =>
     new Promise((resolve) => setTimeout(resolve, ONE_WAY_MS));
   await travel();
@@ -112,5 +117,5 @@ async function ask(
   const reports = isReached ? exporterOf(to)?.pager.reports() : undefined;
   if (reports === undefined) return new Promise(() => undefined);
   await travel();
-  return v.parse(reportsSchema, reports);
+  return v.parse(receiverReportsSchema, reports);
 }

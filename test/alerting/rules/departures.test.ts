@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  followDepartures,
+  updateDepartures,
   noDepartures,
 } from "../../../src/alerting/rules/departures.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
@@ -24,7 +24,7 @@ function vanishedAfter(events: readonly CorosyncEvent[]): readonly number[] {
     [...events, ...membership(2_400, [1, 2])],
     healthy,
   );
-  return followDepartures(noDepartures, changes, state).vanished.map(
+  return updateDepartures(noDepartures, changes, state).vanished.map(
     ({ nodeId }) => nodeId,
   );
 }
@@ -42,9 +42,9 @@ test("nodes that a poll shows as gone are reported only when corosync has declar
     [poll(1_500, [1, 2, 3]), poll(1_600, [1, 2, 3]), ...loss, poll(2_300, [1])],
     healthy,
   );
-  const early = followDepartures(noDepartures, polled.changes, polled.state);
+  const early = updateDepartures(noDepartures, polled.changes, polled.state);
   assert.deepEqual(early.vanished, []);
   const { changes, state } = run(membership(2_400, [1]), polled.state);
-  const { vanished } = followDepartures(early.departures, changes, state);
+  const { vanished } = updateDepartures(early.departures, changes, state);
   assert.deepEqual([vanished.length, state.known.quorate], [2, false]);
 });

@@ -1,7 +1,7 @@
-import type { Explainer } from "../../../src/alerting/rules/explainer.ts";
+import type { CauseExplainer } from "../../../src/alerting/rules/explainer.ts";
 
 /** As on a node whose journal is empty. */
-export const knowsNoCause: Explainer = {
+export const knowsNoCause: CauseExplainer = {
   whyMissing: () => [],
   whyReset: () => [],
 };

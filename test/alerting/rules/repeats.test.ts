@@ -2,17 +2,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   addUnconfirmedAttempt,
-  nextRepeatMs,
-  type Urgency,
+  nextResendTimeMs,
+  type MessageUrgency,
 } from "../../../src/alerting/rules/repeats.ts";
 
 /** The pauses in seconds between up to eight attempts, none of which is confirmed. */
-function pausesOf(urgency: Urgency): readonly number[] {
-  assert.ok(nextRepeatMs(undefined, urgency) <= 0);
+function pausesOf(urgency: MessageUrgency): readonly number[] {
+  assert.ok(nextResendTimeMs(undefined, urgency) <= 0);
   const pauses: number[] = [];
   let last = addUnconfirmedAttempt(undefined, urgency, 0);
   while (last !== undefined && pauses.length < 7) {
-    const nextMs = nextRepeatMs(last, urgency);
+    const nextMs = nextResendTimeMs(last, urgency);
     pauses.push((nextMs - last.atMs) / 1_000);
     last = addUnconfirmedAttempt(last, urgency, nextMs);
   }

@@ -1,10 +1,10 @@
 // Planned steps that are seconds apart are no failure.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { viewOf } from "../../../src/alerting/messages/view.ts";
-import { routeOf } from "../../../src/alerting/rules/routes.ts";
+import { buildClusterView } from "../../../src/alerting/messages/view.ts";
+import { routeOfAlert } from "../../../src/alerting/rules/routes.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import {
   disconnected,
@@ -30,13 +30,13 @@ function startNode({ hasQdevice }: { readonly hasQdevice: boolean }) {
     evaluation: node.evaluation,
     restart: node.saveAndRestoreAlerts,
     symptoms() {
-      const view = viewOf({
+      const view = buildClusterView({
         ...node.evaluation(),
         externalLabels: {},
         changes: [],
         state: node.state(),
         now: node.now(),
-        quorum: current(node.state(), node.now()),
+        quorum: currentQuorumState(node.state(), node.now()),
       });
       return view?.symptoms.map(({ name, kind }) => `${name} ${kind}`);
     },
@@ -97,7 +97,7 @@ test("a quorum loss after corosync-qdevice stops goes to all receivers if corosy
     "CorosyncQuorumLost",
   ]);
   const { alerts, routes } = node.evaluation();
-  const route = routeOf(alerts[0] ?? assert.fail(), routes);
+  const route = routeOfAlert(alerts[0] ?? assert.fail(), routes);
   assert.ok(route.toAlertmanagers && route.toWebhooks);
 });
 

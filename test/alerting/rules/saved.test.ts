@@ -4,8 +4,8 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { Alert } from "../../../src/alerting/rules/alert.ts";
 import {
-  type Evaluation,
-  evaluate,
+  type AlertEvaluation,
+  evaluateAlerts,
 } from "../../../src/alerting/rules/evaluation.ts";
 import {
   mergeEvaluations,
@@ -43,17 +43,17 @@ function released(alertname: string, fields: object) {
   };
 }
 
-function restore(saved: unknown): Evaluation {
+function restore(saved: unknown): AlertEvaluation {
   return restorePager(saved, { isStale: false }, at(NOW_MS)).evaluation;
 }
 
 function after(
-  evaluation: Evaluation,
+  evaluation: AlertEvaluation,
   members: readonly number[],
   ms = NOW_MS,
-): Evaluation {
+): AlertEvaluation {
   const { state } = run([...membership(ms, members), cmap(ms)], healthy);
-  return evaluate(evaluation, {
+  return evaluateAlerts(evaluation, {
     changes: [],
     state,
     now: at(ms),
@@ -63,7 +63,7 @@ function after(
   }).evaluation;
 }
 
-function firing({ alerts }: Evaluation): readonly Alert[] {
+function firing({ alerts }: AlertEvaluation): readonly Alert[] {
   return alerts.filter(({ phase }) => phase.kind === "firing");
 }
 

@@ -3,23 +3,23 @@ import assert from "node:assert/strict";
 import {
   type Alert,
   isOpen,
-  keyOf,
+  alertKey,
 } from "../../../src/alerting/rules/alert.ts";
 import {
-  evaluate,
-  markAccepted,
-  noAlerts,
+  evaluateAlerts,
+  markAlertAccepted,
+  emptyEvaluation,
 } from "../../../src/alerting/rules/evaluation.ts";
-import { routeOf } from "../../../src/alerting/rules/routes.ts";
+import { routeOfAlert } from "../../../src/alerting/rules/routes.ts";
 import {
   restoreEvaluation,
   saveEvaluation,
 } from "../../../src/alerting/rules/saved.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
-import { apply } from "../../../src/state/quorum/apply.ts";
+import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { resume } from "../../../src/state/quorum/state.ts";
+import { resumeFromSavedState } from "../../../src/state/quorum/state.ts";
 import {
   at,
   cmap,
@@ -47,7 +47,7 @@ interface Setup {
   /** Flags of votequorum that all nodes have. */
   readonly flags?: number;
   readonly settings?: Partial<ClusterConfig>;
-  readonly facts?: Partial<Parameters<typeof evaluate>[1]>;
+  readonly facts?: Partial<Parameters<typeof evaluateAlerts>[1]>;
 }
 
 /** The node is healthy at first, and the time is 08:00:00 UTC. */
@@ -58,11 +58,11 @@ export function scriptedNode(initial: Setup = {}) {
   let members: readonly number[] = ALL;
   let corosync: "running" | "stopped" | "crashed" | "frozen" = "running";
   let state = started(0);
-  let evaluation = noAlerts;
+  let evaluation = emptyEvaluation;
   const resolvedKeys: string[] = [];
 
   function update(changes: readonly Change[]): void {
-    const result = evaluate(evaluation, {
+    const result = evaluateAlerts(evaluation, {
       externalLabels: {},
       hasAlertmanagers: true,
       explainer: knowsNoCause,
@@ -72,14 +72,14 @@ export function scriptedNode(initial: Setup = {}) {
       now: at(ms),
     });
     ({ evaluation } = result);
-    resolvedKeys.push(...result.resolved.map(keyOf));
+    resolvedKeys.push(...result.resolved.map(alertKey));
   }
 
   /** Moves the clock to each event. @param isTokenLost for the nodes that leave in these events */
   function play(events: readonly CorosyncEvent[], isTokenLost = false): void {
     for (const event of events) {
       ms = Math.max(ms, event.at.monotonicMs);
-      const applied = apply(state, event);
+      const applied = applyCorosyncEvent(state, event);
       ({ state } = applied);
       update(
         applied.changes.map((change) =>
@@ -135,7 +135,10 @@ export function scriptedNode(initial: Setup = {}) {
   }
 
   function startExporter(bootId: string, wasStopped: boolean): void {
-    const resumed = resume(started(ms, bootId), saved(state, ms, wasStopped));
+    const resumed = resumeFromSavedState(
+      started(ms, bootId),
+      saved(state, ms, wasStopped),
+    );
     ({ state } = resumed);
     saveAndRestoreAlerts();
     update(resumed.changes);
@@ -143,7 +146,7 @@ export function scriptedNode(initial: Setup = {}) {
 
   function alert(key: string): Alert {
     return (
-      evaluation.alerts.find((each) => keyOf(each) === key) ??
+      evaluation.alerts.find((each) => alertKey(each) === key) ??
       assert.fail(`no ${key}`)
     );
   }
@@ -187,7 +190,7 @@ export function scriptedNode(initial: Setup = {}) {
     },
     /** As if an Alertmanager had accepted the alert. */
     accept(key: string): void {
-      evaluation = markAccepted(
+      evaluation = markAlertAccepted(
         evaluation,
         key,
         alert(key).text?.labels ?? assert.fail(),
@@ -198,10 +201,10 @@ export function scriptedNode(initial: Setup = {}) {
     now: () => at(ms),
     state: () => state,
     evaluation: () => evaluation,
-    open: () => evaluation.alerts.filter(isOpen).map(keyOf),
+    open: () => evaluation.alerts.filter(isOpen).map(alertKey),
     phase: (key: string) => alert(key).phase.kind,
     description: (key: string) =>
       alert(key).text?.annotations.description ?? "",
-    route: (key: string) => routeOf(alert(key), evaluation.routes),
+    route: (key: string) => routeOfAlert(alert(key), evaluation.routes),
   };
 }

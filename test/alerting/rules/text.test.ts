@@ -4,11 +4,11 @@ import { test } from "node:test";
 import { idleAlert } from "../../../src/alerting/rules/alert.ts";
 import {
   nodeLabels,
-  repeatedFailures,
-  testText,
-  textOf,
+  corosyncFlappingSentences,
+  testAlertText,
+  alertText,
 } from "../../../src/alerting/rules/text.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import {
   at,
   cmap,
@@ -41,13 +41,13 @@ test("a missing node that has no name is listed with its addresses", () => {
   const now = at(1300);
   const facts = {
     state,
-    quorum: current(state, now),
+    quorum: currentQuorumState(state, now),
     now,
     explainer: knowsNoCause,
     externalLabels: {},
   };
   const alert = idleAlert({ name: "CorosyncQuorumLost", peers: [] }, now);
-  const text = textOf({ ...alert, phase: { kind: "firing" } }, facts);
+  const text = alertText({ ...alert, phase: { kind: "firing" } }, facts);
   assert.match(
     text?.annotations.description ?? "",
     /Missing: 3 \(10\.0\.0\.3 10\.0\.1\.3\)\./,
@@ -84,7 +84,7 @@ test("an alert has the labels of its node, which external labels do not replace,
     severity: "critical",
   });
   assert.equal(annotations.local_runbook_url, `http://node1/runbooks/${LOSS}`);
-  const tried = testText(common, "critical");
+  const tried = testAlertText(common, "critical");
   assert.deepEqual(tried.labels, { ...labels, alertname: "CorosyncTestAlert" });
   assert.match(tried.annotations.description, /node1 .* No action is needed/);
 });
@@ -125,7 +125,7 @@ test("a page says if corosync has crashed, hangs, was stopped since, or keeps fa
     node.setCorosync(condition);
     assert.match(node.description(LOSS), expected);
   }
-  assert.match(repeatedFailures(3).join(), /3 times in a row/);
+  assert.match(corosyncFlappingSentences(3).join(), /3 times in a row/);
 });
 
 test("the alert for stuck membership names the start of the sync, and says 'no longer stuck' only while corosync answers", () => {

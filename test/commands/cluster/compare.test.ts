@@ -5,9 +5,9 @@ import { healthOf, healthSummary } from "../../../src/api/health.ts";
 import type { StatusDocument, StatusNode } from "../../../src/api/status.ts";
 import {
   conclusionText,
-  explainMissingViews,
+  explainUnreadableCorosync,
 } from "../../../src/commands/cluster/compare.ts";
-import { findingNotes } from "../../../src/commands/cluster/findings.ts";
+import { formatFindingNotes } from "../../../src/commands/cluster/findings.ts";
 import { compareViews } from "../../../src/commands/cluster/compare-views.ts";
 import {
   clusterOf,
@@ -241,7 +241,7 @@ test("if no exporter can read corosync, the cluster's health is UNKNOWN, and eac
   );
   assert.match(compareViews([], seenBy(1)).headline, /does not know the nodes/);
   assert.deepEqual(
-    explainMissingViews(
+    explainUnreadableCorosync(
       clusterOf((id) => (id < 3 ? withoutCorosync(id) : seenBy(id))),
     ),
     ["On pve1, pve2: corosync is not running."],
@@ -405,7 +405,7 @@ test("the same finding on several nodes is one note, and no advice is given twic
     found("pve3", "Link 1 is bad."),
   ];
   assert.deepEqual(
-    findingNotes(findings, ["2 partitions.", "Check the switch."]),
+    formatFindingNotes(findings, ["2 partitions.", "Check the switch."]),
     [
       "On pve1, pve2: Link 0 is bad. Check the cable.",
       "On pve3: Link 1 is bad.",

@@ -6,7 +6,7 @@ import { namedNodes } from "../../../src/api/node-names.ts";
 import type { StatusNode } from "../../../src/api/status.ts";
 import {
   okToStop,
-  stopAnswers,
+  answerByVerdictCode,
   stopWarnings,
 } from "../../../src/commands/cluster/ok-to-stop.ts";
 import { statusIn } from "../../state/health/situations.ts";
@@ -35,7 +35,7 @@ function ask(
     };
   });
   const { code, reason, advice = "" } = okToStop(reports, asked.split(" "));
-  return `${stopAnswers[code]}: ${reason} ${advice}`;
+  return `${answerByVerdictCode[code]}: ${reason} ${advice}`;
 }
 
 test("a member whose exporter does not answer may have failed, so its vote does not count for a yes", () => {
@@ -301,7 +301,7 @@ test("ok-to-stop uses the two_node setting of the node that remains", () => {
 
 test("the manual lists every verdict code of ok-to-stop with its answer", () => {
   const manual = readFileSync("docs/operate/maintenance.md", "utf8");
-  for (const [code, answer] of Object.entries(stopAnswers)) {
+  for (const [code, answer] of Object.entries(answerByVerdictCode)) {
     assert.match(manual, new RegExp(`^\\| \`${answer}\` .*\`${code}\``, "m"));
   }
 });

@@ -4,26 +4,29 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { ReceiverStatus } from "../../../src/api/status.ts";
 import { checkBonds } from "../../../src/commands/doctor/bonds.ts";
-import type { Check } from "../../../src/commands/doctor/check.ts";
+import type { CheckResult } from "../../../src/commands/doctor/check.ts";
 import { COROSYNC_CONF } from "../../../src/commands/doctor/corosync-conf.ts";
 import {
   checkConfigVersion,
   checkCorosyncStart,
   checkNodeList,
 } from "../../../src/commands/doctor/corosync.ts";
-import { checkDesign } from "../../../src/commands/doctor/design.ts";
+import { checkClusterDesign } from "../../../src/commands/doctor/design.ts";
 import {
   checkQuorum,
   checkReceivers,
 } from "../../../src/commands/doctor/exporter.ts";
-import { type Host, thisHost } from "../../../src/commands/doctor/host.ts";
+import {
+  type HostAccess,
+  createHostAccess,
+} from "../../../src/commands/doctor/host.ts";
 import { checkRingAddresses } from "../../../src/commands/doctor/ring-addresses.ts";
 import {
   checkServiceFiles,
   checkServiceStart,
 } from "../../../src/commands/doctor/service.ts";
 import { checkWatchdogs } from "../../../src/commands/doctor/watchdogs.ts";
-import { RELOAD_REFUSED } from "../../../src/state/health/quorum-findings.ts";
+import { RELOAD_REFUSED_MESSAGE } from "../../../src/state/health/quorum-findings.ts";
 import { folderOf } from "../../service/http/serve.ts";
 import {
   clusterOf,
@@ -37,7 +40,7 @@ import {
 type Texts = Readonly<Record<string, string>>;
 
 /** pve1, with only these files and host names. */
-function hostWith(files: Texts, names: Texts = {}): Host {
+function hostWith(files: Texts, names: Texts = {}): HostAccess {
   return {
     env: {},
     name: "pve1.example.org",
@@ -57,17 +60,17 @@ function hostWith(files: Texts, names: Texts = {}): Host {
 }
 
 /** Returns a host that runs these shell scripts, given by name, in place of the real programs. */
-function withTools(t: TestContext, host: Host, tools: Texts): Host {
+function withTools(t: TestContext, host: HostAccess, tools: Texts): HostAccess {
   const folder = folderOf(t);
   for (const [name, script] of Object.entries(tools)) {
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, {
       mode: 0o755,
     });
   }
-  return { ...host, run: thisHost({ PATH: folder }).run };
+  return { ...host, run: createHostAccess({ PATH: folder }).run };
 }
 
-function textOf(checks: readonly Check[]): string {
+function textOf(checks: readonly CheckResult[]): string {
   return checks.map(({ outcome, text }) => `${outcome}: ${text}`).join("\n");
 }
 
@@ -91,9 +94,10 @@ test("risky settings such as duplicate node names, a single link or an even numb
       causes: ["corosync.conf lists 4 votes, but sets expected_votes: 2."],
     },
   );
-  const lines = textOf([...checkQuorum(status), ...checkDesign(status)]).split(
-    "\n",
-  );
+  const lines = textOf([
+    ...checkQuorum(status),
+    ...checkClusterDesign(status),
+  ]).split("\n");
   const expected = [
     /^passed/,
     /^warning.*expected_votes: 2/,
@@ -108,7 +112,7 @@ test("risky settings such as duplicate node names, a single link or an even numb
 });
 
 test("doctor fails if corosync refused its last reload, even when an exporter of version 0.1.0 reports that", () => {
-  const status = withQuorum(seenBy(1), { causes: [RELOAD_REFUSED] });
+  const status = withQuorum(seenBy(1), { causes: [RELOAD_REFUSED_MESSAGE] });
   assert.match(
     textOf(checkQuorum(status)),
     /^failed: .*refused the last reload/m,
@@ -166,7 +170,7 @@ test("token + consensus is checked against the watchdog on Proxmox VE only", asy
 });
 
 test("a /etc/pve that does not answer is a warning", async () => {
-  const host: Host = {
+  const host: HostAccess = {
     ...hostWith({}),
     read: () => Promise.resolve({ state: "timeout", text: "" }),
   };
@@ -179,7 +183,9 @@ test("a /etc/pve that does not answer is a warning", async () => {
 test("doctor warns if corosync runs without authentication, but not if the exporter does not report that setting", () => {
   const checked = (totem: { authenticated?: boolean }) =>
     textOf(
-      checkDesign(withConfig(seenBy(1), { totem: { ...TOTEM, ...totem } })),
+      checkClusterDesign(
+        withConfig(seenBy(1), { totem: { ...TOTEM, ...totem } }),
+      ),
     );
   assert.match(
     checked({ authenticated: false }),
@@ -209,7 +215,7 @@ test("doctor warns of a risky bond mode below the ring's VLAN and bridge, and no
       { ifname: "vmbr0.7", link: "vmbr0", addr_info: [{ local: "10.0.0.1" }] },
     ];
     const output = JSON.stringify(devices);
-    const host: Host = {
+    const host: HostAccess = {
       ...hostWith({}),
       run: () => Promise.resolve({ state: "succeeded", output }),
     };

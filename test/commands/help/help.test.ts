@@ -2,26 +2,29 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { readCommandLine } from "../../../src/config/flags/command-line.ts";
-import { readExporterFlags } from "../../../src/config/config.ts";
+import { readExporterConfig } from "../../../src/config/config.ts";
 import {
   commandNames,
   flagTable,
   type ProgramMode,
 } from "../../../src/config/flags/flag-table.ts";
 import { manPage } from "../../../src/commands/help/man.ts";
-import { commandHelp, overview } from "../../../src/commands/help/terminal.ts";
+import {
+  commandHelp,
+  overviewHelp,
+} from "../../../src/commands/help/terminal.ts";
 import { topics } from "../../../src/commands/help/topics.ts";
 
 test("--help fits into a terminal of 80 x 40 characters and shows the actual defaults", async () => {
-  const lines = overview().split("\n");
+  const lines = overviewHelp().split("\n");
   assert.ok(lines.length <= 40, `${lines.length} lines`);
   for (const line of lines) assert.ok(line.length <= 80, line);
-  const defaults = overview().matchAll(/^ +(--\S+=[^A-Z\s]+) /gm);
+  const defaults = overviewHelp().matchAll(/^ +(--\S+=[^A-Z\s]+) /gm);
   const argv = [...defaults].map(([, flag = ""]) => flag);
   assert.ok(argv.length >= 6);
   assert.deepEqual(
-    await readExporterFlags(argv, {}),
-    await readExporterFlags([], {}),
+    await readExporterConfig(argv, {}),
+    await readExporterConfig([], {}),
   );
 });
 
@@ -79,7 +82,7 @@ test("--help, command reference and man page list the same flags for each comman
   const man = manPage("1.2.3").replaceAll("\\-", "-");
   for (const mode of ["exporter", ...commandNames] as const) {
     const isExporter = mode === "exporter";
-    const help = isExporter ? overview() : commandHelp(mode);
+    const help = isExporter ? overviewHelp() : commandHelp(mode);
     const inHelp = flagsIn(help, /^ {2}(--[\w.-]+)/gm).filter(
       (flag) => !/^--(help|version)/.test(flag),
     );

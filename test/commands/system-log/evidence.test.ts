@@ -6,7 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { readEvidence } from "../../../src/commands/system-log/evidence.ts";
-import { type RunTool, toolRunner } from "../../../src/commands/subprocess.ts";
+import {
+  type RunTool,
+  createToolRunner,
+} from "../../../src/commands/subprocess.ts";
 import type {
   EvidenceQuery,
   LogReport,
@@ -105,7 +108,10 @@ function read(
       stdio: "pipe",
     },
   );
-  const run = toolRunner({ ...process.env, SYSTEMD_COLORS: "1" }, 120_000);
+  const run = createToolRunner(
+    { ...process.env, SYSTEMD_COLORS: "1" },
+    120_000,
+  );
   const outputs: Readonly<Record<string, string>> = {
     id: `${HACLUSTER_UID}\n`,
     ip: JSON.stringify(INTERFACES),
@@ -194,39 +200,45 @@ test(
   },
 );
 
-test("each fencing of a node is reported with the reason that was logged for it", needs("journal-remote"), async () => {
-  const log = [
-    STOP_FAILED,
-    planned("web failed there"),
-    fenced(),
-    LEFT,
-    fenced(),
-    LEFT,
-    fenced({ client: "stonith_admin.8@node1" }),
-    fenced({ client: "stonith-api.8@node1" }),
-    planned("fencing was requested"),
-    fenced(),
-    planned("peer process is no longer available"),
-    fenced(),
-    from(
-      "pacemaker-fenced",
-      " notice: Self-fencing (reboot) by node2 for pacemaker-controld.77 assumed complete",
-    ),
-    fenced(),
-  ];
-  assert.deepEqual(
-    await messages(log.map((entry, index) => ({ ...entry, ...at(index + 1) }))),
-    [
-      "node2 was fenced by node3 because resource web failed there.",
-      "node2 was fenced by node3 because it had left the cluster.",
-      "node2 was fenced by node3 because a person or a script on node1 requested it.",
-      "node2 was fenced by node3 at the request of stonith-api on node1.",
-      "node2 was fenced by node3 because a person or a script requested it.",
-      "node2 was fenced by node3 (peer process is no longer available).",
-      "node2 is assumed to have been reset by its watchdog.",
-    ],
-  );
-});
+test(
+  "each fencing of a node is reported with the reason that was logged for it",
+  needs("journal-remote"),
+  async () => {
+    const log = [
+      STOP_FAILED,
+      planned("web failed there"),
+      fenced(),
+      LEFT,
+      fenced(),
+      LEFT,
+      fenced({ client: "stonith_admin.8@node1" }),
+      fenced({ client: "stonith-api.8@node1" }),
+      planned("fencing was requested"),
+      fenced(),
+      planned("peer process is no longer available"),
+      fenced(),
+      from(
+        "pacemaker-fenced",
+        " notice: Self-fencing (reboot) by node2 for pacemaker-controld.77 assumed complete",
+      ),
+      fenced(),
+    ];
+    assert.deepEqual(
+      await messages(
+        log.map((entry, index) => ({ ...entry, ...at(index + 1) })),
+      ),
+      [
+        "node2 was fenced by node3 because resource web failed there.",
+        "node2 was fenced by node3 because it had left the cluster.",
+        "node2 was fenced by node3 because a person or a script on node1 requested it.",
+        "node2 was fenced by node3 at the request of stonith-api on node1.",
+        "node2 was fenced by node3 because a person or a script requested it.",
+        "node2 was fenced by node3 (peer process is no longer available).",
+        "node2 is assumed to have been reset by its watchdog.",
+      ],
+    );
+  },
+);
 
 test(
   "planned or failed fencing, unfencing, and entries about other nodes or times are not evidence",
@@ -524,7 +536,7 @@ test(
   "a host without journald is reported in one line",
   needs("journal-remote"),
   async () => {
-    const run = toolRunner(process.env, 120_000);
+    const run = createToolRunner(process.env, 120_000);
     const empty = `--directory=${mkdtempSync(join(folder, "empty-"))}`;
     const { notes } = await readEvidence(QUERY, {}, (name, args) =>
       run(name, name === "journalctl" ? [empty, ...args] : args),
@@ -543,7 +555,7 @@ test("a missing journalctl is reported in one line", async () => {
 });
 
 test("a hanging journalctl times out, and a note says that the log was not read completely", async () => {
-  const run = toolRunner(process.env, 100);
+  const run = createToolRunner(process.env, 100);
   const { notes } = await readEvidence(QUERY, {}, () =>
     run("sleep", ["infinity"]),
   );

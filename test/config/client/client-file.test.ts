@@ -6,7 +6,7 @@ import {
   ClientFileError,
   readClientFile,
 } from "../../../src/config/client/client-file.ts";
-import { netrcLogin } from "../../../src/config/client/client-netrc.ts";
+import { netrcAuthHeader } from "../../../src/config/client/client-netrc.ts";
 import { folderOf } from "../../service/http/serve.ts";
 
 test("an entry under peers is accepted as a host, a host with a port, or a URL", async (t) => {
@@ -75,7 +75,7 @@ test("~/.netrc is read as curl reads it", async (t) => {
     "machine node22 login bob password pw": undefined,
   };
   for (const [netrc, login] of Object.entries(cases)) {
-    const header = await netrcLogin("node2", {
+    const header = await netrcAuthHeader("node2", {
       HOME: folderOf(t, { ".netrc": netrc }),
     });
     assert.equal(

@@ -10,7 +10,10 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { readReceiversFile } from "../../../src/config/receivers/receivers-file.ts";
-import { createClient, type HttpResponse } from "../../../src/net/client.ts";
+import {
+  createHttpClient,
+  type HttpResponse,
+} from "../../../src/net/client.ts";
 import { folderOf, makeCertificate } from "../../service/http/serve.ts";
 import { needs } from "../../needs.ts";
 
@@ -30,7 +33,7 @@ async function clientOf(folder: string, settings: object): Promise<Request> {
   const { alertmanagers } = await readReceiversFile(path, {});
   const [config = assert.fail()] = alertmanagers;
   const url = `${config.url}/api/v2/alerts`;
-  return () => createClient(config)({ method: "POST", url, body: "[]" });
+  return () => createHttpClient(config)({ method: "POST", url, body: "[]" });
 }
 
 const echo: RequestListener = (request, response) => {

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Config, readExporterFlags } from "../../../src/config/config.ts";
+import { type Config, readExporterConfig } from "../../../src/config/config.ts";
 import { UsageError } from "../../../src/config/usage-error.ts";
 
 function configOf(argv: readonly string[], env = {}): Promise<Config> {
-  return readExporterFlags(argv, env);
+  return readExporterConfig(argv, env);
 }
 
 async function refusal(...argv: readonly string[]): Promise<string> {
   try {
-    await readExporterFlags(argv, {});
+    await readExporterConfig(argv, {});
   } catch (error) {
     assert.ok(error instanceof UsageError, String(error));
     return error.message;

@@ -1,11 +1,14 @@
 // Receivers from flags and files. Nothing is sent.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readExporterFlags, settingsOf } from "../../../src/config/config.ts";
-import { notifyUrl } from "../../../src/config/receivers/notify-config.ts";
+import {
+  readExporterConfig,
+  loggableSettings,
+} from "../../../src/config/config.ts";
+import { notifyUrlFormat } from "../../../src/config/receivers/notify-config.ts";
 import { folderOf } from "../../service/http/serve.ts";
 
-const read = (...flags: readonly string[]) => readExporterFlags(flags, {});
+const read = (...flags: readonly string[]) => readExporterConfig(flags, {});
 
 test("the notification service is detected from the URL's host or prefix, and logged without secrets", async () => {
   const services = {
@@ -25,7 +28,7 @@ test("the notification service is detected from the URL's host or prefix, and lo
     config.notifiers.map(({ service }) => service),
     Object.values(services),
   );
-  assert.doesNotMatch(JSON.stringify(settingsOf(config)), /s3cret/);
+  assert.doesNotMatch(JSON.stringify(loggableSettings(config)), /s3cret/);
 });
 
 test("an invalid --notify.url is refused with its specific mistake, without quoting the URL", async () => {
@@ -49,7 +52,9 @@ test("an invalid --notify.url is refused with its specific mistake, without quot
 });
 
 test("a mail recipient keeps a + in its address, and one without a domain gets @localhost", () => {
-  const target = notifyUrl.parse("smtp://localhost?to=root,ops+a@example.org");
+  const target = notifyUrlFormat.parse(
+    "smtp://localhost?to=root,ops+a@example.org",
+  );
   assert.ok(target?.service === "mail");
   assert.deepEqual(target.to, ["root@localhost", "ops+a@example.org"]);
 });

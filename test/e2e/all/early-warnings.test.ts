@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { startCluster } from "../../../lab/cluster.ts";
 import { type Exporter, startExporter } from "../../../lab/exporter.ts";
 import { until } from "../../../lab/until.ts";
-import { parseWith } from "../../../src/api/schema.ts";
+import { parseWithSchema } from "../../../src/api/schema.ts";
 import { type ReceivedStatus, statusSchema } from "../../../src/api/status.ts";
 import type { FindingCode } from "../../../src/state/health/table.ts";
 
@@ -12,7 +12,10 @@ const GAPS = "corosync_totem_token_gaps_total";
 
 async function statusOf(exporter: Exporter): Promise<ReceivedStatus> {
   const response = await exporter.get("/api/v1/status");
-  const parsed = parseWith<ReceivedStatus>(statusSchema, await response.json());
+  const parsed = parseWithSchema<ReceivedStatus>(
+    statusSchema,
+    await response.json(),
+  );
   assert.ok(parsed.isValid);
   return parsed.value;
 }

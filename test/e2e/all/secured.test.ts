@@ -169,10 +169,13 @@ test("commands and molly-guard work on a secured cluster", async (t) => {
     },
   );
 
-  await t.test("molly-guard stops a reboot that would lose quorum", async () => {
-    await cluster.node(3).corosync.stop();
-    await guardSays(/NO: without node1, 1 of 3 votes.*exit code 1/);
-  });
+  await t.test(
+    "molly-guard stops a reboot that would lose quorum",
+    async () => {
+      await cluster.node(3).corosync.stop();
+      await guardSays(/NO: without node1, 1 of 3 votes.*exit code 1/);
+    },
+  );
 
   await t.test(
     "an invalid client file gives a one-line error and exit code 3",

@@ -112,31 +112,40 @@ test("a two_node split is reported although some webhooks are broken", async (t)
     },
   );
 
-  await t.test("each receiver's health is exported, and no output contains the secrets of its URL", async () => {
-    assert.equal(printed.exitCode, 1);
-    const healthy = (await exporter.scrape()).all(
-      "votequorum_receiver_healthy",
-    );
-    assert.deepEqual(
-      healthy.map(({ labels, value }) => `${labels["kind"]} ${value}`),
-      ["alertmanager 1", "webhook 0", "webhook 0", "webhook 1", "heartbeat 0"],
-    );
-    const pages = ["/", "/metrics", "/api/v1/status"].map(async (path) =>
-      (await exporter.get(path)).text(),
-    );
-    const outputs = [
-      ...(await Promise.all(pages)),
-      printed.stdout,
-      (await runCommand(cluster.node(1), ["doctor"])).stdout,
-      exporter.service.stderr,
-      readFileSync(
-        cluster.node(1).path("/var/lib/corosync/journal.jsonl"),
-        "utf8",
-      ),
-    ];
-    for (const output of outputs) {
-      assert.ok(output.includes(echoing.url), output);
-      assert.doesNotMatch(output, /s3cret/);
-    }
-  });
+  await t.test(
+    "each receiver's health is exported, and no output contains the secrets of its URL",
+    async () => {
+      assert.equal(printed.exitCode, 1);
+      const healthy = (await exporter.scrape()).all(
+        "votequorum_receiver_healthy",
+      );
+      assert.deepEqual(
+        healthy.map(({ labels, value }) => `${labels["kind"]} ${value}`),
+        [
+          "alertmanager 1",
+          "webhook 0",
+          "webhook 0",
+          "webhook 1",
+          "heartbeat 0",
+        ],
+      );
+      const pages = ["/", "/metrics", "/api/v1/status"].map(async (path) =>
+        (await exporter.get(path)).text(),
+      );
+      const outputs = [
+        ...(await Promise.all(pages)),
+        printed.stdout,
+        (await runCommand(cluster.node(1), ["doctor"])).stdout,
+        exporter.service.stderr,
+        readFileSync(
+          cluster.node(1).path("/var/lib/corosync/journal.jsonl"),
+          "utf8",
+        ),
+      ];
+      for (const output of outputs) {
+        assert.ok(output.includes(echoing.url), output);
+        assert.doesNotMatch(output, /s3cret/);
+      }
+    },
+  );
 });

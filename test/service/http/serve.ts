@@ -21,7 +21,7 @@ import {
   type ServerOptions,
   startServer,
 } from "../../../src/service/http/server.ts";
-import { addTestAlert } from "../../../src/service/http/test-alert.ts";
+import { addTestAlertRoute } from "../../../src/service/http/test-alert.ts";
 import type { Pager } from "../../../src/alerting/delivery/pager.ts";
 import { events, quorate } from "../../api/statuses.ts";
 import { healthy } from "../../state/quorum/events.ts";
@@ -77,7 +77,7 @@ export async function serve(
     {
       addRoutes(app, appOptions) {
         addRoutes(app, appOptions, routeDeps);
-        addTestAlert(app, appOptions, testAlert);
+        addTestAlertRoute(app, appOptions, testAlert);
       },
       log: { debug: write, info: write, warn: write, error: write },
     },

@@ -5,7 +5,7 @@ import { statSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
-import { explainFailure } from "../../../src/corosync/errors.ts";
+import { explainConnectionFailure } from "../../../src/corosync/errors.ts";
 import { ListenError } from "../../../src/service/http/listen.ts";
 import { ask, folderOf, sendRaw, serve, until } from "./serve.ts";
 import { noCorosync } from "../../api/statuses.ts";
@@ -41,7 +41,7 @@ test("the status page is served for any Host header", async (t) => {
 });
 
 test("after CS_ERR_LIBRARY, the status page says that corosync is not reachable, rather than stopped", async (t) => {
-  const summary = explainFailure({
+  const summary = explainConnectionFailure({
     call: "votequorum_initialize",
     code: "CS_ERR_LIBRARY",
   });

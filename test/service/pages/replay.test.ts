@@ -4,7 +4,7 @@ import { test } from "node:test";
 import {
   type TimeSpan,
   replayJournal,
-  type TimelineSubject,
+  type TimelineSeriesKey,
 } from "../../../src/service/pages/replay.ts";
 import {
   event,
@@ -30,8 +30,8 @@ async function replay(options: SceneOptions) {
       .map(({ startMs, endMs }) => `${ago(startMs)}-${ago(endMs)}`)
       .join(" ");
   return {
-    up: (subject: TimelineSubject) => text(past.periodsOf(subject).up),
-    down: (subject: TimelineSubject) => text(past.periodsOf(subject).down),
+    up: (subject: TimelineSeriesKey) => text(past.periodsOf(subject).up),
+    down: (subject: TimelineSeriesKey) => text(past.periodsOf(subject).down),
     unobserved: text(past.unobserved),
     nearMisses: text(past.nearMisses),
   };

@@ -3,7 +3,7 @@ import type { StatusDocument, StatusQuorum } from "../../../src/api/status.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import type { PageDeps } from "../../../src/service/http/pages.ts";
 import type {
-  ChangeFacts,
+  ChangePayload,
   KnownEvent,
   RecordedEvent,
 } from "../../../src/state/quorum/change.ts";
@@ -79,7 +79,7 @@ export function scene(options: SceneOptions = {}): Scene {
 /** Times are in seconds before now. */
 export function event(
   ago: number,
-  facts: ChangeFacts,
+  facts: ChangePayload,
   sinceAgo?: number,
 ): KnownEvent {
   const time = (seconds: number) =>

@@ -4,7 +4,7 @@ import type { Finding } from "../../../src/state/health/finding.ts";
 import { receiverFindings } from "../../../src/state/health/exporter-findings.ts";
 import { healthTable } from "../../../src/state/health/table.ts";
 import { shownNodes } from "../../../src/service/pages/nodes.ts";
-import { verdictOf } from "../../../src/service/pages/verdict.ts";
+import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
 import { serve, until } from "../http/serve.ts";
 import {
   crowded,
@@ -89,7 +89,7 @@ function textOf(markup: string): string {
 
 test("the headline names the most severe current problem, and links to its runbook", () => {
   for (const [expected, options] of Object.entries(verdicts)) {
-    const { tone, headline, help } = verdictOf(scene(options).status());
+    const { tone, headline, help } = statusPageVerdict(scene(options).status());
     assert.equal([tone, headline, help].filter(Boolean).join(": "), expected);
   }
 });

@@ -1,7 +1,7 @@
 // Texts name a cause only where the facts of this node decide it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
 import type {
   CmapStats,
@@ -11,7 +11,11 @@ import type {
   CorosyncEvent,
   NodeInfo,
 } from "../../../src/state/quorum/corosync-event.ts";
-import { causes, missing, summary } from "../../../src/state/health/explain.ts";
+import {
+  quorumFindingTexts,
+  nonMemberNames,
+  quorumSummaryText,
+} from "../../../src/state/health/explain.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import {
   at,
@@ -67,11 +71,15 @@ function said(facts: Facts): string {
     ],
     healthy,
   );
-  const shown = current(state, at(LOST_MS + 1));
+  const shown = currentQuorumState(state, at(LOST_MS + 1));
   assert.ok(shown !== undefined);
-  const absent = missing(shown).join(", ");
-  const known = causes(state, shown, at(LOST_MS + 1));
-  return [`${summary(shown)}.`, absent && `Missing: ${absent}.`, ...known]
+  const absent = nonMemberNames(shown).join(", ");
+  const known = quorumFindingTexts(state, shown, at(LOST_MS + 1));
+  return [
+    `${quorumSummaryText(shown)}.`,
+    absent && `Missing: ${absent}.`,
+    ...known,
+  ]
     .filter((text) => text !== "")
     .join(" ");
 }
@@ -128,11 +136,11 @@ test("if a peer's higher expected votes raise the quorum, the status text gives 
     ],
     healthy,
   );
-  const shown = current(state, at(2000));
+  const shown = currentQuorumState(state, at(2000));
   assert.ok(shown !== undefined);
-  assert.match(summary(shown), /2 of 3 votes, 3 needed/);
+  assert.match(quorumSummaryText(shown), /2 of 3 votes, 3 needed/);
   assert.match(
-    causes(state, shown, at(2000)).join(),
+    quorumFindingTexts(state, shown, at(2000)).join(),
     /another node expected 4/,
   );
 });

@@ -8,7 +8,7 @@ import { checkQuorum } from "../../../src/commands/doctor/exporter.ts";
 import { upgradeStatus } from "../../../src/api/upgrade-status.ts";
 import { severities } from "../../../src/state/health/finding.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { verdictOf } from "../../../src/service/pages/verdict.ts";
+import { statusPageVerdict } from "../../../src/service/pages/verdict.ts";
 import { disconnected, nodelist, poll, tokenAway } from "../quorum/events.ts";
 import { findingOf } from "../../commands/doctor/views.ts";
 import { END_MS, type Situation, statusIn } from "./situations.ts";
@@ -182,7 +182,7 @@ test("a finding with an unknown code, as from a newer exporter, sets the health 
 
 test("the status page says that quorum is at risk only if no further failure is tolerated and two voters are missing", () => {
   const isAtRisk = (situation: Situation) =>
-    verdictOf(statusIn(situation)).headline.includes("at risk");
+    statusPageVerdict(statusIn(situation)).headline.includes("at risk");
   assert.ok(isAtRisk({ missing: [4, 5] }));
   assert.ok(isAtRisk({ size: 3, missing: [3], config: { hasQdevice: true } }));
   assert.ok(!isAtRisk({ size: 3, missing: [3] }));
@@ -226,6 +226,6 @@ function resultsOf(status: StatusDocument): string {
     ["failed", "warning", "passed"].find((worst) =>
       checks.some(({ outcome }) => outcome === worst),
     ),
-    verdictOf(status).tone,
+    statusPageVerdict(status).tone,
   ].join(" ");
 }

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  evict,
-  hasLostBeginning,
+  evictExcessEvents,
+  wereOldestEventsEvicted,
 } from "../../../src/state/history/eviction.ts";
 import type { KnownEvent } from "../../../src/state/quorum/change.ts";
 import {
@@ -37,7 +37,7 @@ test("a flapping link is evicted before an older quorum loss and the link events
   const incident = merged(start, cutOff(1_000, "n2", "n3"));
   const events = recorded(merged(incident, flaps(2_000, 100)));
   const kept = events.reduce<readonly KnownEvent[]>(
-    (journal, event) => evict([...journal, event], limits),
+    (journal, event) => evictExcessEvents([...journal, event], limits),
     [],
   );
   assert.ok(kept.length <= 40);
@@ -46,7 +46,7 @@ test("a flapping link is evicted before an older quorum loss and the link events
   const newest = kept.slice(incident.length + 1);
   assert.equal(newest[0]?.kind, "link-down");
   assert.deepEqual(newest, events.slice(-newest.length));
-  assert.equal(hasLostBeginning(kept), false);
+  assert.equal(wereOldestEventsEvicted(kept), false);
 });
 
 test("link events are not evicted as noise if the link is still down, was down throughout an incident, or failed just before a reset", () => {
@@ -58,12 +58,15 @@ test("link events are not evicted as noise if the link is still down, was down t
     [5_000, "host-booted", { since: 4_010, wasStopped: false }],
     [6_000, "link-down", { nodeName: "n3", link: 1 }],
   ];
-  const kept = evict(recorded(merged(needed, flaps(7_000, 100))), limits);
+  const kept = evictExcessEvents(
+    recorded(merged(needed, flaps(7_000, 100))),
+    limits,
+  );
   assert.deepEqual(kept.slice(0, needed.length), recorded(needed));
 });
 
 test("if link flaps during an incident fill the journal, they are evicted before the incident, and a marker says so", () => {
-  const kept = evict(
+  const kept = evictExcessEvents(
     recorded(merged(start, [[1_000, "quorum-lost"]], flaps(1_001, 100, 1))),
     limits,
   );
@@ -75,7 +78,7 @@ test("a journal that is full of incidents drops its oldest events, and still tak
   const losses = Array.from({ length: 50 }, (_, index) =>
     cutOff(1_000 * (index + 1)),
   );
-  const kept = evict(
+  const kept = evictExcessEvents(
     recorded(merged(start, ...losses, flaps(60_000, 3))),
     limits,
   );
@@ -84,5 +87,5 @@ test("a journal that is full of incidents drops its oldest events, and still tak
     kept.slice(-4).map(({ time }) => time),
     [60_240, 60_240.5, 60_480, 60_480.5].map(timeOf),
   );
-  assert.equal(hasLostBeginning(kept), true);
+  assert.equal(wereOldestEventsEvicted(kept), true);
 });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
-import { ownEvents } from "../../../src/state/history/identity.ts";
-import { record } from "../../../src/state/quorum/change.ts";
+import { eventsOfCurrentIdentity } from "../../../src/state/history/identity.ts";
+import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { identity } from "../../../src/state/quorum/names.ts";
+import { ownClusterAndNodeName } from "../../../src/state/quorum/names.ts";
 import { recorded } from "../../why/journals.ts";
 import {
   cmap,
@@ -31,7 +31,7 @@ function runWith(...configs: readonly ClusterConfig[]) {
     ];
   });
   const { state, changes } = run(events);
-  const own = ownEvents(changes.map(record), undefined);
+  const own = eventsOfCurrentIdentity(changes.map(toJournalEvent), undefined);
   const secondsOf = (wanted: string) =>
     own
       .filter(({ kind }) => kind === wanted)
@@ -68,7 +68,10 @@ test("after one run with another cluster's corosync.conf, the earlier events are
 test("corosync restarts with another cluster name and without node IDs: the new configuration is shown", () => {
   const { state } = runWith(prod, config([], "other"));
   assert.equal(state.isUnlisted, false);
-  assert.deepEqual(identity(state), { clusterName: "other", nodeName: "1" });
+  assert.deepEqual(ownClusterAndNodeName(state), {
+    clusterName: "other",
+    nodeName: "1",
+  });
 });
 
 test("in the journal of an older version, a time under another node ID is recognized by the recorded members", () => {
@@ -78,8 +81,8 @@ test("in the journal of an older version, a time under another node ID is recogn
     [20, "observation-started", { quorate: true, members: [1, 4] }],
   ]);
   assert.deepEqual(
-    ownEvents(events, 4).map(({ kind }) => kind),
+    eventsOfCurrentIdentity(events, 4).map(({ kind }) => kind),
     ["exporter-started", "observation-started"],
   );
-  assert.deepEqual(ownEvents(events, 1), events);
+  assert.deepEqual(eventsOfCurrentIdentity(events, 1), events);
 });

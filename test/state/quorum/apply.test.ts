@@ -1,11 +1,17 @@
 // Which events are changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { current, unobservedMs } from "../../../src/state/quorum/current.ts";
+import {
+  currentQuorumState,
+  unobservedMs,
+} from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
-import { identity } from "../../../src/state/quorum/names.ts";
-import { resume, type SavedState } from "../../../src/state/quorum/state.ts";
+import { ownClusterAndNodeName } from "../../../src/state/quorum/names.ts";
+import {
+  resumeFromSavedState,
+  type SavedState,
+} from "../../../src/state/quorum/state.ts";
 import {
   at,
   cmap,
@@ -155,7 +161,7 @@ test("nodes leave and join with the node list callback, even if getinfo still ha
 
 test("a sync lasts from the node list callback to the quorum callback, and connecting does not start one", () => {
   const isSyncing = (...events: Parameters<typeof run>[0]) =>
-    current(run(events, healthy).state, at(3000))?.isSyncing;
+    currentQuorumState(run(events, healthy).state, at(3000))?.isSyncing;
   const begun = nodelist(1500, [1, 2]);
   assert.equal(isSyncing(begun), true);
   assert.equal(isSyncing(begun, poll(1600, [1, 2, 3])), true);
@@ -188,14 +194,17 @@ test("a hang of corosync, its exit and its return are each reported once", () =>
 
 test("there is no current state unless a poll was answered in time", () => {
   const isShown = (events: Parameters<typeof run>[0], ms: number) =>
-    current(run(events, healthy).state, at(ms)) !== undefined;
+    currentQuorumState(run(events, healthy).state, at(ms)) !== undefined;
   assert.ok(isShown([], 4000));
   assert.ok(!isShown([], 4001));
   assert.ok(!isShown([quorum(3900, true)], 4001));
   assert.ok(!isShown([disconnected(1001)], 1001));
   assert.ok(!isShown([{ kind: "timeout", at: at(1001) }], 1001));
   assert.ok(!isShown([connected(1001), quorum(1001, true)], 1001));
-  assert.equal(current(restarted(healthy, 1001), at(1001)), undefined);
+  assert.equal(
+    currentQuorumState(restarted(healthy, 1001), at(1001)),
+    undefined,
+  );
   assert.equal(unobservedMs(healthy, at(4000)), 1000);
   assert.equal(unobservedMs(healthy, at(4001)), 1000 + 3001);
 });
@@ -219,7 +228,9 @@ test("a dead node is listed while it is configured, or if there is no node list"
     const reading = { ...cmap(1500), config: config(nodeIds) };
     const events = [...membership(1400, [1, 2]), reading];
     const { state } = run(events, healthy);
-    return current(state, at(1500))?.nodes.map(({ nodeId }) => nodeId);
+    return currentQuorumState(state, at(1500))?.nodes.map(
+      ({ nodeId }) => nodeId,
+    );
   };
   assert.deepEqual(listed([1, 2, 3, 4]), [1, 2, 3, 4]);
   assert.deepEqual(listed([1, 2]), [1, 2]);
@@ -230,20 +241,26 @@ test("the cluster and node names are kept when cmap no longer has them, also acr
   const emptied = { ...cmap(1600), config: config([], "") };
   const { state } = run([cmap(1500), emptied, disconnected(1700)], healthy);
   const expected = { clusterName: "prod", nodeName: "node1" };
-  assert.deepEqual(identity(state), expected);
-  assert.deepEqual(identity(restarted(state, 2000)), expected);
+  assert.deepEqual(ownClusterAndNodeName(state), expected);
+  assert.deepEqual(ownClusterAndNodeName(restarted(state, 2000)), expected);
 });
 
 test("counters that are missing from another version's saved state are filled in on restore", () => {
   const { counters, ...others } = saved(healthy);
   const older = { ...others, known: {}, counters: {} } as SavedState;
-  const { state } = run([poll(2000, [1])], resume(healthy, older).state);
+  const { state } = run(
+    [poll(2000, [1])],
+    resumeFromSavedState(healthy, older).state,
+  );
   assert.deepEqual(Object.keys(state.counters), Object.keys(counters));
 });
 
 test("a reboot records host-booted with the last save time and whether the exporter was stopped, and only an unclean one sets lastResetMs", () => {
   const after = (isStopping: boolean, bootId: string) =>
-    resume(started(60_000, bootId), saved(healthy, 7000, isStopping));
+    resumeFromSavedState(
+      started(60_000, bootId),
+      saved(healthy, 7000, isStopping),
+    );
   for (const wasStopped of [true, false]) {
     const { state, changes } = after(wasStopped, "next boot");
     assert.deepEqual(changes, [
@@ -272,13 +289,16 @@ test("a reboot records host-booted with the last save time and whether the expor
     [bootId, savedAtMs, isStopping],
     ["boot", at(0).realtimeMs, false],
   );
-  const upgraded = resume(started(60_000, "next boot"), older);
+  const upgraded = resumeFromSavedState(started(60_000, "next boot"), older);
   assert.deepEqual(kinds(upgraded.changes), ["exporter-started"]);
 });
 
 test("quorum-gained is recorded after a quorum loss even if the host was reset in between", () => {
   const lost = run(membership(2000, [1]), healthy);
-  const { state } = resume(started(60_000, "next boot"), saved(lost.state));
+  const { state } = resumeFromSavedState(
+    started(60_000, "next boot"),
+    saved(lost.state),
+  );
   const back = run(
     [connected(61_000, "next/1"), poll(61_100, [1, 2, 3])],
     state,
@@ -307,7 +327,7 @@ test("a quorate flag that drops and returns during a sync is no quorum loss", ()
     [nodelist(2000, [1, 2, 3]), poll(2001, [1, 2, 3], { flags: 0 })],
     healthy,
   ).state;
-  assert.equal(current(during, at(2001))?.quorate, true);
+  assert.equal(currentQuorumState(during, at(2001))?.quorate, true);
   const { state } = run([quorum(2100, true), poll(2100, [1, 2, 3])], during);
   assert.deepEqual(state.counters, healthy.counters);
 });
@@ -332,12 +352,12 @@ test("a sync without quorum that never ends is a quorum loss", () => {
   );
   const { state } = run([nodelist(2000, [1]), ...polls], healthy);
   assert.equal(state.counters.quorumLost, 1);
-  assert.equal(current(state, at(16_000))?.quorate, false);
+  assert.equal(currentQuorumState(state, at(16_000))?.quorate, false);
 });
 
 test("members and votes that were read during a sync are marked as provisional until they are read again", () => {
   const isSyncing = (...events: readonly CorosyncEvent[]) =>
-    current(run(events, healthy).state, at(3000))?.isSyncing;
+    currentQuorumState(run(events, healthy).state, at(3000))?.isSyncing;
   const ended = [
     nodelist(1500, [1, 2, 3]),
     poll(1501, [1, 2]),
@@ -406,7 +426,7 @@ test("a poll that shows a joining node before any callback is shown as a running
     [...membership(2000, [1]), poll(3000, [1, 2])],
     healthy,
   );
-  const shown = current(state, at(3000));
+  const shown = currentQuorumState(state, at(3000));
   assert.deepEqual([shown?.quorate, shown?.isSyncing], [false, true]);
 });
 
@@ -421,10 +441,10 @@ test("an exporter that connects during a sync shows no state until corosync decl
     [connected(5000), nodelist(5000, [1, 2, 3]), provisional, poll(5000, [1])],
     restarted(healthy, 4000),
   ).state;
-  assert.equal(current(waiting, at(5000)), undefined);
+  assert.equal(currentQuorumState(waiting, at(5000)), undefined);
 
   const ended = run([quorum(5100, true), poll(5100, [1, 2, 3])], waiting);
-  assert.equal(current(ended.state, at(5100))?.quorate, true);
+  assert.equal(currentQuorumState(ended.state, at(5100))?.quorate, true);
   assert.equal(ended.state.counters.quorumLost, 0);
   assert.ok(kinds(ended.changes).includes("observation-started"));
 
@@ -436,10 +456,13 @@ test("an exporter that connects during a sync shows no state until corosync decl
     waiting,
   ).state;
   assert.equal(stuck.counters.quorumLost, 1);
-  assert.deepEqual(current(stuck, at(65_000))?.blockedSince, at(5000));
+  assert.deepEqual(
+    currentQuorumState(stuck, at(65_000))?.blockedSince,
+    at(5000),
+  );
 
   const withoutSync = run([cmap(5010), poll(6000, [1])], waiting).state;
-  assert.equal(current(withoutSync, at(6000))?.isSyncing, false);
+  assert.equal(currentQuorumState(withoutSync, at(6000))?.isSyncing, false);
 });
 
 test("a corosync that has never answered is not reported as lost, and one that has is reported once", () => {
@@ -454,6 +477,9 @@ test("a corosync that has never answered is not reported as lost, and one that h
 
 test("corosync-back is not recorded after a reboot while corosync still does not answer", () => {
   const lost = run([disconnected(2000)], healthy).state;
-  const booted = resume(started(9000, "next boot"), saved(lost)).state;
+  const booted = resumeFromSavedState(
+    started(9000, "next boot"),
+    saved(lost),
+  ).state;
   assert.deepEqual(run([disconnected(9000)], booted).changes, []);
 });

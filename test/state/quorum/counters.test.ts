@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { noCounts, rebase } from "../../../src/state/quorum/counters.ts";
+import {
+  zeroCounters,
+  rebaseCounters,
+} from "../../../src/state/quorum/counters.ts";
 import { healthy, membership, poll, restarted, run } from "./events.ts";
 
 test("increases and decreases of expected and total votes are counted separately", () => {
@@ -26,7 +29,7 @@ test("the counter of time without quorum does not fall below its last scraped va
 });
 
 test("what was counted before the journal was read is added to what the journal holds", () => {
-  const start = { ...noCounts, unobservedMs: 5 };
+  const start = { ...zeroCounters, unobservedMs: 5 };
   const since = {
     ...start,
     quorumLost: 1,
@@ -35,14 +38,14 @@ test("what was counted before the journal was read is added to what the journal 
     nodes: { 2: { joins: 1, leaves: 2 } },
   };
   const journal = {
-    ...noCounts,
+    ...zeroCounters,
     quorumLost: 4,
     lastQuorumLossMs: 100,
     lastResetMs: 50,
     unobservedMs: 20,
     nodes: { 2: { joins: 3, leaves: 3 }, 3: { joins: 7, leaves: 8 } },
   };
-  assert.deepEqual(rebase(since, start, journal), {
+  assert.deepEqual(rebaseCounters(since, start, journal), {
     ...journal,
     quorumLost: 5,
     lastQuorumLossMs: 900,

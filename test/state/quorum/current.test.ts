@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
-  current,
+  currentQuorumState,
   currentConfig,
   currentStats,
 } from "../../../src/state/quorum/current.ts";
@@ -27,8 +27,10 @@ const ALL = [1, 2, 3];
 
 function currentAfter(...events: readonly CorosyncEvent[]) {
   return (
-    current(run(events, healthy).state, events.at(-1)?.at ?? at(1_000)) ??
-    assert.fail()
+    currentQuorumState(
+      run(events, healthy).state,
+      events.at(-1)?.at ?? at(1_000),
+    ) ?? assert.fail()
   );
 }
 

@@ -1,6 +1,6 @@
 // Events of a cluster with three nodes, by default with one vote each.
 import assert from "node:assert/strict";
-import { apply } from "../../../src/state/quorum/apply.ts";
+import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import { unobservedMs } from "../../../src/state/quorum/current.ts";
 import type { ClusterConfig } from "../../../src/state/cmap/cluster-config.ts";
@@ -18,8 +18,8 @@ import {
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import {
   initialState,
-  resume,
-  save,
+  resumeFromSavedState,
+  toSavedState,
   type State,
 } from "../../../src/state/quorum/state.ts";
 import type { TokenSample } from "../../../src/state/cmap/token-sample.ts";
@@ -184,7 +184,7 @@ export function started(ms: number, bootId = "boot"): State {
 
 /** As read from the journal. */
 export function saved(state: State, ms = 0, isStopping = false) {
-  const entry = save(state, at(ms), isStopping);
+  const entry = toSavedState(state, at(ms), isStopping);
   return JSON.parse(JSON.stringify(entry)) as typeof entry;
 }
 
@@ -200,7 +200,7 @@ export function run(
 ): { readonly state: State; readonly changes: readonly Change[] } {
   let state = from;
   const changes = events.flatMap((event) => {
-    const applied = apply(state, event);
+    const applied = applyCorosyncEvent(state, event);
     state = applied.state;
     return applied.changes;
   });
@@ -209,7 +209,7 @@ export function run(
 
 /** The state of the next process, which starts at `ms`. */
 export function restarted(state: State, ms: number): State {
-  return resume(started(ms), saved(state)).state;
+  return resumeFromSavedState(started(ms), saved(state)).state;
 }
 
 export function kinds(changes: readonly Change[]): readonly string[] {

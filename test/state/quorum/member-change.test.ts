@@ -1,9 +1,9 @@
 // Membership that is stuck, while corosync reports quorum.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { summary } from "../../../src/state/health/explain.ts";
+import { quorumSummaryText } from "../../../src/state/health/explain.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import {
   at,
@@ -43,7 +43,7 @@ function watched(
 }
 
 function blockedSinceMs(state: State, ms: number): number | undefined {
-  return current(state, at(ms))?.blockedSince?.monotonicMs;
+  return currentQuorumState(state, at(ms))?.blockedSince?.monotonicMs;
 }
 
 test("a sync that lasts over 10 s is reported as blocking services, although corosync reports quorum", () => {
@@ -51,9 +51,9 @@ test("a sync that lasts over 10 s is reported as blocking services, although cor
   const short = watched(begun, [3000, 12_000], () => []);
   assert.equal(blockedSinceMs(short, 12_000), undefined);
   const running = watched(begun, [3000, 60_000], () => []);
-  const shown = current(running, at(60_000));
+  const shown = currentQuorumState(running, at(60_000));
   assert.equal(shown?.blockedSince?.monotonicMs, 2000);
-  assert.match(summary(shown), /^quorate, but services are blocked/);
+  assert.match(quorumSummaryText(shown), /^quorate, but services are blocked/);
   const ended = run([quorum(60_000, true)], running).state;
   const later = watched(ended, [60_000, 75_000], () => []);
   assert.equal(blockedSinceMs(later, 75_000), undefined);
@@ -61,8 +61,11 @@ test("a sync that lasts over 10 s is reported as blocking services, although cor
 
 test("too few votes during a sync are shown as undecided quorum, but not yet counted as a quorum loss", () => {
   const { state } = run([nodelist(2000, [1]), poll(2500, [1])], healthy);
-  const shown = current(state, at(2500)) ?? assert.fail();
-  assert.match(summary(shown), /^quorum is undecided and services are blocked/);
+  const shown = currentQuorumState(state, at(2500)) ?? assert.fail();
+  assert.match(
+    quorumSummaryText(shown),
+    /^quorum is undecided and services are blocked/,
+  );
   assert.equal(state.counters.quorumLost, 0);
 });
 
@@ -75,7 +78,7 @@ test("a lost token stays lost while cmap does not answer", () => {
     config: { ...config(members), ...timers },
     isCmapSilent: true,
   };
-  assert.equal(current(state, at(1500))?.token?.state, "lost");
+  assert.equal(currentQuorumState(state, at(1500))?.token?.state, "lost");
 });
 
 test("endless membership changes are reported as stuck membership, although corosync sends no callback", () => {
@@ -93,7 +96,7 @@ test("endless membership changes are reported as stuck membership, although coro
 
 test("a cmap timeout while votequorum answers is shown as a sync, and as stuck membership if it lasts", () => {
   const silent = run([{ kind: "cmap-timeout", at: at(2000) }], healthy).state;
-  assert.equal(current(silent, at(2000))?.isSyncing, true);
+  assert.equal(currentQuorumState(silent, at(2000))?.isSyncing, true);
   const blocked = watched(silent, [2000, 40_000], () => []);
   assert.equal(blockedSinceMs(blocked, 40_000), 2000);
   const answered = watched(blocked, [40_000, 55_000], (ms) => [cmap(ms)]);
@@ -178,5 +181,5 @@ test("after a poll has shown a member leaving, a later cmap read does not clear 
     ],
     healthy,
   );
-  assert.equal(current(state, at(5000))?.isSyncing, true);
+  assert.equal(currentQuorumState(state, at(5000))?.isSyncing, true);
 });

@@ -6,9 +6,9 @@ import type {
   ClusterConfig,
   ConfiguredNode,
 } from "../../../src/state/cmap/cluster-config.ts";
-import { findings } from "../../../src/state/health/explain.ts";
+import { detectAllFindings } from "../../../src/state/health/explain.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { flagBits } from "../../../src/state/quorum/flags.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { metricsOf } from "../../metrics/metrics-of.ts";
@@ -41,9 +41,9 @@ function read(
 }
 
 function findingsOf(state: State): string {
-  const seen = current(state, state.countedUntil);
+  const seen = currentQuorumState(state, state.countedUntil);
   assert.ok(seen);
-  return findings(state, seen, state.countedUntil)
+  return detectAllFindings(state, seen, state.countedUntil)
     .map(({ code, message }) => `${code}: ${message}`)
     .join("\n");
 }
@@ -162,11 +162,11 @@ test("after a restart of corosync, a node that was stopped earlier is not report
     [poll(1000, [1, 2, 3], { expectedVotes: 5 }), read(1000, five)],
     healthy,
   );
-  const seen = current(state, state.countedUntil);
+  const seen = currentQuorumState(state, state.countedUntil);
   assert.ok(seen);
   const absence = { nodeIds: [4], message: "d left.", isStopped: true };
   assert.deepEqual(
-    findings(state, seen, state.countedUntil, [absence]).map(
+    detectAllFindings(state, seen, state.countedUntil, [absence]).map(
       ({ message }) => message,
     ),
     [

@@ -3,9 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { parseEvent } from "../../../src/api/events.ts";
-import { record } from "../../../src/state/quorum/change.ts";
-import { apply } from "../../../src/state/quorum/apply.ts";
-import { current, unobservedMs } from "../../../src/state/quorum/current.ts";
+import { toJournalEvent } from "../../../src/state/quorum/change.ts";
+import { applyCorosyncEvent } from "../../../src/state/quorum/apply.ts";
+import {
+  currentQuorumState,
+  unobservedMs,
+} from "../../../src/state/quorum/current.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   assertNeverLess,
@@ -92,10 +95,10 @@ test("any event is valid in any state, and counters never decrease", () => {
       let shown = shownCounters(state, at(0));
       const reported: string[] = [];
       given.forEach((event, index) => {
-        const applied = apply(state, event);
+        const applied = applyCorosyncEvent(state, event);
         state = applied.state;
         for (const change of applied.changes)
-          assert.ok(parseEvent(record(change, 1)).isValid, change.kind);
+          assert.ok(parseEvent(toJournalEvent(change, 1)).isValid, change.kind);
         reported.push(...kinds(applied.changes));
         const nextMs = given[index + 1]?.at.monotonicMs ?? Infinity;
         for (const laterMs of [0, 1, FRESH_MS, FRESH_MS + 1, 30_000]) {
@@ -128,12 +131,12 @@ test("there is no current state if the last answer can be older than poll interv
   fc.assert(
     fc.property(events, fc.nat(10_000), (given, laterMs) => {
       let state = started(0);
-      for (const event of given) state = apply(state, event).state;
+      for (const event of given) state = applyCorosyncEvent(state, event).state;
       const now = at((given.at(-1)?.at.monotonicMs ?? 0) + laterMs);
       const polls = given.filter((event) => event.kind === "poll");
       const askedMs = polls.at(-1)?.askedAt.monotonicMs ?? -Infinity;
       if (now.monotonicMs - askedMs > FRESH_MS) {
-        assert.equal(current(state, now), undefined);
+        assert.equal(currentQuorumState(state, now), undefined);
       }
     }),
     { seed: 1 },

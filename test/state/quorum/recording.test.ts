@@ -1,7 +1,7 @@
 // It misses nothing: events carry what cannot be worked out later.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { record } from "../../../src/state/quorum/change.ts";
+import { toJournalEvent } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
 import {
   at,
@@ -96,7 +96,7 @@ test("a wall clock step between an event's `since` and its `time` does not chang
     time,
     since = "",
     monotonicSeconds,
-  } = record({ kind: "token-lost", at: stepped, since: at(6000) }, 1);
+  } = toJournalEvent({ kind: "token-lost", at: stepped, since: at(6000) }, 1);
   assert.equal(Date.parse(time) - Date.parse(since), 3000);
   assert.equal(monotonicSeconds, 9);
 });

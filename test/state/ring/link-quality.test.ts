@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSamples } from "../../../lab/samples.ts";
-import { current } from "../../../src/state/quorum/current.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
 import { ringFindings } from "../../../src/state/health/ring-findings.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { metricsOf } from "../../metrics/metrics-of.ts";
@@ -18,7 +18,7 @@ function play(...phases: readonly Phase[]): State {
 }
 
 function said(state: State): string {
-  const quorum = current(state, state.countedUntil);
+  const quorum = currentQuorumState(state, state.countedUntil);
   assert.ok(quorum !== undefined);
   return ringFindings(state, quorum, state.countedUntil)
     .map(({ message }) => message)

@@ -3,8 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Change } from "../../../src/state/quorum/change.ts";
 import type { CorosyncEvent } from "../../../src/state/quorum/corosync-event.ts";
-import { current } from "../../../src/state/quorum/current.ts";
-import { findings, summary } from "../../../src/state/health/explain.ts";
+import { currentQuorumState } from "../../../src/state/quorum/current.ts";
+import {
+  detectAllFindings,
+  quorumSummaryText,
+} from "../../../src/state/health/explain.ts";
 import type { State } from "../../../src/state/quorum/state.ts";
 import { longestGapMs } from "../../../src/state/ring/token-gaps.ts";
 import {
@@ -45,12 +48,12 @@ function aboutToken(changes: readonly Change[]): readonly Change[] {
 /** The summary, and each finding with its severity. */
 function said(before: State, ms: number): string {
   const { state } = run([poll(ms, ALL)], before);
-  const quorum = current(state, at(ms));
+  const quorum = currentQuorumState(state, at(ms));
   assert.ok(quorum !== undefined);
-  const found = findings(state, quorum, at(ms)).map(
+  const found = detectAllFindings(state, quorum, at(ms)).map(
     ({ severity, message }) => `${severity}: ${message}`,
   );
-  return [summary(quorum), ...found].join("\n");
+  return [quorumSummaryText(quorum), ...found].join("\n");
 }
 
 test("token delays are counted in buckets by their share of the token timeout, and the longest is shown for five minutes", () => {
@@ -214,7 +217,7 @@ test("the state of the token is unknown without samples, and while cmap does not
   const silent = run([{ kind: "cmap-timeout", at: at(2000) }], sampled).state;
   const unsampled = run([cmap(1000)], healthy).state;
   const states = [sampled, silent, unsampled].map(
-    (state) => current(state, at(2000))?.token?.state,
+    (state) => currentQuorumState(state, at(2000))?.token?.state,
   );
   assert.deepEqual(states, ["circulating", undefined, undefined]);
 });

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
-  createTurns,
-  type Turns,
-  waitInLineMs,
-} from "../../../src/alerting/delivery/turns.ts";
+  createSendLock,
+  type SendLock,
+  staggeredSendDelayMs,
+} from "../../../src/alerting/delivery/send-lock.ts";
 import { startClock } from "../../histories/clock.ts";
 import { lost } from "./views.ts";
 
@@ -21,7 +21,7 @@ const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 async function pageTimes(delays: readonly Delay[]): Promise<readonly number[]> {
   using clock = startClock();
   const nodes = delays.map((_, nodeId) => ({ ...lost.self, nodeId }));
-  const exporters = new Map<number, Turns>();
+  const exporters = new Map<number, SendLock>();
   const knowOfPage = new Set<number>();
   const timesMs: number[] = [];
 
@@ -39,20 +39,20 @@ async function pageTimes(delays: readonly Delay[]): Promise<readonly number[]> {
   for (const self of nodes.filter(({ nodeId }) => delays[nodeId] !== "dead")) {
     const view = { ...lost, self, nodes };
     const isDue = () => !knowOfPage.has(self.nodeId);
-    const turns = createTurns({
+    const sendLock = createSendLock({
       ask: (to) => ask(self.nodeId, to),
       isDue,
       nowMs: clock.nowMs,
     });
-    exporters.set(self.nodeId, turns);
+    exporters.set(self.nodeId, sendLock);
     const send = () => {
       if (isDue()) timesMs.push(clock.nowMs());
       knowOfPage.add(self.nodeId);
       return Promise.resolve();
     };
     setTimeout(
-      () => void turns.take("outage", view, send),
-      waitInLineMs("outage", view),
+      () => void sendLock.take("outage", view, send),
+      staggeredSendDelayMs("outage", view),
     );
   }
   await clock.runUntil(60_000);

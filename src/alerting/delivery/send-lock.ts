@@ -2,10 +2,10 @@
 // claims the topic by listing it in `sending`, and then queries the others, so of two nodes at least one sees the other's
 // claim. The higher ID withdraws. Every wait has a timeout, and a node that does not answer is ignored: a duplicate is
 // better than silence.
-import type { Report, Topic } from "../../api/messages.ts";
-import type { ClusterView, ViewedNode } from "../messages/view.ts";
+import type { ReceiverReport, MessageTopic } from "../../api/messages.ts";
+import type { ClusterView, ClusterViewNode } from "../messages/view.ts";
 
-interface Timing {
+interface SendLockTiming {
   /** How long the member with the lowest ID waits before it asks the others. */
   readonly groupWaitMs: number;
   /**
@@ -25,7 +25,7 @@ interface Timing {
  * 1.4 s even if all other exporters are slow or dead, which leaves time to reach the receiver within 2 s. The first 100 ms
  * are for reading the new votes.
  */
-const urgentTiming: Timing = {
+const urgentTiming: SendLockTiming = {
   groupWaitMs: 100,
   stepMs: 100,
   maxSteps: 3,
@@ -38,7 +38,7 @@ const urgentTiming: Timing = {
  * `groupWaitMs` lets the partition without quorum send its message first. `giveWayMs` allows for a mail server that takes
  * 15 minutes.
  */
-const normalTiming: Timing = {
+const normalTiming: SendLockTiming = {
   groupWaitMs: 3_100,
   stepMs: 500,
   maxSteps: Infinity,
@@ -50,57 +50,62 @@ const normalTiming: Timing = {
 const ASK_HIGHER_ID_AGAIN_MS = 200;
 const ASK_LOWER_ID_AGAIN_MS = 1_000;
 /** This node releases the lock unless it reaches the receiver within this time, because other nodes may be able to. */
-const CLAIM_TIMEOUT_MS = 5_000;
+const SEND_CLAIM_TIMEOUT_MS = 5_000;
 
 /** Never rejects. Resolves with no reports if the node cannot be queried. */
-export type AskPeer = (nodeId: number) => Promise<readonly Report[]>;
+export type PeerReportsFetcher = (
+  nodeId: number,
+) => Promise<readonly ReceiverReport[]>;
 
-interface TurnDeps {
+interface SendLockDeps {
   /** Resolves with the topics that a peer is about to send, and with none if it does not answer. */
   readonly ask: (nodeId: number) => Promise<readonly string[]>;
   /** Whether a message of the topic is still due, which each answer of a peer can change. */
-  readonly isDue: (topic: Topic) => boolean;
+  readonly isDue: (topic: MessageTopic) => boolean;
   readonly nowMs: () => number;
 }
 
-export interface Turns {
+export interface SendLock {
   /** Calls `send` once no other node is sending this topic, the wait has timed out, or nothing is due any more. */
   readonly take: <Result>(
-    topic: Topic,
+    topic: MessageTopic,
     view: ClusterView,
     send: (onSent: () => void) => Promise<Result>,
   ) => Promise<Result>;
   /** The topics that this node is about to send, which it shows to its peers. */
-  readonly sending: () => readonly Topic[];
+  readonly sending: () => readonly MessageTopic[];
 }
 
 /**
  * How long to wait before trying to take the lock; lower node IDs go first. This only saves requests between the nodes:
  * the lock alone prevents duplicates.
  */
-export function waitInLineMs(
-  topic: Topic,
+export function staggeredSendDelayMs(
+  topic: MessageTopic,
   { self, nodes }: ClusterView,
 ): number {
-  const { groupWaitMs, stepMs, maxSteps } = timingOf(topic);
+  const { groupWaitMs, stepMs, maxSteps } = timingForTopic(topic);
   const ahead = nodes.filter(
     ({ nodeId, isMember }) => isMember && nodeId < self.nodeId,
   );
   return groupWaitMs + stepMs * Math.min(ahead.length, maxSteps);
 }
 
-export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
+export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
   /** The topics that this node intends to send, each with the time until which peers are shown that. */
-  const claims = new Map<Topic, number>();
+  const claims = new Map<MessageTopic, number>();
 
-  async function waitForTurn(topic: Topic, view: ClusterView): Promise<void> {
+  async function waitForTurn(
+    topic: MessageTopic,
+    view: ClusterView,
+  ): Promise<void> {
     const { self, nodes } = view;
     const peers = nodes.filter(({ nodeId }) => nodeId !== self.nodeId);
-    const { answerMs, followUpAnswerMs, giveWayMs } = timingOf(topic);
+    const { answerMs, followUpAnswerMs, giveWayMs } = timingForTopic(topic);
     const deadlineMs = nowMs() + giveWayMs;
-    const isAhead = ({ nodeId }: ViewedNode) => nodeId < self.nodeId;
+    const isAhead = ({ nodeId }: ClusterViewNode) => nodeId < self.nodeId;
 
-    async function isSending(peer: ViewedNode, timeoutMs: number) {
+    async function isSending(peer: ClusterViewNode, timeoutMs: number) {
       const answer = await Promise.race([ask(peer.nodeId), sleep(timeoutMs)]);
       if (answer?.includes(topic) !== true) return false;
       // A peer with a lower ID waits until this node stops listing the topic, so remove it now, before slower peers
@@ -109,7 +114,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
       return true;
     }
 
-    let asked: readonly ViewedNode[] = peers;
+    let asked: readonly ClusterViewNode[] = peers;
     while (isDue(topic) && nowMs() < deadlineMs) {
       claims.set(topic, Infinity);
       const askedAtMs = nowMs();
@@ -133,7 +138,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
     async take(topic, view, send) {
       try {
         await waitForTurn(topic, view);
-        claims.set(topic, nowMs() + CLAIM_TIMEOUT_MS);
+        claims.set(topic, nowMs() + SEND_CLAIM_TIMEOUT_MS);
         return await send(() => claims.set(topic, Infinity));
       } finally {
         claims.delete(topic);
@@ -146,7 +151,7 @@ export function createTurns({ ask, isDue, nowMs }: TurnDeps): Turns {
   };
 }
 
-function timingOf(topic: Topic): Timing {
+function timingForTopic(topic: MessageTopic): SendLockTiming {
   return topic === "outage" ? urgentTiming : normalTiming;
 }
 

@@ -1,13 +1,13 @@
-// Cuts a journal into segments, called stretches, in which the time between events is known: usually one for each boot.
-import { journalUpgrade } from "../../api/upgrade-journal.ts";
-import { CLOCK_STEP_MS } from "../../state/quorum/change.ts";
-import { isUsed, type UsedEvent } from "../events.ts";
+// Cuts a journal into segments in which the time between events is known: usually one for each boot.
+import { createEventUpgrader } from "../../api/upgrade-journal.ts";
+import { CLOCK_STEP_THRESHOLD_MS } from "../../state/quorum/change.ts";
+import { isAnalyzedEvent, type AnalyzedEvent } from "../events.ts";
 import type { NodeId, NodeRecord } from "../records.ts";
 import {
   isBackdated,
   isBootEntry,
-  isMonotonic,
-  mayFollowBoot,
+  hasMonotonicTime,
+  isStartWithoutSavedState,
   previousUptimeSeconds,
 } from "./clues.ts";
 
@@ -16,13 +16,13 @@ export interface JournalEntry {
   readonly by: NodeId;
   readonly atMs: number;
   readonly sinceMs: number | undefined;
-  readonly event: UsedEvent;
+  readonly event: AnalyzedEvent;
   /** Set if the clock was wrong by an unknown amount. For a boot event, this is about the end of the previous boot. */
   readonly isUndated?: boolean;
 }
 
 /** An entry whose times are still being corrected. */
-export interface DraftEntry extends JournalEntry {
+export interface AdjustableEntry extends JournalEntry {
   atMs: number;
   sinceMs: number | undefined;
   isUndated?: boolean;
@@ -34,10 +34,10 @@ export interface DraftEntry extends JournalEntry {
  * A segment of a journal, usually one boot, in which the time between events is known. Before correction, its times
  * follow the node's wall clock as it was set at the end of the segment.
  */
-export interface Stretch {
+export interface JournalSegment {
   readonly by: NodeId;
-  readonly first: DraftEntry;
-  readonly entries: DraftEntry[];
+  readonly first: AdjustableEntry;
+  readonly entries: AdjustableEntry[];
   /** The last time at which the node is known to have run in this segment. */
   endMs: number;
   /** `endMs` by the node's own wall clock, without any correction. */
@@ -50,34 +50,34 @@ export interface Stretch {
 const MAX_OUT_OF_ORDER_MS = 10_000;
 
 /** Splits a node's journal into segments, usually one per boot, and undoes wall clock steps within each. Oldest first. */
-export function findStretches(
+export function findJournalSegments(
   by: NodeId,
   record: NodeRecord,
-): readonly Stretch[] {
-  const stretches = cutJournal(
+): readonly JournalSegment[] {
+  const segments = splitIntoSegments(
     by,
-    record.journal.map(journalUpgrade()).filter(isUsed),
+    record.journal.map(createEventUpgrader()).filter(isAnalyzedEvent),
   );
-  stretches.forEach((stretch, index) => {
-    const next = stretches[index + 1]?.first;
+  segments.forEach((segment, index) => {
+    const next = segments[index + 1]?.first;
     undoClockSteps(
-      stretch,
-      next ? previousBootZeroMs(next) : record.monotonicZeroMs,
+      segment,
+      next ? previousBootStartMs(next) : record.monotonicZeroMs,
     );
     const lastSignMs = next && isBootEntry(next) ? next.sinceMs : undefined;
-    stretch.endMs =
-      lastSignMs ?? (stretch.entries.at(-1) ?? stretch.first).atMs;
-    stretch.wallEndMs = stretch.endMs;
+    segment.endMs =
+      lastSignMs ?? (segment.entries.at(-1) ?? segment.first).atMs;
+    segment.wallEndMs = segment.endMs;
   });
-  return stretches;
+  return segments;
 }
 
-function cutJournal(
+function splitIntoSegments(
   by: NodeId,
-  journal: readonly UsedEvent[],
-): readonly Stretch[] {
-  const stretches: Stretch[] = [];
-  let stretch: Stretch | undefined;
+  journal: readonly AnalyzedEvent[],
+): readonly JournalSegment[] {
+  const segments: JournalSegment[] = [];
+  let segment: JournalSegment | undefined;
   let wallMs = 0;
   let wallText = "";
   for (const event of journal) {
@@ -87,8 +87,8 @@ function cutJournal(
     const sinceMs =
       event.since === undefined ? undefined : Date.parse(event.since);
     const entry = { by, atMs: wallMs, sinceMs, wallMs, event };
-    if (stretch === undefined || !belongsToStretch(stretch, entry)) {
-      stretch = {
+    if (segment === undefined || !belongsToSegment(segment, entry)) {
+      segment = {
         by,
         first: entry,
         entries: [],
@@ -96,20 +96,20 @@ function cutJournal(
         wallEndMs: 0,
         isPlaced: false,
       };
-      stretches.push(stretch);
+      segments.push(segment);
     }
-    stretch.entries.push(entry);
+    segment.entries.push(entry);
   }
-  return stretches;
+  return segments;
 }
 
-function belongsToStretch(
-  { first, entries }: Stretch,
-  entry: DraftEntry,
+function belongsToSegment(
+  { first, entries }: JournalSegment,
+  entry: AdjustableEntry,
 ): boolean {
-  if (isBootEntry(entry) || isMonotonic(entry) !== isMonotonic(first))
+  if (isBootEntry(entry) || hasMonotonicTime(entry) !== hasMonotonicTime(first))
     return false;
-  if (isMonotonic(entry)) return !mayFollowBoot(entry);
+  if (hasMonotonicTime(entry)) return !isStartWithoutSavedState(entry);
   // Without monotonic timestamps, start a new segment at each visible step of the wall clock: time runs backwards, or a
   // clock that booted behind the end of the previous boot passes that time again.
   const { wallMs } = entry;
@@ -126,20 +126,21 @@ function belongsToStretch(
  * @param endZeroMs when CLOCK_MONOTONIC was 0, by the node's wall clock at the end of the segment
  */
 function undoClockSteps(
-  { first, entries }: Stretch,
+  { first, entries }: JournalSegment,
   endZeroMs: number | undefined,
 ): void {
-  if (!isMonotonic(first)) return;
-  const zeroOf = ({ wallMs, event }: DraftEntry) =>
+  if (!hasMonotonicTime(first)) return;
+  const zeroOf = ({ wallMs, event }: AdjustableEntry) =>
     wallMs - (event.monotonicSeconds ?? 0) * 1000;
   const zeroMs = endZeroMs ?? zeroOf(entries.at(-1) ?? first);
   for (const entry of entries) {
     const stepMs = Math.round(zeroMs - zeroOf(entry));
-    if (Math.abs(stepMs) > CLOCK_STEP_MS) moveEntry(entry, stepMs);
+    if (Math.abs(stepMs) > CLOCK_STEP_THRESHOLD_MS)
+      shiftEntryTime(entry, stepMs);
   }
 }
 
-function previousBootZeroMs(boot: DraftEntry): number | undefined {
+function previousBootStartMs(boot: AdjustableEntry): number | undefined {
   const { sinceMs } = boot;
   const seconds = previousUptimeSeconds(boot);
   return sinceMs === undefined || seconds === undefined
@@ -147,17 +148,17 @@ function previousBootZeroMs(boot: DraftEntry): number | undefined {
     : sinceMs - seconds * 1000;
 }
 
-export function moveEntry(entry: DraftEntry, ms: number): void {
+export function shiftEntryTime(entry: AdjustableEntry, ms: number): void {
   entry.atMs += ms;
   if (entry.sinceMs !== undefined) entry.sinceMs += ms;
 }
 
-export function moveStretch(stretch: Stretch, ms: number): void {
+export function shiftSegmentTimes(segment: JournalSegment, ms: number): void {
   if (ms === 0) return;
-  for (const entry of stretch.entries) moveEntry(entry, ms);
-  stretch.endMs += ms;
+  for (const entry of segment.entries) shiftEntryTime(entry, ms);
+  segment.endMs += ms;
 }
 
-export function markUndated(entries: readonly DraftEntry[]): void {
+export function markUndated(entries: readonly AdjustableEntry[]): void {
   for (const entry of entries) entry.isUndated = true;
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { defaultClient } from "../../src/config/client/http-client.ts";
 import { createNetwork } from "../../src/net/network.ts";
-import { startPreparation } from "../../src/service/preparation.ts";
+import { startDeliveryPreloader } from "../../src/service/preloader.ts";
 
 test("receivers' files are read and their host names resolved at startup and every 5 minutes, even while a DNS lookup hangs", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
@@ -20,7 +20,7 @@ test("receivers' files are read and their host names resolved at startup and eve
     url: `http://${name}`,
     client: defaultClient,
   });
-  const { close } = startPreparation({
+  const { close } = startDeliveryPreloader({
     network,
     reloadTargets: () => Promise.resolve(hosts.map(targetOf)),
     preparePeers,
@@ -37,7 +37,7 @@ test("receivers' files are read and their host names resolved at startup and eve
 test("a receiver counts as unreachable after two failed DNS lookups in a row, until a lookup succeeds", async () => {
   let isKnown = false;
   const target = { name: "a", url: "http://a.test", client: defaultClient };
-  const { renew, whyUnreachable, close } = startPreparation({
+  const { renew, whyUnreachable, close } = startDeliveryPreloader({
     network: createNetwork(() =>
       isKnown
         ? Promise.resolve(["192.0.2.1"])

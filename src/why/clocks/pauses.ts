@@ -1,26 +1,30 @@
 // Finds pauses of virtual machines whose clocks stopped with them. Such a node records nothing about the pause. The only
 // evidence is that its clock fell behind, and that the other nodes did not see it for as long.
-import { RING_AGREEMENT_MS } from "../../state/quorum/change.ts";
+import { RING_TIMESTAMP_TOLERANCE_MS } from "../../state/quorum/change.ts";
 import {
-  firstStart,
+  earliestStartMs,
   getOrAdd,
-  lastEnd,
-  lengthOf,
+  latestEndMs,
+  periodLengthMs,
   type Period,
   type PeriodIndex,
   indexPeriods,
 } from "../periods.ts";
 import type { NodeId } from "../records.ts";
-import { RECORDING_LAG_MS, SKEW_MS } from "../tolerances.ts";
-import { isBootEntry, isSignOfLife, isWithOthers } from "./clues.ts";
-import type { ClockSlip } from "./rings.ts";
-import { timesUnseen } from "./sightings.ts";
-import { type DraftEntry, moveEntry, type Stretch } from "./stretches.ts";
+import { RECORDING_LAG_MS, CROSS_NODE_SKEW_MS } from "../tolerances.ts";
+import { isBootEntry, isSignOfLife, showsOtherMembers } from "./clues.ts";
+import type { ClockOffsetChange } from "./rings.ts";
+import { periodsUnseenByPeers } from "./sightings.ts";
+import {
+  type AdjustableEntry,
+  shiftEntryTime,
+  type JournalSegment,
+} from "./segments.ts";
 import {
   pingTimeoutMs,
-  rejoinMs,
+  maxRejoinDelayMs,
   type TotemTimers,
-  type TimersAt,
+  type TotemTimersLookup,
   tokenHoldMs,
 } from "./timers.ts";
 
@@ -36,48 +40,54 @@ export interface ClockPause extends Period {
   readonly assumedAtMs: number;
 }
 
-type StandstillEstimate = Omit<ClockPause, "lostMs" | "assumedAtMs">;
+type ClockPauseEstimate = Omit<ClockPause, "lostMs" | "assumedAtMs">;
 
 /** A clock without NTP drifts by less than this share of the time. */
-const MAX_DRIFT = 0.0005;
+const MAX_CLOCK_DRIFT_RATIO = 0.0005;
 
 /**
  * A node rejoins just after a pause. Events that it records at most this long before the new ring are dated after the
  * pause.
  */
-const RESUME_MS = 500;
+const RESUME_TO_REJOIN_MS = 500;
 
 /**
  * Finds the pauses that explain why clocks fell behind, and moves the entries from before each pause to their true times.
  */
-export function resolveSlips(
-  slips: readonly ClockSlip[],
-  journals: readonly (readonly Stretch[])[],
-  timersAt: TimersAt,
+export function correctForClockPauses(
+  offsetChanges: readonly ClockOffsetChange[],
+  journals: readonly (readonly JournalSegment[])[],
+  timersAt: TotemTimersLookup,
 ): readonly ClockPause[] {
   const unseen = new Map<NodeId, PeriodIndex<Period>>();
-  const misdated = indexPeriods(slips.filter(isCertain).map(periodOf));
+  const misdated = indexPeriods(
+    offsetChanges.filter(isCertainlyPause).map(periodBetweenComparisons),
+  );
   const unseenOf = (node: NodeId) =>
     getOrAdd(unseen, node, () =>
-      indexPeriods(timesUnseen(node, journals, misdated, timersAt)),
+      indexPeriods(periodsUnseenByPeers(node, journals, misdated, timersAt)),
     );
-  return slips.flatMap((slip) => {
-    const { stretch, lostMs, assumes } = slip;
-    const standstill =
+  return offsetChanges.flatMap((offsetChange) => {
+    const { segment, lostMs, assumes } = offsetChange;
+    const clockPause =
       lostMs < 0
         ? undefined
-        : findStandstill(slip, unseenOf(stretch.by), timersAt(slip.untilMs));
-    const before = entriesBeforeLostTime(slip, standstill);
-    for (const entry of before) moveEntry(entry, -lostMs);
-    if (assumes === "end" && !standstill) stretch.endMs -= lostMs;
-    if (!standstill) return [];
-    const assumedAtMs = before.at(-1)?.atMs ?? standstill.startMs;
-    return { ...standstill, lostMs, assumedAtMs };
+        : findClockPause(
+            offsetChange,
+            unseenOf(segment.by),
+            timersAt(offsetChange.untilMs),
+          );
+    const before = entriesBeforeClockPause(offsetChange, clockPause);
+    for (const entry of before) shiftEntryTime(entry, -lostMs);
+    if (assumes === "end" && !clockPause) segment.endMs -= lostMs;
+    if (!clockPause) return [];
+    const assumedAtMs = before.at(-1)?.atMs ?? clockPause.startMs;
+    return { ...clockPause, lostMs, assumedAtMs };
   });
 }
 
 /** Returns the period that the pause was assumed to cover when the node's journal entries were dated. */
-export function assumedPeriodOf({
+export function assumedPausePeriod({
   nodes,
   assumedAtMs,
   lostMs,
@@ -86,27 +96,38 @@ export function assumedPeriodOf({
 }
 
 /** Returns the period in which the clock fell behind: from one comparison with other clocks to the next. */
-function periodOf({ entries, lostMs, untilMs, stretch }: ClockSlip): Period {
+function periodBetweenComparisons({
+  entries,
+  lostMs,
+  untilMs,
+  segment,
+}: ClockOffsetChange): Period {
   const startMs = (entries[0]?.atMs ?? untilMs) - lostMs;
-  return { nodes: [stretch.by], startMs, endMs: untilMs };
+  return { nodes: [segment.by], startMs, endMs: untilMs };
 }
 
 /** Whether the clock provably fell behind by more than drift and measurement error allow, so that the node was paused. */
-function isCertain(slip: ClockSlip): boolean {
+function isCertainlyPause(offsetChange: ClockOffsetChange): boolean {
   // Each of the two clock comparisons has its own margin of error.
-  const noiseMs = 2 * RING_AGREEMENT_MS + MAX_DRIFT * lengthOf(periodOf(slip));
-  return slip.assumes === "nothing" && slip.lostMs > noiseMs;
+  const noiseMs =
+    2 * RING_TIMESTAMP_TOLERANCE_MS +
+    MAX_CLOCK_DRIFT_RATIO *
+      periodLengthMs(periodBetweenComparisons(offsetChange));
+  return offsetChange.assumes === "nothing" && offsetChange.lostMs > noiseMs;
 }
 
-function findStandstill(
-  slip: ClockSlip,
+function findClockPause(
+  offsetChange: ClockOffsetChange,
   unseen: PeriodIndex<Period>,
   timers: TotemTimers,
-): StandstillEstimate | undefined {
-  const { lostMs, assumes, stretch } = slip;
-  const { startMs: fromMs, endMs: untilMs } = periodOf(slip);
-  const isProven = isCertain(slip) || contradictsOthers(slip, unseen);
-  if (wasWrongFromBoot(slip, unseen, isProven)) return undefined;
+): ClockPauseEstimate | undefined {
+  const { lostMs, assumes, segment } = offsetChange;
+  const { startMs: fromMs, endMs: untilMs } =
+    periodBetweenComparisons(offsetChange);
+  const isProven =
+    isCertainlyPause(offsetChange) ||
+    doPeersRuleOutWrongClock(offsetChange, unseen);
+  if (wasClockWrongSinceBoot(offsetChange, unseen, isProven)) return undefined;
   // The other nodes must have missed this node for as long as its clock fell behind. At the end of a boot require more,
   // because going down also makes a node disappear.
   const shortestMs =
@@ -115,18 +136,26 @@ function findStandstill(
       : lostMs - RECORDING_LAG_MS;
   const longEnough = unseen
     .during(fromMs, untilMs)
-    .filter((time) => isProven || wasSilentlyMissed(time, slip, timers))
+    .filter(
+      (time) =>
+        isProven || recordedNothingWhileUnseen(time, offsetChange, timers),
+    )
     .map(({ nodes, startMs, endMs }) => ({
       nodes,
       startMs: Math.max(startMs, fromMs + 1),
       endMs: Math.min(endMs, untilMs),
     }))
-    .filter((time) => lengthOf(time) > shortestMs);
-  const fitting = longEnough.filter((time) => isFilledBy(slip, time, timers));
-  const ofNode = { node: stretch.by, nodes: [stretch.by], isProven };
+    .filter((time) => periodLengthMs(time) > shortestMs);
+  const fitting = longEnough.filter((time) =>
+    doesPauseCoverAbsence(offsetChange, time, timers),
+  );
+  const ofNode = { node: segment.by, nodes: [segment.by], isProven };
   const [only, another] = fitting;
   if (only && !another) {
-    const latestMs = Math.max(fromMs + 1, untilMs - lostMs - RESUME_MS);
+    const latestMs = Math.max(
+      fromMs + 1,
+      untilMs - lostMs - RESUME_TO_REJOIN_MS,
+    );
     const startMs = Math.min(only.startMs, latestMs);
     return { ...ofNode, startMs, endMs: startMs + lostMs, isDated: true };
   }
@@ -137,8 +166,8 @@ function findStandstill(
   const possible = fitting.length > 0 ? fitting : longEnough;
   return {
     ...ofNode,
-    startMs: firstStart(possible),
-    endMs: lastEnd(possible),
+    startMs: earliestStartMs(possible),
+    endMs: latestEndMs(possible),
     isDated: false,
   };
 }
@@ -147,11 +176,11 @@ function findStandstill(
  * Whether the other journals rule out that the clock was behind from the beginning: the node would then have been a
  * member at a time at which nobody saw it.
  */
-function contradictsOthers(
-  { assumes, entries, lostMs }: ClockSlip,
+function doPeersRuleOutWrongClock(
+  { assumes, entries, lostMs }: ClockOffsetChange,
   unseen: PeriodIndex<Period>,
 ): boolean {
-  const together = entries.find(isWithOthers);
+  const together = entries.find(showsOtherMembers);
   const wasUnseen = (atMs: number) =>
     unseen
       .during(atMs, atMs)
@@ -172,15 +201,15 @@ function contradictsOthers(
  * was wrong if it dates the boot to a time at which the previous boot still ran, or at which the others saw the node
  * without interruption.
  */
-function wasWrongFromBoot(
-  { assumes, stretch: { first }, previous, lostMs }: ClockSlip,
+function wasClockWrongSinceBoot(
+  { assumes, segment: { first }, previous, lostMs }: ClockOffsetChange,
   unseen: PeriodIndex<Period>,
   isPauseProven: boolean,
 ): boolean {
   if (assumes !== "beginning" || !isBootEntry(first)) return false;
   if (
     previous?.isPlaced === true &&
-    first.wallMs <= previous.endMs + RING_AGREEMENT_MS
+    first.wallMs <= previous.endMs + RING_TIMESTAMP_TOLERANCE_MS
   )
     return true;
   // A proven pause cannot be contradicted by the other nodes' records, because it was proven from those records.
@@ -194,38 +223,42 @@ function wasWrongFromBoot(
  * Whether the node recorded nothing while the others could not see it. This evidence of a pause is required when drift or
  * a wrong setting could also explain why the clock is behind.
  */
-function wasSilentlyMissed(
+function recordedNothingWhileUnseen(
   { startMs }: Period,
-  slip: ClockSlip,
+  offsetChange: ClockOffsetChange,
   { tokenMs }: TotemTimers,
 ): boolean {
-  const untilMs = startMs + slip.lostMs - RECORDING_LAG_MS;
+  const untilMs = startMs + offsetChange.lostMs - RECORDING_LAG_MS;
   // A running node that is cut off records nothing either until its token times out, so a shorter silence proves nothing.
   const wouldHaveNoticed = untilMs > startMs + tokenMs + RECORDING_LAG_MS;
   return (
-    startMs > periodOf(slip).startMs &&
+    startMs > periodBetweenComparisons(offsetChange).startMs &&
     wouldHaveNoticed &&
-    isSilent(slip, startMs - SKEW_MS, untilMs)
+    hasNoSignOfLifeBetween(offsetChange, startMs - CROSS_NODE_SKEW_MS, untilMs)
   );
 }
 
 /** Whether a pause as long as the clock fell behind accounts for the whole period in which no other node saw this one. */
-function isFilledBy(
-  slip: ClockSlip,
+function doesPauseCoverAbsence(
+  offsetChange: ClockOffsetChange,
   time: Period,
   timers: TotemTimers,
 ): boolean {
-  const restMs = lengthOf(time) - slip.lostMs;
+  const restMs = periodLengthMs(time) - offsetChange.lostMs;
   // After a pause, the node stays unseen until it has rejoined. If it recorded failures meanwhile, it was running but cut
   // off, so allow only the time that links need to come up.
-  const limitMs = isSilent(slip, time.endMs - restMs, time.endMs)
-    ? rejoinMs(timers)
-    : pingTimeoutMs(timers) + SKEW_MS;
+  const limitMs = hasNoSignOfLifeBetween(
+    offsetChange,
+    time.endMs - restMs,
+    time.endMs,
+  )
+    ? maxRejoinDelayMs(timers)
+    : pingTimeoutMs(timers) + CROSS_NODE_SKEW_MS;
   return restMs < limitMs;
 }
 
-function isSilent(
-  { entries }: ClockSlip,
+function hasNoSignOfLifeBetween(
+  { entries }: ClockOffsetChange,
   fromMs: number,
   untilMs: number,
 ): boolean {
@@ -239,16 +272,16 @@ function isSilent(
  * Returns the entries that were recorded before the clock fell behind, and so have to be moved back. If falling behind
  * was only assumed and no pause fits, returns all or none, so that the one real clock comparison dates them all.
  */
-function entriesBeforeLostTime(
-  { entries, untilMs, lostMs, assumes }: ClockSlip,
-  standstill: StandstillEstimate | undefined,
-): readonly DraftEntry[] {
-  if (!standstill && assumes !== "nothing")
+function entriesBeforeClockPause(
+  { entries, untilMs, lostMs, assumes }: ClockOffsetChange,
+  clockPause: ClockPauseEstimate | undefined,
+): readonly AdjustableEntry[] {
+  if (!clockPause && assumes !== "nothing")
     return assumes === "end" ? entries : [];
   const surely = entries.filter(
-    ({ atMs }) => standstill && atMs - lostMs < standstill.startMs,
+    ({ atMs }) => clockPause && atMs - lostMs < clockPause.startMs,
   );
-  if (standstill?.isDated === true) return surely;
+  if (clockPause?.isDated === true) return surely;
   // Events come in bursts that belong together, so put a pause of unknown time into the longest silence between them.
   const silences = entries.map(({ atMs }, index) =>
     index < surely.length - 1

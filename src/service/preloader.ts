@@ -4,15 +4,15 @@ import type { ReceiverTarget } from "../config/receivers/endpoint-config.ts";
 import { type Network, prepareConnection } from "../net/network.ts";
 
 /** How often secrets and addresses are renewed. The manual names this interval. */
-const INTERVAL_MS = 5 * 60_000;
+const PRELOAD_INTERVAL_MS = 5 * 60_000;
 /**
  * A receiver counts as unreachable only after this many failed DNS lookups: at the first, the network may not be up yet.
  */
-const FAILURES_IN_A_ROW = 2;
-const NO_ADDRESS =
+const LOOKUP_FAILURE_THRESHOLD = 2;
+const UNRESOLVED_HOST_MESSAGE =
   "the host name cannot be resolved: check the host in the URL or of the proxy, and this node's name servers";
 
-interface Preparation {
+interface DeliveryPreloader {
   /** Preloads everything again in the background. Call it when the receivers have changed. */
   readonly renew: () => void;
   /** Why the next message to this receiver is bound to fail, if that is known without sending one. */
@@ -20,18 +20,18 @@ interface Preparation {
   readonly close: () => void;
 }
 
-interface PreparationDeps {
+interface DeliveryPreloaderDeps {
   readonly network: Network;
   /** Reads the files of all receivers again. Never rejects. */
   readonly reloadTargets: () => Promise<readonly ReceiverTarget[]>;
   readonly preparePeers: () => void;
 }
 
-export function startPreparation({
+export function startDeliveryPreloader({
   network,
   reloadTargets,
   preparePeers,
-}: PreparationDeps): Preparation {
+}: DeliveryPreloaderDeps): DeliveryPreloader {
   /** The number of consecutive failed DNS lookups, by receiver URL. */
   let failures: ReadonlyMap<string, number> = new Map();
 
@@ -55,12 +55,14 @@ export function startPreparation({
   }
 
   const renew = () => void prepare();
-  const timer = setInterval(renew, INTERVAL_MS);
+  const timer = setInterval(renew, PRELOAD_INTERVAL_MS);
   renew();
   return {
     renew,
     whyUnreachable: ({ url }) =>
-      (failures.get(url) ?? 0) >= FAILURES_IN_A_ROW ? NO_ADDRESS : undefined,
+      (failures.get(url) ?? 0) >= LOOKUP_FAILURE_THRESHOLD
+        ? UNRESOLVED_HOST_MESSAGE
+        : undefined,
     close: () => clearInterval(timer),
   };
 }
