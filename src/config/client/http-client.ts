@@ -201,7 +201,8 @@ async function readHeaders(
     ]);
     const lines = [values, secrets].flatMap(readList).map(readHeaderValue);
     for (const file of readList(files)) {
-      lines.push((await readSecret(undefined, file)) ?? "");
+      const content = (await readSecret(undefined, file)) ?? "";
+      lines.push(requireSingleLine(file, content));
     }
     headers[name] = lines;
   }

@@ -76,6 +76,20 @@ test("passwords, tokens and headers are sent with their bytes unchanged, whateve
   assert.equal(sent.toString(), "Bearer töken");
 });
 
+test("a file with two lines is refused as a token or header when it is read, because no request could carry it", async (t) => {
+  const folder = folderOf(t, { key: "old-s3cret\nnew-s3cret\n" });
+  for (const settings of [
+    { bearer_token_file: "key" },
+    { authorization: { credentials_file: "key" } },
+    { http_headers: { "X-Key": { files: ["key"] } } },
+  ]) {
+    await assert.rejects(
+      clientOf(folder, { url: "http://127.0.0.1:9093", ...settings }),
+      /alertmanagers\.yml:1: \w+: expected credentials in one line$/,
+    );
+  }
+});
+
 test("redirects 307 and 308 are followed with body and login, unless follow_redirects is off", async (t) => {
   const end = await listen(t, http.createServer(echo));
   const proxy = http.createServer((request, response) => {
