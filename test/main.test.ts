@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, connect } from "node:net";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -138,7 +138,7 @@ test(
 );
 
 test(
-  "with TLS, an alert's generatorURL is an https:// link to this host",
+  "with TLS, an alert's generatorURL is an https:// link to this host and the port that it listens on",
   { ...HANG_GUARD, ...needs("openssl") },
   async (t) => {
     let alerts = "[]";
@@ -168,7 +168,10 @@ external_labels: { cluster_name: prod }`,
     await until(async () => {
       return (await ended(start(t, folder, "test-alert"))) === 0;
     });
-    const link = `"generatorURL":"https://${hostname()}:`;
-    assert.ok(alerts.includes(link), alerts);
+    const [, link = ""] = /"generatorURL":"([^"]*)"/.exec(alerts) ?? [];
+    assert.ok(link.startsWith(`https://${hostname()}:`), alerts);
+    const socket = connect(Number(new URL(link).port), "127.0.0.1");
+    t.after(() => socket.destroy());
+    await once(socket, "connect");
   },
 );

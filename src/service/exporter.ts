@@ -97,8 +97,7 @@ export async function startExporter(
     network,
     createClient: createHttpClient,
     generatorUrl: () =>
-      config.externalUrl ??
-      statusPageUrl(config, deps.hostname, server?.isTls()),
+      config.externalUrl ?? statusPageUrl(config, deps.hostname, server),
     onChange: () => persistence.save(),
     explainer: {
       whyMissing: (nodeIds, state) =>
@@ -270,13 +269,18 @@ export async function startExporter(
   };
 }
 
-/** URL of the status page; "" if it listens on Unix sockets only. */
+/**
+ * The URL of the status page, or "" if the exporter listens on Unix sockets only. The port of a socket from systemd is
+ * known only once the server runs.
+ */
 function statusPageUrl(
   { listen }: Config,
   hostname: string,
-  isTls = false,
+  server: Server | undefined,
 ): string {
-  const address = listen.find(({ kind }) => kind === "tcp");
-  if (address?.kind !== "tcp") return "";
-  return `${isTls ? "https" : "http"}://${hostname}:${address.port}/`;
+  const address =
+    server?.listeners()[0] ?? listen.find((each) => each.kind === "tcp");
+  if (address === undefined) return "";
+  const scheme = server?.isTls() === true ? "https" : "http";
+  return `${scheme}://${hostname}:${address.port}/`;
 }
