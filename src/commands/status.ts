@@ -2,7 +2,10 @@
 import { type NagiosHealth, healthOf, healthSummary } from "../api/health.ts";
 import { compareViews } from "./cluster/compare-views.ts";
 import { failureText } from "../peers/failure.ts";
-import { findExporter, type FirstExporter } from "../peers/find-exporter.ts";
+import {
+  findExporter,
+  type EntryPointExporter,
+} from "../peers/find-exporter.ts";
 import { fetchAllNodeStatuses } from "../peers/peers.ts";
 import type { Environment } from "../config/flags/command-line.ts";
 import { flagTable } from "../config/flags/flag-table.ts";
@@ -55,7 +58,7 @@ export const command: Command<"status"> = {
   },
 };
 
-function nodeReport({ status, json }: FirstExporter): StatusOutput {
+function nodeReport({ status, json }: EntryPointExporter): StatusOutput {
   return {
     health: healthOf(status),
     headline: healthSummary(status),
@@ -65,7 +68,7 @@ function nodeReport({ status, json }: FirstExporter): StatusOutput {
 }
 
 async function clusterReport(
-  first: FirstExporter,
+  first: EntryPointExporter,
   env: Environment,
 ): Promise<StatusOutput> {
   const { status, isLocal } = first;

@@ -7,7 +7,7 @@ import type { ClusterManager } from "../why/text/wording.ts";
 export async function installedClusterManager(
   root = "/",
 ): Promise<ClusterManager> {
-  // Any access to /etc/pve itself blocks while pmxcfs hangs, so only look for its name.
+  // List /etc instead of opening /etc/pve, because any access to that blocks while pmxcfs hangs.
   if (await hasFolderEntry(join(root, "etc"), "pve")) return "proxmox";
   if (await hasFolderEntry(join(root, "usr/sbin"), "stonith_admin"))
     return "pacemaker";

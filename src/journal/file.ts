@@ -35,8 +35,8 @@ const EVENTS_PER_LINE = 500;
 /** The modification time of a journal whose last write failed. */
 const STALE_MARKER_MTIME = new Date(0);
 /**
- * A larger file that starts with zeroes is not taken for a damaged journal, because it may be a disk image. No version
- * writes much more than half this size.
+ * A power failure can leave a journal that starts with zeroes, but disk images start with zeroes too. Such a file counts
+ * as a damaged journal only up to this size, which is about twice that of the largest journal.
  */
 const MAX_DAMAGED_FILE_BYTES = 32 * 1024 * 1024;
 

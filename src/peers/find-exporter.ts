@@ -20,7 +20,7 @@ import {
   type ExporterTarget,
 } from "./target.ts";
 
-export interface FirstExporter extends ReachedExporter {
+export interface EntryPointExporter extends ReachedExporter {
   /** Whether the exporter was found without `--url`. */
   readonly isLocal: boolean;
   /** The settings with which its peers are queried. */
@@ -28,7 +28,7 @@ export interface FirstExporter extends ReachedExporter {
 }
 
 export type FindExporterResult =
-  | { readonly exporter: FirstExporter; readonly failures?: undefined }
+  | { readonly exporter: EntryPointExporter; readonly failures?: undefined }
   /** One failure for each place that was tried. */
   | {
       readonly exporter?: undefined;

@@ -23,7 +23,7 @@ import {
   isUnreachableFailure,
   mostUsefulFailure,
 } from "./failure.ts";
-import type { FirstExporter } from "./find-exporter.ts";
+import type { EntryPointExporter } from "./find-exporter.ts";
 import {
   type ExporterAddress,
   failureForTarget,
@@ -48,10 +48,10 @@ export type NodeStatusResult = NamedNode &
 
 /** The exporter whose node list and settings are used to find the others. `target` is missing if it is this process. */
 export type QueryingExporter = Pick<
-  FirstExporter,
+  EntryPointExporter,
   "status" | "isLocal" | "access"
 > &
-  Partial<Pick<FirstExporter, "target">>;
+  Partial<Pick<EntryPointExporter, "target">>;
 
 /** An answer that says where it came from. */
 export interface IdentifiedAnswer {
@@ -61,7 +61,7 @@ export interface IdentifiedAnswer {
 
 /** Asks all nodes of corosync's node list concurrently. Never rejects. */
 export async function fetchAllNodeStatuses(
-  first: FirstExporter,
+  first: EntryPointExporter,
 ): Promise<readonly NodeStatusResult[]> {
   const answers = await Promise.all(
     namedNodes(first.status).map(async (node): Promise<NodeStatusResult> => {

@@ -41,7 +41,7 @@ function pageOf(sender: number, seconds: number): Word {
   };
 }
 
-test("the judge excuses a late page after unanswered attempts only for that page, and only until the next attempt is due", async () => {
+test("the judge allows a page to be late only if its own requests went unanswered, and only until the next retry is due", async () => {
   const { recording, webhook, alertmanager } = await record(
     5,
     ["hangs", WEBHOOK, 5, 250],

@@ -229,7 +229,7 @@ test("a file that is not a journal is refused and not changed", async (context) 
   assert.equal(readFileSync(other, "utf8"), '{"journal":"of somebody else"}\n');
 });
 
-test("a file that starts with zeroes is refused if it is as large as a disk image, or has other bytes among them", async (context) => {
+test("a zeroed file is not taken for a damaged journal if it is as large as a disk image, or if its start is only partly zeroes", async (context) => {
   const path = join(folder(context), "image");
   for (const [start, size] of [
     ["", 33 * MIB],

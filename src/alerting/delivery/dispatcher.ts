@@ -1,6 +1,6 @@
-// The send loop of every kind of receiver: it asks what is due, waits, sends, has the outcome recorded, and retries.
-// Nothing is queued. What is due is derived anew from the alerts and the receiver's record, so a retry never reports what
-// is no longer true, and what the record shows as delivered is not sent again.
+// The loop that sends and retries requests, for every kind of receiver. It has no queue: before each attempt, it compares
+// the current alerts with those that the receiver has accepted. So a retry never reports a state that is over, and an
+// accepted request is not retried.
 import { isDeepStrictEqual } from "node:util";
 import type { ReceiverEndpoint, DeliveryOutcome } from "./endpoint.ts";
 

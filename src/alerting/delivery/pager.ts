@@ -80,7 +80,7 @@ export interface Pager {
   readonly receivers: () => readonly ReceiverStatus[];
   /** The settings of all receivers, with the secrets and certificates that were read last. */
   readonly targets: () => readonly ReceiverTarget[];
-  /** Findings about anything that may prevent pages from this node, or from a member whose exporter it monitors. */
+  /** Findings about anything that may keep this node, or a member whose exporter it monitors, from delivering pages. */
   readonly findings: () => readonly Finding[];
   /**
    * Whether this node monitors the exporter of the next member by ID, and has a working `--notify.url` to report its

@@ -25,7 +25,7 @@ interface SendLockTiming {
  * 1.4 s even if all other exporters are slow or dead, which leaves time to reach the receiver within 2 s. The first 100 ms
  * are for reading the new votes.
  */
-const urgentTiming: SendLockTiming = {
+const urgentMessageWaitTimes: SendLockTiming = {
   groupWaitMs: 100,
   stepMs: 100,
   maxSteps: 3,
@@ -38,7 +38,7 @@ const urgentTiming: SendLockTiming = {
  * `groupWaitMs` lets the partition without quorum send its message first. `giveWayMs` allows for a mail server that takes
  * 15 minutes.
  */
-const normalTiming: SendLockTiming = {
+const otherMessageWaitTimes: SendLockTiming = {
   groupWaitMs: 3_100,
   stepMs: 500,
   maxSteps: Infinity,
@@ -152,7 +152,7 @@ export function createSendLock({ ask, isDue, nowMs }: SendLockDeps): SendLock {
 }
 
 function timingForTopic(topic: MessageTopic): SendLockTiming {
-  return topic === "outage" ? urgentTiming : normalTiming;
+  return topic === "outage" ? urgentMessageWaitTimes : otherMessageWaitTimes;
 }
 
 function sleep(ms: number): Promise<undefined> {

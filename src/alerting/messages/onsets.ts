@@ -3,8 +3,8 @@
 import { isAbsent, type ClusterView } from "./view.ts";
 
 /**
- * When each node, the membership or the quorum device failed, on the monotonic clock, or "none" while it is healthy.
- * There is no entry if this node did not see the failure begin.
+ * The start of each subject's failure, on the monotonic clock. A subject is a node, the quorum device or the membership.
+ * The value is "none" while it is healthy, and missing if this node did not see the failure begin.
  */
 export type FailureStartTimes = ReadonlyMap<string, number | "none">;
 

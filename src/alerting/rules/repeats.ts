@@ -14,7 +14,7 @@ export interface MessageUrgency {
 export interface UnconfirmedAttempts {
   /** How many attempts were not confirmed. */
   readonly attempts: number;
-  /** When the last unconfirmed attempt ended. */
+  /** When the last request ended that the receiver did not confirm. */
   readonly atMs: number;
 }
 

@@ -1,6 +1,6 @@
 // Checks that the exporters can reach each other outside the ring network, because they need to most when it is down.
 import type { NamedNode } from "../../api/node-names.ts";
-import type { FirstExporter } from "../../peers/find-exporter.ts";
+import type { EntryPointExporter } from "../../peers/find-exporter.ts";
 import { type NodeStatusResult, fetchPeerStatus } from "../../peers/peers.ts";
 import { listNames } from "../../text.ts";
 import { type CheckResult, warning } from "./check.ts";
@@ -9,7 +9,7 @@ import { haveCommonAddress } from "./ring-addresses.ts";
 
 export async function checkPeersOutsideRing(
   host: HostAccess,
-  first: FirstExporter,
+  first: EntryPointExporter,
   nodes: readonly NodeStatusResult[],
 ): Promise<readonly CheckResult[]> {
   const ringAddresses = first.status.config?.boundAddresses ?? [];
@@ -61,7 +61,7 @@ async function isRingDedicated(
  */
 async function isReachableOutsideRing(
   host: HostAccess,
-  first: FirstExporter,
+  first: EntryPointExporter,
   peer: NamedNode,
 ): Promise<boolean> {
   const { value } = await fetchPeerStatus(first, { ...peer, addresses: [] });

@@ -1,13 +1,13 @@
 // Detects from corosync.conf that this host is in no cluster. Only a command on the host can see that file: to the
 // service, such a host looks as if corosync were stopped.
 import type { Environment } from "../../config/flags/command-line.ts";
-import type { FirstExporter } from "../../peers/find-exporter.ts";
+import type { EntryPointExporter } from "../../peers/find-exporter.ts";
 import { COROSYNC_CONF } from "./corosync-conf.ts";
 import { type FileContent, createHostAccess } from "./host.ts";
 
 /** Returns an explanation if the exporter runs on this host and this host is in no cluster, and otherwise undefined. */
 export async function detectStandaloneHost(
-  { isLocal, status }: FirstExporter,
+  { isLocal, status }: EntryPointExporter,
   env: Environment,
 ): Promise<string | undefined> {
   if (!isLocal || status.up) return undefined;

@@ -6,7 +6,12 @@ import { readSystemLog, type SystemLog } from "./journalctl.ts";
 import { findInterfaceFailures, findOomKills } from "./kernel.ts";
 import { findPacemakerFencing } from "./pacemaker.ts";
 import { type RunTool, createToolRunner } from "../subprocess.ts";
-import type { Evidence, EvidenceQuery, LogNode, LogReport } from "./types.ts";
+import type {
+  NodeFailureEvidence,
+  EvidenceQuery,
+  LogNode,
+  LogReport,
+} from "./types.ts";
 import { findLocalNodeFencing, findProxmoxFencingAcks } from "./watchdog.ts";
 
 const TIMEOUT_MS = 5000;
@@ -57,7 +62,7 @@ export async function readEvidence(
 /** Says what the log lacks, as the rest of a sentence that begins "The system log of node1". */
 function describeLogGap(
   log: SystemLog,
-  evidence: readonly Evidence[],
+  evidence: readonly NodeFailureEvidence[],
 ): string | undefined {
   switch (log.failure) {
     case "not-installed":
@@ -83,7 +88,7 @@ function describeLogGap(
 }
 
 function suggestOtherNodeLogs(
-  evidence: readonly Evidence[],
+  evidence: readonly NodeFailureEvidence[],
   affected: readonly LogNode[],
   local: LogNode,
 ): readonly string[] {

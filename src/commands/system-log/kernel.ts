@@ -6,7 +6,7 @@ import {
   type MatchedLogEntry,
   formatLogEntry,
 } from "./entry.ts";
-import type { Evidence, LogNode } from "./types.ts";
+import type { NodeFailureEvidence, LogNode } from "./types.ts";
 
 // The pattern requires UID 0, because any user can name a process corosync.
 const COROSYNC_OOM_KILLED: LogPattern = {
@@ -42,7 +42,7 @@ const MAX_BURSTS = 5;
 export function findOomKills(
   entries: readonly LogEntry[],
   local: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   return findMatchingEntries(entries, COROSYNC_OOM_KILLED).map((entry) => ({
     kind: "oom-kill",
     nodeId: local.nodeId,
@@ -57,7 +57,7 @@ export function findInterfaceFailures(
   entries: readonly LogEntry[],
   local: LogNode,
   ringInterfaces: readonly string[],
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   const losses = CARRIER_LOST.flatMap((kind) =>
     findMatchingEntries(entries, kind),
   ).filter(({ uptimeMs }) => uptimeMs > BOOT_GRACE_MS);
@@ -66,7 +66,7 @@ export function findInterfaceFailures(
     const report = (matches: readonly MatchedLogEntry[], message: string) =>
       firstOfEachBurst(
         matches.filter(({ fields }) => fields["device"] === device),
-      ).map((entry): Evidence => ({
+      ).map((entry): NodeFailureEvidence => ({
         kind: "carrier-lost",
         nodeId: local.nodeId,
         timeMs: entry.timeMs,

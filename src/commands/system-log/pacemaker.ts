@@ -8,7 +8,7 @@ import {
   formatLogEntry,
 } from "./entry.ts";
 import { matchesNodeName } from "./node-name.ts";
-import type { Evidence, LogNode } from "./types.ts";
+import type { NodeFailureEvidence, LogNode } from "./types.ts";
 
 // The pattern excludes failures, unfencing ('on'), duplicates ("(merged)") and manual confirmations ("by a human").
 const FENCING_SUCCEEDED: LogPattern = {
@@ -48,7 +48,7 @@ export function findPacemakerFencing(
   entries: readonly LogEntry[],
   victim: LogNode,
   local: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   const about = (kind: LogPattern) =>
     findMatchingEntries(entries, kind).filter(({ fields }) =>
       matchesNodeName(victim, fields["victim"]),
@@ -159,7 +159,7 @@ function clientFencingReason(client: string, origin: string): FencingReason {
 function findFencedButRunning(
   entries: readonly LogEntry[],
   local: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   return findMatchingEntries(entries, FENCED_BUT_RUNNING).map((entry) => {
     const { executor = "" } = entry.fields;
     return {

@@ -24,7 +24,7 @@ export interface EvidenceQuery extends TimeRange {
   readonly wasReset?: boolean;
 }
 
-export interface Evidence {
+export interface NodeFailureEvidence {
   /** A network card that hangs counts as a lost carrier. */
   readonly kind: "fenced" | "watchdog" | "oom-kill" | "carrier-lost";
   /** The ID of the affected node. */
@@ -42,7 +42,7 @@ export interface Evidence {
 /** What the system log shows. All its text is safe to print. */
 export interface LogReport {
   /** The evidence, oldest first. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly NodeFailureEvidence[];
   /** Notes on what could not be read from the log, and on which nodes to look for more. */
   readonly notes: readonly string[];
 }

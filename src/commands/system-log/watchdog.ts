@@ -6,7 +6,7 @@ import {
   formatLogEntry,
 } from "./entry.ts";
 import { matchesNodeName } from "./node-name.ts";
-import type { Evidence, EvidenceQuery, LogNode } from "./types.ts";
+import type { NodeFailureEvidence, EvidenceQuery, LogNode } from "./types.ts";
 
 // The patterns skip sbd's prefixes: the name of the servant process (if any), the log level and the function name.
 const SBD_COMMAND: LogPattern = {
@@ -65,7 +65,7 @@ export function findLocalNodeFencing(
   entries: readonly LogEntry[],
   local: LogNode,
   { wasReset, fromMs }: EvidenceQuery,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   const certain = [
     ...findSbdFencing(entries, local),
     ...findProxmoxFencing(entries, local),
@@ -88,7 +88,7 @@ export function findLocalNodeFencing(
 export function findProxmoxFencingAcks(
   entries: readonly LogEntry[],
   victim: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   return findMatchingEntries(entries, PROXMOX_FENCING_ACKNOWLEDGED)
     .filter(({ fields }) => matchesNodeName(victim, fields["victim"]))
     .map((entry) => ({
@@ -105,7 +105,7 @@ function findUnresolvedWarnings(
   entries: readonly LogEntry[],
   warning: WatchdogWarning,
   local: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   const latest = new Map(
     findMatchingEntries(entries, warning).map((match) => [
       match.fields["subject"],
@@ -127,13 +127,13 @@ function findUnresolvedWarnings(
 function findSbdFencing(
   entries: readonly LogEntry[],
   local: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   const commands = findMatchingEntries(entries, SBD_COMMAND)
     // Drop duplicates: with several SBD disks, the same command is logged once for each.
     .filter(
       (command, index, all) => !isNearSbdCommand(command, all[index - 1]),
     );
-  const fencings = commands.map((command): Evidence => {
+  const fencings = commands.map((command): NodeFailureEvidence => {
     const { sender = "" } = command.fields;
     return {
       kind: "fenced",
@@ -158,7 +158,7 @@ function findSbdFencing(
 function findProxmoxFencing(
   entries: readonly LogEntry[],
   local: LogNode,
-): readonly Evidence[] {
+): readonly NodeFailureEvidence[] {
   return [
     ...findMatchingEntries(entries, PROXMOX_WATCHDOG_EXPIRED).map((entry) =>
       selfFencingEvidence(
@@ -191,7 +191,7 @@ function selfFencingEvidence(
   entry: LogEntry,
   local: LogNode,
   how: string,
-): Evidence {
+): NodeFailureEvidence {
   return {
     kind: "watchdog",
     nodeId: local.nodeId,

@@ -222,7 +222,7 @@ function readProxy(item: YamlItem | undefined): HttpClient["proxy"] {
 }
 
 /** Load the PEM parser lazily, so that setups with plain HTTP never load TLS. */
-const loadPemModule = loadOnce(() => import("../files/pem.ts"));
+const importPemParser = loadOnce(() => import("../files/pem.ts"));
 
 async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
   if (item === undefined) return {};
@@ -230,7 +230,7 @@ async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
     readCaCertificates: readAuthorities,
     readKeyPair,
     tlsVersions,
-  } = await loadPemModule();
+  } = await importPemParser();
   const map = readKnownKeys(item, [
     "ca",
     "ca_file",

@@ -176,7 +176,7 @@ function writeEventsToStream(
       `id: ${event.id}\nevent: ${event.kind}\ndata: ${JSON.stringify(event)}\n\n`,
   );
   response.write(frames.join(""));
-  // Flush now. Otherwise Node.js would buffer the event until the alert for the same change has been written.
+  // Flush now, because Node.js buffers the write until the end of this tick, in which the alerts are evaluated too.
   response.socket?.uncork();
   // Disconnect a client that reads too slowly. It can reconnect and receive the events that it missed.
   if (response.writableLength > MAX_UNSENT_BYTES) response.destroy();

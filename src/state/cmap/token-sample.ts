@@ -32,7 +32,7 @@ export interface RawTokenSample {
   readonly movedAt: Instant;
   /** A lower bound for how long the token counter has stayed the same; 0 if it has just changed. */
   readonly stillMs: number;
-  /** Whether `stillMs` is longer than `restMs`. */
+  /** Whether the token counter has stood still for longer than an idle ring may hold the token (`restMs`). */
   readonly isStalled: boolean;
 }
 

@@ -30,7 +30,7 @@ export interface FaultExtent extends Period {
   readonly noticedMs: number;
   /** When the last node recorded the beginning of the fault, or when it last recurred. */
   readonly lastNoticedMs: number;
-  /** How often the fault occurred at least, if it began again soon after its end. */
+  /** The number of known occurrences. It is 1 unless the fault recurred soon after it had ended. */
   readonly times: number;
   /** For how long the fault must have blocked the cluster, by corosync's timeouts. 0 if that is not known. */
   readonly blockedMs: number;

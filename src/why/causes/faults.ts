@@ -5,7 +5,7 @@ import { findMembershipBreakups } from "./breakups.ts";
 import { addDegradationAndForcedQuorum } from "./circumstances.ts";
 import type { Fault } from "./fault.ts";
 import { addDowntimeFaults } from "./history.ts";
-import { remainingFaultFinders } from "./leftovers.ts";
+import { findersOfUnexplainedFaults } from "./leftovers.ts";
 import { missingNodeFaults } from "./missing-rules.ts";
 import { networkFaults } from "./network-rules.ts";
 import { mergeRepeatedFaults, mergeSimultaneousFaults } from "./repeats.ts";
@@ -29,7 +29,7 @@ export function findFaults(timeline: Timeline): readonly Fault[] {
   for (const search of [
     failedToRejoinFaults,
     missingNodeFaults,
-    ...remainingFaultFinders,
+    ...findersOfUnexplainedFaults,
   ])
     faults = [...faults, ...search({ faults: indexPeriods(faults), timeline })];
   return addDegradationAndForcedQuorum(faults, timeline);

@@ -48,7 +48,7 @@ import {
 import type { Fault } from "./fault.ts";
 
 /** Causes come before their consequences: each search reports only what the earlier ones have not explained. */
-export const remainingFaultFinders: readonly ((
+export const findersOfUnexplainedFaults: readonly ((
   known: KnownFaults,
 ) => readonly Fault[])[] = [
   stallsWithLinkFailures,

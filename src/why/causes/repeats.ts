@@ -13,7 +13,7 @@ import { hadLinkUp } from "./sides.ts";
  * Simultaneous faults with these causes are not merged, because their rules have already grouped the nodes: by partition,
  * or as hosts that failed together.
  */
-const causesAlreadyGrouped: readonly Cause[] = [
+const causesNotMergedAcrossNodes: readonly Cause[] = [
   "isolated",
   "split",
   "reset",
@@ -28,7 +28,8 @@ export function mergeSimultaneousFaults(
     faults,
     ({ cause, uncertainty }) => `${cause} ${uncertainty ?? ""}`,
     (first, next) =>
-      !causesAlreadyGrouped.includes(first.cause) && beganTogether(first, next),
+      !causesNotMergedAcrossNodes.includes(first.cause) &&
+      beganTogether(first, next),
   ).map(mergeFaults);
 }
 

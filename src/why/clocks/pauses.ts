@@ -126,7 +126,7 @@ function findClockPause(
     periodBetweenComparisons(offsetChange);
   const isProven =
     isCertainlyPause(offsetChange) ||
-    doPeersRuleOutWrongClock(offsetChange, unseen);
+    isPauseProvenByPeers(offsetChange, unseen);
   if (wasClockWrongSinceBoot(offsetChange, unseen, isProven)) return undefined;
   // The other nodes must have missed this node for as long as its clock fell behind. At the end of a boot require more,
   // because going down also makes a node disappear.
@@ -176,7 +176,7 @@ function findClockPause(
  * Whether the other journals rule out that the clock was behind from the beginning: the node would then have been a
  * member at a time at which nobody saw it.
  */
-function doPeersRuleOutWrongClock(
+function isPauseProvenByPeers(
   { assumes, entries, lostMs }: ClockOffsetChange,
   unseen: PeriodIndex<Period>,
 ): boolean {

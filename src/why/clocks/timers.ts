@@ -8,8 +8,8 @@ import type { JournalEntry } from "./segments.ts";
 /** The value of `VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT`. */
 const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 /**
- * The lower bound of `linkDownDetectionMs()`. With a short token timeout, the delay comes mostly from the exporter's interval
- * between reads of the links.
+ * Allow at least this long for a dead link to be recorded as down. Even with a short token timeout, the exporter reads
+ * the links only at intervals.
  */
 const MIN_LINK_DOWN_DETECTION_MS = 20_000;
 

@@ -114,7 +114,7 @@ test("a quorum alert names votes only after the next poll, and its description n
   assert.match(node.description(LOSS), /: quorate, 3 of 3 votes[^.]*\.$/);
 });
 
-test("a page says if corosync has crashed, hangs, was stopped since, or keeps failing", () => {
+test("the text of a page says whether corosync has crashed, hangs, was stopped after the alert began, or keeps failing", () => {
   for (const [condition, expected] of [
     ["crashed", /corosync has crashed\..* fenced\.$/],
     ["frozen", /: corosync does not answer\./],

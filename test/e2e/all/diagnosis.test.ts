@@ -139,7 +139,7 @@ test("nodes without a name are shown by their ring host name, and a name that re
   );
 });
 
-test("doctor and status --cluster report a ring address that is not on its host and differs between the nodes", async () => {
+test("doctor and status --cluster report a ring address that no interface of its node has, and on which the configurations disagree", async () => {
   await using cluster = await startCluster({ nodes: 2, start: false });
   const [wrong, other] = [cluster.node(1), cluster.node(2)];
   await wrong.run(`sed -i 's/10.0.0.1$/10.0.0.77/' ${CONF}`);

@@ -5,7 +5,7 @@ import { until } from "../../../lab/until.ts";
 import { startDemo } from "../../demo/demo.ts";
 import { assertExample, exampleOf } from "../../docs/example.ts";
 
-test("the README's tour prints what the README shows, and the status page follows it", async (t) => {
+test("the README's tour prints what the README shows, and the status page shows the cut and the recovery", async (t) => {
   const { urls, type } = await startDemo(t, ["--mode=cluster"]);
   assert.equal(urls.length, 3);
   const [first, ...others] = urls;
