@@ -8,9 +8,7 @@ import type {
 } from "./section.ts";
 
 /** The labels that all metrics have. */
-export type CommonLabels = Readonly<
-  Record<"cluster_name" | "node_name", string>
->;
+type CommonLabels = Readonly<Record<"cluster_name" | "node_name", string>>;
 
 /** Reads all values before it returns, so that they belong to one moment. */
 type MetricsRenderer = (

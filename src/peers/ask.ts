@@ -13,7 +13,7 @@ import {
   type TargetResponse,
 } from "./target.ts";
 
-export interface ExporterRequest<Value> {
+interface ExporterRequest<Value> {
   /** Default: GET */
   readonly method?: "GET" | "POST";
   readonly path: string;

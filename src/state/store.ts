@@ -32,7 +32,7 @@ export interface Store {
  * @param revised the corrected list of all changes since the start. It is passed once, when the journal has been read,
  * and only if listeners were notified before that.
  */
-export type Listener = (
+type Listener = (
   changes: readonly Change[],
   state: State,
   revised?: readonly Change[],

@@ -9,7 +9,7 @@ import type { PeerWatchDeps } from "./peer-watch.ts";
 /** The first check waits this long too, so that an exporter that is being restarted answers again. */
 const CHECK_INTERVAL_MS = 30_000;
 
-export interface WebhookStandIn {
+interface WebhookStandIn {
   /** Call after each evaluation of the rules. */
   readonly update: (
     evaluation: AlertEvaluation,

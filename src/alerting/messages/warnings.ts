@@ -35,7 +35,7 @@ export interface Warning {
 export type WarningCandidate = Pick<Warning, "finding"> & Partial<Warning>;
 
 /** Times are on the monotonic clock. */
-export interface WarningState {
+interface WarningState {
   /** The warnings that hold now, the worst first. */
   readonly present: readonly Warning[];
   readonly checkedAtMs: number;

@@ -57,7 +57,7 @@ export interface AlertSubject {
   readonly peers: readonly PeerNode[];
 }
 
-export type AlertPhase =
+type AlertPhase =
   /** The alert is not known to be open, although a previous process may have been killed before it could record it. */
   | { readonly kind: "idle" }
   /** The condition holds, but not yet for long enough. */

@@ -10,7 +10,7 @@ interface CorosyncConf {
   readonly nodes: readonly NodelistEntry[];
 }
 
-export interface NodelistEntry {
+interface NodelistEntry {
   /** The ID can be undefined, because the udpu transport does not require one. */
   readonly nodeId: number | undefined;
   readonly name: string | undefined;

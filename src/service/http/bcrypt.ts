@@ -5,7 +5,7 @@ import { createSerialTask } from "../../runtime/background.ts";
 import { HttpError } from "./http-error.ts";
 
 /** @param client the IP address of the client */
-export type ComparePassword = (
+type ComparePassword = (
   client: string,
   password: string,
   hash: string,

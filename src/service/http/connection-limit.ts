@@ -2,7 +2,7 @@
 import { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 
-export interface ConnectionLimiter {
+interface ConnectionLimiter {
   readonly add: (socket: Socket) => void;
   readonly destroyAll: () => void;
 }

@@ -22,7 +22,7 @@ export interface TimeSpan {
   readonly endMs: number;
 }
 
-export interface UpDownPeriods {
+interface UpDownPeriods {
   readonly up: readonly TimeSpan[];
   readonly down: readonly TimeSpan[];
 }

@@ -15,7 +15,7 @@ export type FindingEffect =
   /** The finding only explains the state, or may be intended. */
   | "none";
 
-export interface FindingDefinition {
+interface FindingDefinition {
   readonly effect: FindingEffect;
   /** A short description of the finding, such as "a link is down", without node names or numbers. */
   readonly headline: string;

@@ -42,7 +42,7 @@ export interface TokenGap {
   readonly timeoutMs: number;
 }
 
-export interface NewMembershipInfo {
+interface NewMembershipInfo {
   readonly haveMembersChanged: boolean;
   /** Whether the exporter watched the membership form. If not, it may have formed long before it was noticed. */
   readonly wasWatched: boolean;

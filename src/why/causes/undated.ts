@@ -15,7 +15,7 @@ import type { Fault } from "./fault.ts";
 import { downtimesWithoutFault, withLaterDowntimes } from "./history.ts";
 import { extendUntilNodesReturn } from "./returns.ts";
 
-export interface UndatedDowntime extends Downtime {
+interface UndatedDowntime extends Downtime {
   /** What the node's own record says. Missing for a reboot that the exporter did not see. */
   readonly cause: Cause | undefined;
 }

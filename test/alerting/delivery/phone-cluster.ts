@@ -10,7 +10,7 @@ import { createWorld, type Surroundings } from "../../histories/world.ts";
 /** Nodes and receivers count from 1. The receivers are the hosts phone, webhook and heartbeat, in this order. */
 export type Faults = Partial<Record<FaultKind, readonly number[]>>;
 
-export interface Delivery {
+interface Delivery {
   readonly minute: number;
   readonly host: string;
   readonly headers: Readonly<Record<string, string>>;
