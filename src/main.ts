@@ -110,9 +110,9 @@ function parseCommandName(word: string): CommandName {
 }
 
 async function printHelp(name: CommandName | undefined): Promise<number> {
-  const { commandHelp, overviewHelp: overview } =
+  const { commandHelp, overviewHelp } =
     await import("./commands/help/terminal.ts");
-  stdout.print(name === undefined ? overview() : commandHelp(name));
+  stdout.print(name === undefined ? overviewHelp() : commandHelp(name));
   return 0;
 }
 

@@ -78,9 +78,8 @@ export const command: Command<"qnetd"> = {
 
 /** Checks the flags and files that the service would load at its next start. Returns the exit code. */
 async function checkServiceConfig(deps: CommandDeps): Promise<number> {
-  const { runCheckAsService: checkAsUnit } =
-    await import("../service/as-unit.ts");
-  return checkAsUnit(qnetdUnit, deps.env, ({ argv, env, read }) => {
+  const { runCheckAsService } = await import("../service/as-unit.ts");
+  return runCheckAsService(qnetdUnit, deps.env, ({ argv, env, read }) => {
     const line = readCommandLine(["--config.check", ...argv], flagTable.qnetd);
     return checkFiles(readServerFlags(line, env), deps, { read });
   });
@@ -181,9 +180,9 @@ async function forgetCluster(
   { print }: CommandDeps,
 ): Promise<number> {
   // Loaded on demand, because the service does not need an HTTP client.
-  const { queryExporter: ask, socketTarget } = await import("../peers/ask.ts");
+  const { queryExporter, socketTarget } = await import("../peers/ask.ts");
   const path = `/-/forget/${encodeURIComponent(name)}`;
-  const { value, failure } = await ask(socketTarget(socketPath), {
+  const { value, failure } = await queryExporter(socketTarget(socketPath), {
     method: "POST",
     path,
     schema: forgetResponseSchema,

@@ -214,9 +214,8 @@ export async function startExporter(
   async function loadPeersFor({ notifiers, webhooks }: Config): Promise<void> {
     if (deps.askPeer !== undefined || notifiers.length + webhooks.length === 0)
       return;
-    const { createPeerClient: peerReports } =
-      await import("../peers/reports.ts");
-    peers ??= peerReports({ status, network, log });
+    const { createPeerClient } = await import("../peers/reports.ts");
+    peers ??= createPeerClient({ status, network, log });
   }
   function status(): StatusDocument {
     return statusDocument(

@@ -226,11 +226,8 @@ const importPemParser = loadOnce(() => import("../files/pem.ts"));
 
 async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
   if (item === undefined) return {};
-  const {
-    readCaCertificates: readAuthorities,
-    readKeyPair,
-    tlsVersions,
-  } = await importPemParser();
+  const { readCaCertificates, readKeyPair, tlsVersions } =
+    await importPemParser();
   const map = readKnownKeys(item, [
     "ca",
     "ca_file",
@@ -245,7 +242,7 @@ async function readTls(item: YamlItem | undefined): Promise<HttpClient["tls"]> {
   ]);
   const rejectUnauthorized = !readBoolean(map.insecure_skip_verify, false);
   return {
-    ca: await readAuthorities(map.ca, map.ca_file, rejectUnauthorized),
+    ca: await readCaCertificates(map.ca, map.ca_file, rejectUnauthorized),
     ...(await readKeyPair(item, map)),
     servername: readString(map.server_name) || undefined,
     rejectUnauthorized,
